@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { attempt } from '../src/api/action'
+import { useAction } from '../src/api/action'
 import { readPages } from '../src/api/answers'
 import { callAs, Problem, signedOut, Unreachable } from '../src/api/call'
 import { api } from '../src/api/client'
@@ -88,30 +88,30 @@ describe('attempt', () => {
 
   test("shows the server's title and explanation until the next run", async () => {
     fakeServer(() => refusal(422, 'too_short', 'Line 3 is empty.'))
-    const sending = attempt()
+    const sending = useAction()
     await sending.run(() => api.get('/me'))
     expect(sending).toMatchObject({ busy: false, fault: 'Title of too_short. Line 3 is empty.' })
     await sending.run(() => {})
-    expect(sending.fault).toBe('')
+    expect(sending.error).toBe('')
   })
 
   test('says something about an error without a message', async () => {
-    const sending = attempt()
+    const sending = useAction()
     await sending.run(() => Promise.reject(new Error()))
-    expect(sending.fault).toBe(words.unreachable)
+    expect(sending.error).toBe(words.unreachable)
   })
 
   test('lets a page add to the message', async () => {
-    const sending = attempt()
+    const sending = useAction()
     await sending.run(
       () => Promise.reject(new Problem(409, 'conflict', 'No.')),
-      () => (sending.fault += ' Count again.'),
+      () => (sending.error += ' Count again.'),
     )
-    expect(sending.fault).toBe('No. Count again.')
+    expect(sending.error).toBe('No. Count again.')
   })
 
   test('ignores a second tap', async () => {
-    const [sending, first, second] = [attempt(), deferred(), vi.fn()]
+    const [sending, first, second] = [useAction(), deferred(), vi.fn()]
     const running = sending.run(() => first.promise)
     await sending.run(second)
     expect([sending.busy, second.mock.calls.length]).toEqual([true, 0])
@@ -121,7 +121,7 @@ describe('attempt', () => {
   })
 
   test('stays busy until the last concurrent action has ended', async () => {
-    const [loading, first, second] = [attempt({ concurrent: true }), deferred(), vi.fn()]
+    const [loading, first, second] = [useAction({ concurrent: true }), deferred(), vi.fn()]
     const running = loading.run(() => first.promise)
     await loading.run(second)
     expect([loading.busy, second.mock.calls.length]).toEqual([true, 1])

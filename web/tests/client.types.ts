@@ -7,7 +7,7 @@ import { api } from '../src/api/client'
 import { take } from '../src/api/command'
 import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
-import { keep } from '../src/outbox/outbox'
+import { enqueue } from '../src/outbox/outbox'
 
 const key = 'key'
 const notes = url('/cases/{case_id}/notes', { case_id: 'id' })
@@ -58,9 +58,9 @@ export async function bodies() {
   // @ts-expect-error `text` is missing.
   await take(notes, {})
 
-  await keep({ kind: 'report', path: '/cases', title: '', body: { channel: 'app' } })
+  await enqueue({ kind: 'report', path: '/cases', title: '', body: { channel: 'app' } })
   // @ts-expect-error `channel` is missing.
-  await keep({ kind: 'report', path: '/cases', title: '', body: {} })
+  await enqueue({ kind: 'report', path: '/cases', title: '', body: {} })
 
   const { ask } = useStepDialog()
   ask({ title: '', path: notes, fields: [{ name: 'text', label: '' }] })

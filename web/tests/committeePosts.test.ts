@@ -7,7 +7,7 @@ import { givenToCorrect } from '../src/desk/decisions/defaults'
 import { dayIn } from '../src/desk/decisions/election/begin'
 import Elect from '../src/desk/decisions/election/Elect.vue'
 import Election from '../src/desk/decisions/election/Election.vue'
-import { learn } from '../src/storage/store'
+import { saveLocal } from '../src/storage/store'
 import { show } from './committeeDesk'
 import { waitFor } from './waiting'
 
@@ -59,7 +59,10 @@ test.each([
   [{ ...director, state: 'noticed', elected: null }, '王桂兰也是主任候选人'],
 ])('a nominee with another post is pointed out', async (other, warning) => {
   const vote = election('m', '换届（委员）', { state: 'roll_frozen', candidates: [], elected: null })
-  await learn(`draft ${callerId()} candidates m`, { key: 'k', said: { nominees: [{ name: '王桂兰', account: 'a' }] } })
+  await saveLocal(`draft ${callerId()} candidates m`, {
+    key: 'k',
+    said: { nominees: [{ name: '王桂兰', account: 'a' }] },
+  })
   await show(Election, { vote, actions: [{ step: 'name_candidates' }] }, answersWith(vote, other)).says(warning)
 })
 

@@ -41,7 +41,7 @@ declare function setImmediate(callback: (value?: unknown) => void): void
 async function openPage() {
   vi.resetModules()
   const { read } = await import('../src/api/answers')
-  const { fact, factsOf } = await import('../src/storage/store')
+  const { loadLocal, localKeys } = await import('../src/storage/store')
   ;(await import('../src/api/call')).callAs('anna')
   return {
     ...(await import('../src/phone/day')),
@@ -50,7 +50,7 @@ async function openPage() {
       await idle()
       return reading
     },
-    stored: async () => JSON.stringify(await Promise.all((await factsOf('')).map(name => fact(name)))),
+    stored: async () => JSON.stringify(await Promise.all((await localKeys('')).map(name => loadLocal(name)))),
   }
 }
 

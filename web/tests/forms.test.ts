@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { Problem } from '../src/api/call'
-import { addressOf, bodyOf, faultsOf, fieldOf, minuteOf, type Form } from '../src/steps/form'
+import { addressOf, bodyOf, faultsOf, fieldOf, type Form } from '../src/steps/form'
+import { toLocalMinute } from '../src/time/calendar'
 
 const FORM: Form = {
   path: '/orders/{order_id}/parts/{department}/excuse',
@@ -52,7 +53,7 @@ test('a refusal is shown at the field that it is about', () => {
 })
 
 test("a minute is shown by the district's clock", () => {
-  expect(minuteOf(Date.parse('2026-03-01T16:05:00Z'))).toBe('2026-03-02T00:05')
+  expect(toLocalMinute(Date.parse('2026-03-01T16:05:00Z'))).toBe('2026-03-02T00:05')
 })
 
 test('a missing photo is asked for as a file', () => {

@@ -5,7 +5,7 @@ import type { PlaceView } from '../src/api/types'
 import { find, wholeRoll } from '../src/desk/decisions/onRoll'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
 import { places } from '../src/session/session'
-import { learn } from '../src/storage/store'
+import { saveLocal } from '../src/storage/store'
 import { show } from './committeeDesk'
 
 const grid = { code: 'g', tier: 'grid', parent: 'c02', name_zh: '第一网格' } as PlaceView
@@ -16,7 +16,7 @@ const entries = { items: [{ entitlement_id: 'e', places: ['b-h101'], electors: [
 /** Show the finder of a device that stored its places just before a building was added. */
 async function showWithOldPlaces() {
   places.value = [grid]
-  await learn('learntAt', Date.now())
+  await saveLocal('learntAt', Date.now())
   const answers = {
     '/me': { account: { roles: ['committee'], community: 'c02' } },
     '/reference/categories': { items: [] },

@@ -2,14 +2,14 @@ import { IDBDatabase, IDBFactory, IDBObjectStore } from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { effectScope } from 'vue'
 import { url } from '../src/api/routes'
-import type { Shot } from '../src/storage/store'
+import type { MediaFile } from '../src/storage/store'
 import { fakeServer, json, offline, refusal, type Received } from './server'
 import { waitFor } from './waiting'
 
 const CASE = '00000000-0000-4000-8000-000000000001'
 const accept = ({ path }: Received) =>
   json(path === '/media' ? { media_id: 'm1' } : { case_id: CASE, number: 'N1' }, 201)
-const photo = () => ({ key: 'photo', type: 'image/jpeg', preview: '', size: 3, bytes: new ArrayBuffer(3) }) as Shot
+const photo = () => ({ key: 'photo', type: 'image/jpeg', preview: '', size: 3, bytes: new ArrayBuffer(3) }) as MediaFile
 
 /** Load the page anew. Only what is in IndexedDB survives. */
 async function openPage(account = 'anna') {
@@ -20,8 +20,8 @@ async function openPage(account = 'anna') {
   const { draft, reopen } = await import('../src/forms/draft')
   ;(await import('../src/api/call')).callAs(account)
   await import('../src/app/offline')
-  await outbox.attend(account)
-  await outbox.send()
+  await outbox.openOutbox(account)
+  await outbox.flushOutbox()
   return {
     ...outbox,
     store,
@@ -38,9 +38,9 @@ async function openPage(account = 'anna') {
     },
     states: () => outbox.entries.value.map(({ state }) => state),
     /** Keep a report, and wait for the one try that this starts. */
-    async report(text: string, more: Partial<Parameters<typeof outbox.keep<'/cases'>>[0]> = {}) {
+    async report(text: string, more: Partial<Parameters<typeof outbox.enqueue<'/cases'>>[0]> = {}) {
       vi.setSystemTime(Date.now() + 10)
-      await outbox.keep({ kind: 'report', path: '/cases', title: text, body: { text, channel: 'app' }, ...more })
+      await outbox.enqueue({ kind: 'report', path: '/cases', title: text, body: { text, channel: 'app' }, ...more })
       await idle()
     },
   }
@@ -72,7 +72,7 @@ test('a report is sent once and gets its number', async () => {
   const server = fakeServer(accept)
   const page = await openPage()
   await page.report('a leak')
-  await page.send()
+  await page.flushOutbox()
   expect(server.received).toMatchObject([{ method: 'POST', path: '/cases', body: { text: 'a leak' } }])
   expect(page.entries.value).toMatchObject([{ state: 'arrived', number: 'N1', caseId: CASE }])
 })
@@ -113,7 +113,7 @@ test("a refusal is kept with the server's explanation and not sent again", async
   const server = fakeServer(() => refusal(422, 'unknown_grid', 'The grid has ended.'))
   const page = await openPage()
   await page.report('a leak')
-  await page.send()
+  await page.flushOutbox()
   expect(page.refused.value).toMatchObject([{ problem: { code: 'unknown_grid', detail: 'The grid has ended.' } }])
   expect(server.received).toHaveLength(1)
 })
@@ -153,7 +153,7 @@ test('a photo is sent once, before its report, and then deleted from the device'
   await page.report('a leak', { shots: { evidence: [photo()] } })
   expect(await page.store.bytesOf('photo')).toBeDefined()
   server.handler = accept
-  await page.send()
+  await page.flushOutbox()
   expect(server.received.map(({ path }) => path)).toEqual(['/media', '/cases', '/cases'])
   expect(server.received[2]?.body).toMatchObject({ evidence: ['m1'] })
   expect(await page.store.bytesOf('photo')).toBeUndefined()
@@ -176,14 +176,14 @@ test('an entry that the server fails on holds back its own order only', async ()
     request.path.endsWith('/signature') ? refusal(500, 'internal') : accept(request),
   )
   const page = await openPage()
-  await page.keep({
+  await page.enqueue({
     kind: 'sign',
     path: url('/department/orders/{order_id}/signature', { order_id: CASE }),
     title: '',
     body: {},
   })
   vi.setSystemTime(Date.now() + 10)
-  await page.keep({
+  await page.enqueue({
     kind: 'complete',
     path: url('/department/orders/{order_id}/completion', { order_id: CASE }),
     title: '',
@@ -211,14 +211,14 @@ test('with a full storage a report is at risk until it has been sent from memory
   await page.report('a leak')
   expect(page.store.isAtRisk.value).toBe(true)
   server.handler = accept
-  await page.send()
+  await page.flushOutbox()
   expect([page.states(), page.store.isAtRisk.value]).toEqual([['arrived'], false])
 })
 
 test('a draft that an earlier release stored opens with its text and its key', async () => {
   fakeServer(accept)
   const page = await openPage()
-  await page.store.learn('draft anna report', { key: 'k1', said: { text: 'half a sentence' } })
+  await page.store.saveLocal('draft anna report', { key: 'k1', said: { text: 'half a sentence' } })
   const form = page.draft()
   await idle()
   expect([form.fields.value, form.key()]).toEqual([{ text: 'half a sentence' }, 'k1'])
@@ -316,7 +316,7 @@ test('what was to follow an entry is replaced with it', async () => {
   await write(page, 'heard', page.draft(), visitsAt('wrong'))
   await write(page, 'heard', await page.edit(), visitsAt('right'))
   server.handler = accept
-  await page.send()
+  await page.flushOutbox()
   const plans = server.received.filter(({ path }) => path === '/round/visits')
   expect(plans.map(({ body }) => body)).toEqual([{ household: 'right' }])
   expect(JSON.stringify(page.entries.value.filter(({ kind }) => kind === 'visits'))).not.toContain('right')
@@ -339,7 +339,7 @@ test('what is typed in the moment of leaving a page is in its draft', async () =
 
 test('a draft whose key was refused has its new key after a reload', async () => {
   const page = await openPage()
-  const stored = () => page.store.fact<{ key: string }>('draft anna step')
+  const stored = () => page.store.loadLocal<{ key: string }>('draft anna step')
   const { draft } = await import('../src/forms/draft')
   const form = effectScope().run(() => draft('step', { text: '' }, []))!
   form.fields.value.text = '已修好'
@@ -396,7 +396,7 @@ test('a closed account leaves no typed words in the tab, and those of others sta
     const { draft } = await import('../src/forms/draft')
     scope.run(() => draft('report', { text: '' }, []))!.fields.value.text = `words of ${account}`
     scope.stop()
-    await page.send()
+    await page.flushOutbox()
   }
   await (await import('../src/session/erasure')).eraseAll('anna')
   expect(Object.values(sessionStorage)).toEqual(['{"text":"words of bo"}'])
@@ -410,7 +410,7 @@ test('only the number of an anonymous report stays once it has arrived', async (
   const unsent = page.entries.value[0]!
   expect(unsent.title).toBe(body.text)
   server.handler = accept
-  await page.send()
+  await page.flushOutbox()
   expect(page.entries.value).toMatchObject([{ number: 'N1', body: { anonymous: true } }])
   expect(JSON.stringify(await page.store.allEntries())).not.toContain('secret')
   expect(await page.store.bytesOf('photo')).toBeUndefined()
@@ -443,7 +443,7 @@ test.each([
     localStorage.neighbourhood = scanned
     const page = await openPage()
     await page.report('', { body: { ...said, channel: 'app' } })
-    await page.send()
+    await page.flushOutbox()
     expect(page.states()).toEqual(['arrived'])
     const sent = server.received.pop()!.body as { grid: string; address: string }
     const { address } = sent
@@ -458,6 +458,6 @@ test('no grid is guessed for an everyday report', async () => {
   needingGrid()
   const page = await openPage()
   await page.report('路灯不亮')
-  await page.send()
+  await page.flushOutbox()
   expect(page.entries.value).toMatchObject([{ state: 'refused', problem: { code: 'place_unclear' } }])
 })

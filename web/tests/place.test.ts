@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Account, PlaceView } from '../src/api/types'
-import { whereAmI } from '../src/place/geolocation'
+import { currentPosition } from '../src/place/geolocation'
 import { fieldsOf, nearFirst, nowhere, type Place } from '../src/place/place'
 import { account, places } from '../src/session/session'
 
@@ -24,8 +24,8 @@ test.each([
 ])('a position that is %s', async (_name, accuracy, ageS, counts) => {
   const position = { coords: { longitude: 113.57, latitude: 37.87, accuracy }, timestamp: Date.now() - ageS * 1000 }
   vi.stubGlobal('navigator', { geolocation: { getCurrentPosition: (tell: (found: object) => void) => tell(position) } })
-  expect(await whereAmI()).toEqual(counts ? at(0) : null)
-  expect(await whereAmI({ roughly: true })).toEqual(at(0))
+  expect(await currentPosition()).toEqual(counts ? at(0) : null)
+  expect(await currentPosition({ roughly: true })).toEqual(at(0))
 })
 
 test("a chosen building beats the phone's position, unless the phone is at its door", () => {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { useSheet } from '../src/desk/tickets/sheet'
-import { fact } from '../src/storage/store'
+import { loadLocal } from '../src/storage/store'
 import { waitFor } from './waiting'
 
 const post = vi.hoisted(() => vi.fn())
@@ -26,8 +26,8 @@ test('the next page knows of an import that has not ended', async () => {
   const { file, importAll, begun } = useSheet('history')
   file.value = new File([''], 'old.csv')
   // The draft is written only after the stored one has been read.
-  await fact('')
-  await fact('')
+  await loadLocal('')
+  await loadLocal('')
   await expect(importAll()).rejects.toThrow('closed')
   const next = useSheet('history')
   await waitFor(() => expect(next.begun.fields.value.name).toBe('old.csv'))

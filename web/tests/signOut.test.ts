@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { api } from '../src/api/client'
 import type { Account } from '../src/api/types'
-import { account, refreshFacts, signOut } from '../src/session/session'
-import { fact } from '../src/storage/store'
+import { account, refreshReferenceData, signOut } from '../src/session/session'
+import { loadLocal } from '../src/storage/store'
 
 test('an answer that arrives after signing out does not store the account again', async () => {
   account.value = { account_id: 'a1', roles: ['resident'] } as Account
@@ -12,11 +12,11 @@ test('an answer that arrives after signing out does not store the account again'
   vi.spyOn(api, 'delete').mockResolvedValue(undefined as never)
   vi.spyOn(location, 'assign').mockReturnValue()
 
-  const refreshing = refreshFacts()
+  const refreshing = refreshReferenceData()
   await signOut()
   arrive()
   await refreshing
 
-  expect(await fact('learntAt')).toBeDefined()
-  expect(await fact('account')).toBeUndefined()
+  expect(await loadLocal('learntAt')).toBeDefined()
+  expect(await loadLocal('account')).toBeUndefined()
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import Household from '../src/care/round/Household.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
-import { attend } from '../src/outbox/outbox'
+import { openOutbox } from '../src/outbox/outbox'
 import { show } from './committeeDesk'
 import { fakeServer, json, refusal } from './server'
 
@@ -12,7 +12,7 @@ test('the choice of a household has its place before the households have come', 
 })
 
 test("a danger's place is called noted only once it has arrived", async () => {
-  await attend('anna')
+  await openOutbox('anna')
   const { page, says } = show(AskPlace, { of: 'gas', isMissing: true }, {})
   let answer: (response: Response) => void
   const response = new Promise<Response>(resolve => (answer = resolve))

@@ -8,7 +8,7 @@ import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/session/session', async original => ({
   ...(await original()),
-  may: (role: string) => role === 'hotline',
+  hasRole: (role: string) => role === 'hotline',
 }))
 
 /** Show a ticket's case, choose a way to end it and type the words. */

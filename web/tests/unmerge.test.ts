@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
-import { fact } from '../src/storage/store'
+import { loadLocal } from '../src/storage/store'
 import { mount } from './pages'
 import { waitFor } from './waiting'
 
@@ -12,10 +12,10 @@ function open() {
 
 test('the reason for taking reports out of a case is there again when its page is', async () => {
   const before = open()
-  await fact('account')
+  await loadLocal('account')
   before.reason.value = '是另一处漏水'
   before.reason.dispatchEvent(new Event('input'))
-  await waitFor(async () => expect(await fact('draft  unmerge main')).toBeDefined())
+  await waitFor(async () => expect(await loadLocal('draft  unmerge main')).toBeDefined())
   before.unmount()
   const { reason } = open()
   await waitFor(() => expect(reason.value).toBe('是另一处漏水'))

@@ -4,13 +4,13 @@ import type { Reading } from '../src/api/answers'
 import { callAs } from '../src/api/call'
 import type { Slips, VoteView } from '../src/api/types'
 import { useEntering } from '../src/desk/decisions/papers/slipEntry'
-import { erase, factsOf } from '../src/storage/store'
+import { erase, localKeys } from '../src/storage/store'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
 const slips = { answer: shallowRef(null), refresh: async () => {} } as Reading<Slips>
 const ruling = { number: 7, typed: '2', choice: ['no'], scan: new File(['scan'], '7.jpg'), resolves: true }
-const stored = (count: number) => waitFor(async () => expect(await factsOf('slip ')).toHaveLength(count))
+const stored = (count: number) => waitFor(async () => expect(await localKeys('slip ')).toHaveLength(count))
 
 /** Open the page anew: the timers of the last one have ended with it. */
 async function openPage(clerk = 'anna', steps: object[] = []) {
@@ -22,7 +22,7 @@ async function openPage(clerk = 'anna', steps: object[] = []) {
 }
 afterEach(async () => {
   vi.useRealTimers()
-  await erase([], await factsOf('slip '))
+  await erase([], await localKeys('slip '))
 })
 
 test('a ruling outlasts its window, and is sent under the same key for its own clerk', async () => {

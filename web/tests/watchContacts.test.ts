@@ -8,7 +8,7 @@ import { waitFor, waitUntil } from './waiting'
 const user = vi.hoisted(() => ({ role: '' }))
 vi.mock('../src/session/session', async original => ({
   ...(await original<object>()),
-  may: (role: string) => role === user.role,
+  hasRole: (role: string) => role === user.role,
 }))
 
 const shown = {

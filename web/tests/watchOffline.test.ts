@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import watches from '../../tests/contract/golden/registry.watches.json'
-import { keepCopy } from '../src/api/copies'
+import { saveCopy } from '../src/api/copies'
 import Watches from '../src/care/Watches.vue'
 import { mount } from './pages'
 import { fakeServer, offline } from './server'
@@ -13,7 +13,7 @@ test('without a network, the case of a watch shows its own address', async () =>
     case_id: id,
     address: { zh: `${id}室`, en: id },
   })
-  await keepCopy('/watches', { items: [watch('401'), watch('502')] })
+  await saveCopy('/watches', { items: [watch('401'), watch('502')] })
   fakeServer(offline)
   const page = document.createElement('div')
   mount(page, Watches, { of: { case_id: '401' } })

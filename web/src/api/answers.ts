@@ -1,11 +1,11 @@
 import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
 import { call, Problem, Unreachable } from './call'
-import { copyOf, dropCopy, isExpired, keepCopy, type Copy } from './copies'
+import { loadCopy, dropCopy, isExpired, saveCopy, type Copy } from './copies'
 import type { Answer, Route, Target } from './routes'
 
 export interface Reading<Value> {
   /** Show a newer answer that came by another way. */
-  take(answer: Value): void
+  set(answer: Value): void
   answer: ShallowRef<Value | null>
   /** When this answer was given; 0 before there is one. */
   at: ShallowRef<number>
@@ -42,7 +42,7 @@ interface ReadOptions<Address, Value> {
 const pause = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
 
 /** Wait until the open page shows what it was opened for. */
-export async function afterTheUrgent(): Promise<void> {
+export async function afterPageLoads(): Promise<void> {
   await nextTick()
   await Promise.race([Promise.allSettled(urgent), pause(PATIENCE_MS)])
   await pause(DRAWING_MS)
@@ -82,7 +82,7 @@ export function readAddress<Address extends string, Value>(
     at.value = copy?.at ?? 0
   }
 
-  function take(found: Value): void {
+  function set(found: Value): void {
     show(address(), { answer: found, at: Date.now() })
     problem.value = null
   }
@@ -90,14 +90,14 @@ export function readAddress<Address extends string, Value>(
   /** Show the stored copy, unless there is an answer to this question already. */
   async function fallBack(current: string, why: Error): Promise<void> {
     const isAnswered = (): boolean => withoutLimit(shown) === withoutLimit(current) && !isExpired({ at: at.value })
-    const copy = isAnswered() ? undefined : await copyOf<Value>(current)
+    const copy = isAnswered() ? undefined : await loadCopy<Value>(current)
     if (current !== address() || isAnswered() || (!copy && why === SLOW)) return
     show(current, copy)
     problem.value = why
   }
 
   async function refresh(): Promise<void> {
-    if (canWait) await afterTheUrgent()
+    if (canWait) await afterPageLoads()
     if (canWait && isLeft) return
     const current = address()
     const own = ++asked
@@ -106,8 +106,8 @@ export function readAddress<Address extends string, Value>(
       const found = await (canWait ? ask(current) : urgently(ask(current))).finally(() => clearTimeout(slow))
       if (current !== address() || own < answered) return
       answered = own
-      take(found)
-      if (!toValue(isPrivate)) await keepCopy(current, stored ? await stored(found) : found)
+      set(found)
+      if (!toValue(isPrivate)) await saveCopy(current, stored ? await stored(found) : found)
     } catch (error) {
       // What one may no longer see is not shown either.
       const isGone = error instanceof Problem && [403, 404].includes(error.status)
@@ -124,7 +124,7 @@ export function readAddress<Address extends string, Value>(
     readings.delete(refresh)
   })
   watch(address, () => void refresh(), { immediate: true })
-  return { answer, at, problem, refresh, take }
+  return { answer, at, problem, refresh, set }
 }
 
 const PAGE = 20

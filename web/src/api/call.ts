@@ -1,5 +1,5 @@
 import { shallowRef } from 'vue'
-import { learnTime } from '../time/clock'
+import { syncClock } from '../time/clock'
 import { words } from '../words/words'
 
 let caller = ''
@@ -36,6 +36,15 @@ export class Problem extends Error {
 
 /** No answer came. Nobody knows whether the request arrived: send it again with the same key. */
 export class Unreachable extends Error {}
+
+/** Return whether the server has refused a request for good, so that retrying it cannot help. */
+export function isFinal(error: unknown): error is Problem {
+  // A captive portal's page has no code: the system never saw the request.
+  if (!(error instanceof Problem) || error.code === 'unknown') return false
+  // A guest's limit lasts all day, which its sender has to be told.
+  if (error.code.startsWith('guest_')) return true
+  return error.status >= 400 && error.status < 500 && ![401, 408, 425, 429].includes(error.status)
+}
 
 export interface Options {
   method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD'
@@ -76,7 +85,7 @@ export async function send(path: string, options: Options = {}): Promise<Respons
       signal: abort.signal,
       ...(body && { body: isRaw ? body : JSON.stringify(body) }),
     })
-    learnTime(response.headers.get('Qiaotou-Time'))
+    syncClock(response.headers.get('Qiaotou-Time'))
     const reason = spokenFor && response.status === 401 ? await reasonOf(response) : null
     if (spokenFor && spokenFor === caller) {
       endReason.value ??= reason

@@ -33,19 +33,3 @@ export async function takeUnchecked<Receipt>(path: string, body: unknown, versio
     throw error
   }
 }
-
-const AT_ONCE = 6
-
-/** Do the same for many, some at a time, and return why it failed for those for which it did. */
-export async function each<Item>(items: Item[], does: (item: Item) => Promise<unknown>): Promise<Map<Item, Error>> {
-  const failed = new Map<Item, Error>()
-  const waiting = [...items]
-  const worker = async (): Promise<void> => {
-    for (let item = waiting.shift(); item !== undefined; item = waiting.shift()) {
-      const one = item
-      await does(one).catch((error: Error) => failed.set(one, error))
-    }
-  }
-  await Promise.all(Array.from({ length: AT_ONCE }, worker))
-  return failed
-}

@@ -1,8 +1,8 @@
 import { onScopeDispose, shallowRef, watch } from 'vue'
-import { explain } from './action'
+import { errorMessage } from './action'
 
 /** Ask for what is typed, after a pause. Neither the words nor the answer are in an address or stored. */
-export function searching<Answer>(typed: () => string, ask: (words: string) => Promise<Answer>, pauseMs = 0) {
+export function useSearch<Answer>(typed: () => string, ask: (words: string) => Promise<Answer>, pauseMs = 0) {
   const answer = shallowRef<Answer | null>(null)
   const fault = shallowRef('')
   let timer = 0
@@ -13,7 +13,7 @@ export function searching<Answer>(typed: () => string, ask: (words: string) => P
       const found = words ? await ask(words) : null
       if (words === typed()) [answer.value, fault.value] = [found, '']
     } catch (error) {
-      if (words === typed()) [answer.value, fault.value] = [null, explain(error)]
+      if (words === typed()) [answer.value, fault.value] = [null, errorMessage(error)]
     }
   }
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { endReason } from '../api/call'
 import { lazyPage, path } from '../router/router'
-import { account, recall, renewing } from '../session/session'
+import { account, restoreSession, renewing } from '../session/session'
 import { setElder } from '../ui/elder'
 import { isForAnybody, page } from './routes'
 
@@ -10,7 +10,7 @@ const SignIn = lazyPage(() => import('../signin/SignIn.vue'))
 const Renewal = lazyPage(() => import('../signin/Renewal.vue'))
 
 const ready = ref(false)
-void recall().finally(() => (ready.value = true))
+void restoreSession().finally(() => (ready.value = true))
 setElder(!!localStorage.elder)
 const isShown = computed(() => ready.value && !endReason.value)
 const isRenewed = computed(() => renewing.value && !isForAnybody.value)

@@ -3,15 +3,15 @@ import { watch } from 'vue'
 import { eraseExpiredCopies } from '../api/copies'
 import { setPlaceGuesser } from '../outbox/delivery'
 import { wide } from '../router/router'
-import { account, may } from '../session/session'
+import { account, hasRole } from '../session/session'
 
 /** Lets the open page load first. */
 const DOWNLOAD_DELAY_MS = 3000
 
 /** Download the day's work to the phone of field staff, whichever page they open. */
 function downloadDaysWork(): void {
-  if (may('grid_worker') || (may('department') && !wide.matches))
-    import('../phone/day').then(({ keepDay }) => keepDay(may('grid_worker'))).catch(() => {})
+  if (hasRole('grid_worker') || (hasRole('department') && !wide.matches))
+    import('../phone/day').then(({ keepDay }) => keepDay(hasRole('grid_worker'))).catch(() => {})
 }
 
 const scheduleDownload = () => setTimeout(downloadDaysWork, DOWNLOAD_DELAY_MS)

@@ -1,5 +1,5 @@
 import { computed, type Component } from 'vue'
-import { hasDesk, lazyPage, parts, wide, type Page } from '../router/router'
+import { hasDesk, lazyPage, pathSegments, wide, type Page } from '../router/router'
 
 /** The addresses of the phone; `:id` stands for one thing's id. A page's code is fetched when it is first opened. */
 const PHONE: Record<string, Page> = {
@@ -78,16 +78,16 @@ const components = new Map<Page, Component>()
 
 /** The component of the address; an unknown address is the first page. */
 export const page = computed(() => {
-  const known = parts.value.length > 2 ? `/${parts.value[1]}/:id` : `/${parts.value[1] ?? ''}`
+  const known = pathSegments.value.length > 2 ? `/${pathSegments.value[1]}/:id` : `/${pathSegments.value[1] ?? ''}`
   const name = PAGES[known] ? known : '/'
   const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
   if (!components.has(load)) components.set(load, lazyPage(load))
   return components.get(load)!
 })
 
-export const isForAnybody = computed(() => FOR_ANYBODY.includes(parts.value[1] ?? ''))
+export const isForAnybody = computed(() => FOR_ANYBODY.includes(pathSegments.value[1] ?? ''))
 
 /** Fetch the code of the phone's pages soon, where no service worker keeps it for the time without a network. */
-export function loadAll(): void {
+export function preloadPhonePages(): void {
   setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { EndedWatch } from '../api/types'
-import { moment } from '../time/format'
-import { inWords } from '../words/words'
+import { formatDateTime } from '../time/format'
+import { localized } from '../words/words'
 import { t } from './words'
 
 /** A watch that has ended lately. Staff also read why. */
@@ -11,8 +11,8 @@ defineProps<{ shown: EndedWatch }>()
 <template>
   <li class="card">
     <div>
-      <p class="soft">{{ t.watch }} · {{ t.endedOn(moment(shown.ended_at)) }}</p>
-      <p><strong>{{ inWords(shown.address) }}</strong></p>
+      <p class="soft">{{ t.watch }} · {{ t.endedOn(formatDateTime(shown.ended_at)) }}</p>
+      <p><strong>{{ localized(shown.address) }}</strong></p>
       <p>{{ shown.ending ? t.endings[shown.ending] : t.toResume }}</p>
       <p v-if="shown.reason" class="soft">{{ shown.reason }}</p>
     </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { WatchContacts, WatchView } from '../api/types'
@@ -10,7 +10,7 @@ import { t } from './words'
 const props = defineProps<{ of: WatchView; caseId?: string | null | undefined }>()
 
 const found = ref<WatchContacts>()
-const asking = attempt()
+const asking = useAction()
 const show = () =>
   asking.run(async () => {
     const body = { case_id: props.caseId ?? null }
@@ -28,7 +28,7 @@ const show = () =>
       </li>
     </ul>
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.whomToRing }}</button>
-    <p v-if="asking.fault" class="fault" role="alert">{{ asking.fault }}</p>
+    <p v-if="asking.error" class="fault" role="alert">{{ asking.error }}</p>
     <p v-else class="soft">{{ t.contactsRecorded }}</p>
   </div>
 </template>

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { read } from '../api/answers'
 import { Unreachable } from '../api/call'
-import { copyOf } from '../api/copies'
+import { loadCopy } from '../api/copies'
 import { url, type Query } from '../api/routes'
 import type { Watches } from '../api/types'
 import EndedWatch from './EndedWatch.vue'
@@ -15,7 +15,7 @@ const { answer, problem, refresh } = read(() => url('/watches', props.of ?? {}),
 // The case of a watch has no address of its own, but a grid worker's phone has stored the day's watches.
 watch(problem, async why => {
   const caseId = props.of?.case_id
-  const copy = caseId && why instanceof Unreachable && (await copyOf<Watches>('/watches'))
+  const copy = caseId && why instanceof Unreachable && (await loadCopy<Watches>('/watches'))
   if (copy) answer.value ??= { items: copy.answer.items.filter(each => each.case_id === caseId) }
 })
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import type { Addition } from './story'
 import { t } from './words'
 
@@ -11,7 +11,7 @@ defineSlots<{ default?(addition: { text: string }): unknown }>()
 <template>
   <ul v-if="added.length" class="added">
     <li v-for="each in added" :key="each.key">
-      <p class="soft">{{ each.who }} · {{ moment(each.at) }} · {{ each.question ? t.answerTo(each.question) : t.deeds.add_text }}</p>
+      <p class="soft">{{ each.who }} · {{ formatDateTime(each.at) }} · {{ each.question ? t.answerTo(each.question) : t.deeds.add_text }}</p>
       <p>{{ each.text }}</p>
       <slot :text="each.text" />
     </li>

@@ -8,11 +8,11 @@ import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../dang
 import { Letterhead } from '../district/lazyLetterhead'
 import { caseTitle } from '../district/title'
 import { hasDesk } from '../router/router'
-import { account, categories, may } from '../session/session'
+import { account, categories, hasRole } from '../session/session'
 import { awaitsRedirect } from '../steps/caseState'
 import { IS_DISPUTED } from '../steps/disputed'
 import { now } from '../time/clock'
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
 import { words } from '../words/words'
@@ -116,7 +116,7 @@ const isDanger = computed(() =>
 const isPossible = computed(() => !!props.view && isPossibleDanger(props.view))
 /** Whoever may add to a report in its reporter's name also answers for them. */
 const isAskedOfDanger = computed(
-  () => isPossible.value && (props.view!.mine || (allows(props.view!, 'add_text') && !may('dispatcher'))),
+  () => isPossible.value && (props.view!.mine || (allows(props.view!, 'add_text') && !hasRole('dispatcher'))),
 )
 const DAY_MS = 86_400_000
 const SENDS_RESCUER = ['confirm_danger', 'classify', 'correct_category']
@@ -150,21 +150,21 @@ const steered = computed(() => props.order ?? orders.value[0])
 const hasDemands = computed(
   () => steered.value?.supervision || steered.value?.parts?.some(each => each.urged_at || each.progress),
 )
-const steers = !props.order && (may('dispatcher') || may('inspector'))
+const steers = !props.order && (hasRole('dispatcher') || hasRole('inspector'))
 /** Notes and earlier cases are for the staff of the district and of the place. */
 const isAtTheCase = !props.order && !!account.value?.roles.some(role => !['department', 'hotline'].includes(role))
 /** A grid worker has no desk, but must be able to tell the centre what they found at a danger. */
 const hasNotes = computed(
-  () => props.layout !== 'pane' && isAtTheCase && (hasDesk.value || (may('grid_worker') && !!props.view?.danger)),
+  () => props.layout !== 'pane' && isAtTheCase && (hasDesk.value || (hasRole('grid_worker') && !!props.view?.danger)),
 )
 const ERASING_ROLES = ['dispatcher', 'inspector', 'clerk', 'committee', 'hotline', 'archivist'] as const
-const hasErasures = props.layout !== 'pane' && !props.order && ERASING_ROLES.some(role => may(role))
-const isCalledOut = computed(() => isDanger.value && may('grid_worker') && !props.view?.mine)
+const hasErasures = props.layout !== 'pane' && !props.order && ERASING_ROLES.some(role => hasRole(role))
+const isCalledOut = computed(() => isDanger.value && hasRole('grid_worker') && !props.view?.mine)
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
 const isAskedAbove = ref(false)
 /** The hotline withdraws a ticket in a form of its own, with words for the city. */
-const isTicket = computed(() => may('hotline') && !!props.view?.city_ticket)
+const isTicket = computed(() => hasRole('hotline') && !!props.view?.city_ticket)
 const isElsewhere = (name: string) =>
   (isAskedAbove.value && name.endsWith('_danger')) ||
   (steers && name === 'urge') ||
@@ -217,7 +217,7 @@ provide(
             <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">{{ t.copyLink }}</button>
             <button type="button" class="button plain unprinted" @click="print">{{ t.print }}</button>
           </template>
-          <DossierButton v-if="view && (may('archivist') || may('inspector'))" :of="caseId" />
+          <DossierButton v-if="view && (hasRole('archivist') || hasRole('inspector'))" :of="caseId" />
         </p>
         <h2>{{ isLong ? titleOf(text) : text }}</h2>
       </header>
@@ -228,7 +228,7 @@ provide(
           <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
           <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
-          <details v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && may('dispatcher')" class="fold">
+          <details v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')" class="fold">
             <summary>{{ t.askTheChecker }}</summary>
             <p class="soft">{{ t.askTheCheckerHow }}</p>
             <div class="stack"><LocalOffices :place="view.grid" /></div>
@@ -242,11 +242,11 @@ provide(
     <div class="whole">
       <p v-if="view?.rescue_id && !order"><a :href="`/cases/${view.rescue_id}`"><strong>{{ t.rescue }}</strong></a></p>
       <p v-if="laterDanger" role="status"><a :href="`/cases/${laterDanger.danger_id}`"><strong>{{ t.laterDanger }}</strong></a></p>
-      <DangerQuestion v-if="isAskedOfDanger" :of="caseId" :denied="!!view?.danger_denied" :for-caller="!may('resident') && !isPhone" />
+      <DangerQuestion v-if="isAskedOfDanger" :of="caseId" :denied="!!view?.danger_denied" :for-caller="!hasRole('resident') && !isPhone" />
       <Emergency v-else-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
       <AskPlace v-if="isPhone && view?.mine && isDanger && !view.danger_denied && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
-      <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
-      <DangerNotice v-if="isDanger && !isAskedOfDanger && !isAskedAbove && !view?.mine && !may('resident')" />
+      <Dangers v-if="hasRole('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
+      <DangerNotice v-if="isDanger && !isAskedOfDanger && !isAskedAbove && !view?.mine && !hasRole('resident')" />
       <p v-if="isDanger && steers && view?.lead && !view.rescue_id && !isAskedAbove" class="unprinted"><RescuerPhone :department="view.lead" :community="view.community" :name="names.department(view.lead, view.updated_at)" /></p>
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" beside-watch />
       <Emergency v-if="isCalledOut" calm :reason="t.dangerOnTheSpot" />
@@ -254,7 +254,7 @@ provide(
       <Origin v-if="!order || order.danger || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
-      <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>
+      <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, formatDateTime(view.urged_at)) }}</p>
       <Demands v-if="steered && hasDemands" :order="steered" :orders="orders" :names="names" :own="!!order" />
       <AtCentre v-if="steers" :of="caseId" :shown="!!steered?.supervision" />
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
@@ -262,7 +262,7 @@ provide(
       <p v-else class="soft">{{ t.handedOn }}</p>
       <Doubts v-if="view && (view.time_claim || (view.mine && view.score) || allows(view, 'pass_check'))" :view="view" :entries="entries" @done="recorded" />
       <template v-if="isPhone">
-        <button v-if="view && !order && may('resident')" type="button" class="button plain unprinted" @click="showOffices">{{ t.whomToRing }}</button>
+        <button v-if="view && !order && hasRole('resident')" type="button" class="button plain unprinted" @click="showOffices">{{ t.whomToRing }}</button>
         <CrewNotes v-if="order" :order="order" />
         <Parts v-if="order" :order="order" :names="names" />
         <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
@@ -274,19 +274,19 @@ provide(
         <Added v-slot="addition" :added="addedOf(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="recorded" /></Added>
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
-        <p v-else-if="view?.withheld && may('resident')" class="soft">{{ t.isOfAnother }}</p>
+        <p v-else-if="view?.withheld && hasRole('resident')" class="soft">{{ t.isOfAnother }}</p>
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures :files="files.filter(each => !isOfMerged(each, view))" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <ReadAloud v-if="isPhone && !order" :text="spoken" />
       </div>
       <template v-if="isPhone">
-        <CheckForm v-if="view && may('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />
+        <CheckForm v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
         <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
-      <Offices v-if="isPhone && view && !order && (may('resident') || isCalledOut)" ref="offices" :place="view.confidential ? '' : (view.grid ?? '')" />
+      <Offices v-if="isPhone && view && !order && (hasRole('resident') || isCalledOut)" ref="offices" :place="view.confidential ? '' : (view.grid ?? '')" />
       <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
-import { clock, date } from '../time/times'
+import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
 import { courseOf, isAlarm } from './course'
 import { t } from './words'
@@ -32,9 +32,9 @@ const lookOf = (step: number) => ({
     <li v-for="(entry, index) in course" :key="index" :class="lookOf(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
       <strong>{{ words.steps[index] }}</strong>
       <template v-if="entry">
-        <time :datetime="entry.at">{{ date(entry.at) }} {{ clock(entry.at) }}</time>
+        <time :datetime="entry.at">{{ formatDate(entry.at) }} {{ formatTime(entry.at) }}</time>
         <span>{{ who(entry) }}</span>
-        <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ date(latest.at) }}</span>
+        <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ formatDate(latest.at) }}</span>
       </template>
       <span v-else-if="view.step">{{ index === 1 && isAlarm(view) ? t.alarmLimit : t.ahead[index] }}</span>
     </li>

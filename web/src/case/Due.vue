@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { CategoryView } from '../api/types'
 import { now } from '../time/clock'
-import { clock, date, howLong, weekday } from '../time/times'
+import { formatTime, formatDate, formatDuration, formatWeekday } from '../time/format'
 import { nameOf } from '../words/words'
 import type { Span } from './course'
 import { t } from './words'
@@ -33,9 +33,9 @@ const why = computed(() => {
 <template>
   <section :class="{ late: isLate }">
     <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
-    <p class="left">{{ howLong(left) }}</p>
+    <p class="left">{{ formatDuration(left) }}</p>
     <div class="span" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
-    <p><strong>{{ t.due(date(due), weekday(due), clock(due)) }}</strong></p>
+    <p><strong>{{ t.due(formatDate(due), formatWeekday(due), formatTime(due)) }}</strong></p>
     <p class="soft">{{ why }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </section>

@@ -4,7 +4,7 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import { caseTitle } from '../district/title'
 import { stateInList } from '../steps/caseState'
-import { date } from '../time/times'
+import { formatDate } from '../time/format'
 import { t } from './words'
 
 /** What was reported here before and, for those who may know who reports, what the same person reported. */
@@ -26,7 +26,7 @@ const lists = computed(() => {
     <ul>
       <li v-for="each in cases" :key="each.case_id">
         <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
-        <span class="soft">{{ date(each.reported_at) }} · {{ stateInList(each) }}</span>
+        <span class="soft">{{ formatDate(each.reported_at) }} · {{ stateInList(each) }}</span>
       </li>
     </ul>
   </section>

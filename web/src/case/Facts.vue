@@ -4,8 +4,8 @@ import type { CaseView, OrderView } from '../api/types'
 import { mapLink } from '../map/link'
 import OnMap from '../map/OnMap.vue'
 import { wide } from '../router/router'
-import { may } from '../session/session'
-import { moment } from '../time/format'
+import { hasRole } from '../session/session'
+import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 import { earlierCityDeadline } from './cityDeadline'
 import type { Names } from './names'
@@ -17,20 +17,21 @@ const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; 
 /** A report that has waited on a phone for longer also says when it was made. */
 const NOTABLE_WAIT_MS = 300_000
 
-const cityDue = computed(() => props.view && !may('resident') && earlierCityDeadline(props.view))
+const cityDue = computed(() => props.view && !hasRole('resident') && earlierCityDeadline(props.view))
 const facts = computed(() => {
   const { view, about, names } = props
   const at = 'reported_at' in about ? about.reported_at : about.offered_at
   const waited = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
   const ticket = view?.city_ticket
   const changes = (ticket?.changes ?? []).map(each =>
-    t.cityDeadlineChanged(moment(each.at), each.was_due_at && moment(each.was_due_at)),
+    t.cityDeadlineChanged(formatDateTime(each.at), each.was_due_at && formatDateTime(each.was_due_at)),
   )
-  const made = waited && t.madeAt(moment(view.occurred_at))
+  const made = waited && t.madeAt(formatDateTime(view.occurred_at))
   // Whoever chooses to be anonymous gets a confidential report; other callers just left no number.
   const nameless = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
-  const how = view && [moment(at), t.channels[view.channel], made, nameless]
-  const address = view?.address === null && (may('inspector') || may('archivist')) ? t.addressWithheld : view?.address
+  const how = view && [formatDateTime(at), t.channels[view.channel], made, nameless]
+  const address =
+    view?.address === null && (hasRole('inspector') || hasRole('archivist')) ? t.addressWithheld : view?.address
   return [
     [words.where, [names.place(about.grid, at), address].filter(Boolean).join(' ')],
     [words.category, about.category && names.category(about.category, at)],
@@ -44,7 +45,7 @@ const facts = computed(() => {
           ticket.number,
           ...(ticket.former_numbers ?? []).map(t.formerTicket),
           ticket.urgency && t.cityUrgency(ticket.urgency),
-          ticket.due_at && words.dueBy(moment(ticket.due_at)),
+          ticket.due_at && words.dueBy(formatDateTime(ticket.due_at)),
           ...changes,
         ]
           .filter(Boolean)
@@ -56,7 +57,7 @@ const facts = computed(() => {
 
 <template>
   <section>
-    <p v-if="cityDue" class="fault">{{ t.cityDueFirst(moment(cityDue)) }}</p>
+    <p v-if="cityDue" class="fault">{{ t.cityDueFirst(formatDateTime(cityDue)) }}</p>
     <dl>
       <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
     </dl>

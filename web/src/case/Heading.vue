@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import Loop from '../ui/Loop.vue'
 import { words } from '../words/words'
 import { isAlarm } from './course'
@@ -25,7 +25,7 @@ const pending = computed(() =>
     <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
       <h1>{{ isAlarmed ? words.dangerReported : state }}</h1>
-      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : t.stepDue(moment(due)) }}</p>
+      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : t.stepDue(formatDateTime(due)) }}</p>
     </div>
   </header>
   <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>

@@ -2,8 +2,8 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
 import { caseTitle } from '../district/title'
-import { may } from '../session/session'
-import { moment } from '../time/format'
+import { hasRole } from '../session/session'
+import { formatDateTime } from '../time/format'
 import { findMerged, isUnlike } from './centre/merged'
 import { t } from './centre/words'
 import type { Names } from './names'
@@ -33,14 +33,14 @@ watch(
   (now, before) => now < before && !shown.value.length && (wanted.value = ''),
 )
 
-const canSelect = computed(() => may('dispatcher') && listed.value.length > 1)
+const canSelect = computed(() => hasRole('dispatcher') && listed.value.length > 1)
 const ticked = ref<string[]>([])
 const selected = computed(() => listed.value.filter(each => ticked.value.includes(each.case_id)))
 const untick = (ids: string[]) => (ticked.value = ticked.value.filter(id => !ids.includes(id)))
 
 function noteOf({ number, grid, address, reported_at: at, master_id: master }: MergedReport): string {
   const through = listed.value.find(each => each.case_id === master)
-  const parts = [number, props.names.place(grid, at), address, moment(at), through && t.through(through.number)]
+  const parts = [number, props.names.place(grid, at), address, formatDateTime(at), through && t.through(through.number)]
   return parts.filter(Boolean).join(' · ')
 }
 </script>
@@ -61,12 +61,12 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
       <li v-for="each in shown" :key="each.case_id">
         <input v-if="canSelect" v-model="ticked" class="unprinted" type="checkbox" :value="each.case_id" :aria-label="t.select(each.number)">
         <div class="report">
-          <p v-if="may('department')">{{ caseTitle(each.excerpt, each.category) }}</p>
+          <p v-if="hasRole('department')">{{ caseTitle(each.excerpt, each.category) }}</p>
           <a v-else :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
           <p class="soft">{{ noteOf(each) }} <b v-if="isUnlike(view, each)">{{ t.unlike }}</b></p>
         </div>
         <Unmerge v-if="undoing === each.case_id" :of="each.case_id" class="undo" @close="undoing = ''" />
-        <button v-else-if="may('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
+        <button v-else-if="hasRole('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
       </li>
     </ul>
     <Pictures v-if="!isLong || isOpen" :files="files" />

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { read } from '../api/answers'
 import { api } from '../api/client'
 import { AddNoteLimits } from '../api/lengths'
@@ -8,7 +8,7 @@ import { url } from '../api/routes'
 import { draft } from '../forms/draft'
 import PickField from '../steps/PickField.vue'
 import Replies from '../steps/Replies.vue'
-import { clock, date } from '../time/times'
+import { formatTime, formatDate } from '../time/format'
 import { t } from './words'
 
 /** 内部备注: what the staff of a case write for each other. With a colleague's name, the case is handed over. */
@@ -18,7 +18,7 @@ const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.of }))
 const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.of })).answer
 const form = draft(`note ${props.of}`, { text: '', to: [] as string[] }, [])
 const note = form.fields
-const sending = attempt()
+const sending = useAction()
 
 const items = computed(() => notes.answer.value?.items ?? [])
 const people = computed(() =>
@@ -31,7 +31,7 @@ const people = computed(() =>
 
 async function add() {
   const text = note.value.text.trim()
-  if (!text) return void (sending.fault = t.writeFirst)
+  if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
     await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), {
       key: form.key(),
@@ -49,16 +49,16 @@ async function add() {
     <p class="soft">{{ t.notesHow }}</p>
     <ul>
       <li v-for="each in items" :key="each.note_id">
-        <p class="soft">{{ each.by_name ?? t.left }} · {{ date(each.at) }} {{ clock(each.at) }}<strong v-if="each.to">{{ t.handedTo(each.to_name ?? t.left) }}</strong></p>
+        <p class="soft">{{ each.by_name ?? t.left }} · {{ formatDate(each.at) }} {{ formatTime(each.at) }}<strong v-if="each.to">{{ t.handedTo(each.to_name ?? t.left) }}</strong></p>
         <p class="text">{{ each.text }}</p>
       </li>
     </ul>
     <form novalidate @submit.prevent="add">
       <div class="field">
         <label for="note">{{ t.newNote }}</label>
-        <textarea id="note" v-model="note.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.fault" aria-describedby="note-fault" />
+        <textarea id="note" v-model="note.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.error" aria-describedby="note-fault" />
       </div>
-      <p id="note-fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p id="note-fault" class="fault" role="alert">{{ sending.error }}</p>
       <div class="ends">
         <Replies v-model="note.text" />
         <label for="to">{{ t.handTo }}</label>

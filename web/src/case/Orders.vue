@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { allows } from '../api/steps'
 import type { DeadlineView, OrderView } from '../api/types'
 import Actions from '../steps/Actions.vue'
-import { clock, date } from '../time/times'
+import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
 import CallReporter from './handling/CallReporter.vue'
 import type { Names } from './names'
@@ -44,7 +44,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
       <header>
         <h3>{{ names.department(order.department, order.offered_at) }}</h3>
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
-        <span class="soft">{{ roundOf(order) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
+        <span class="soft">{{ roundOf(order) }} · {{ formatDate(order.offered_at) }} {{ formatTime(order.offered_at) }}</span>
       </header>
       <Parts v-if="order !== atHand" :order="order" :names="names" />
       <CallReporter :order="order" :anonymous="anonymous" />
@@ -52,9 +52,9 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
         <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>
           <tr v-for="(each, index) in deadlines.get(order.order_id)" :key="index">
-            <th scope="row">{{ date(each.due_at) }} {{ clock(each.due_at) }}</th>
+            <th scope="row">{{ formatDate(each.due_at) }} {{ formatTime(each.due_at) }}</th>
             <td>{{ reasonOf(each) }}<template v-if="hasParts(order)"> · {{ names.department(each.party, each.recorded_at) }}</template></td>
-            <td class="soft">{{ each.provisional ? t.provisionalShort : t.granted(date(each.recorded_at)) }}</td>
+            <td class="soft">{{ each.provisional ? t.provisionalShort : t.granted(formatDate(each.recorded_at)) }}</td>
           </tr>
         </tbody>
       </table>

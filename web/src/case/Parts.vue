@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/steps'
 import type { OrderView } from '../api/types'
 import { isPast } from '../time/clock'
-import { dayOf } from '../time/format'
+import { formatFullDate } from '../time/format'
 import type { Names } from './names'
 import { t } from './words'
 
@@ -18,8 +18,10 @@ const isCoHandler = computed(() => !!parts.value.length && parts.value.every(({ 
 const waitsFor = computed(() => {
   const { asked, state, review_on: review } = props.order
   if (asked)
-    return asked.kind === 'extension' ? t.asks.extension(asked.days!) : t.asks.suspension(dayOf(asked.review_on!))
-  if (review) return t.suspendedUntil(dayOf(review))
+    return asked.kind === 'extension'
+      ? t.asks.extension(asked.days!)
+      : t.asks.suspension(formatFullDate(asked.review_on!))
+  if (review) return t.suspendedUntil(formatFullDate(review))
   if (isCoHandler.value) return state === 'offered' ? t.leadSignsFirst : ''
   const areOpen = parts.value.some(each => each.part !== 'lead' && each.state === 'open')
   return state === 'signed' && areOpen ? t.partsFirst : ''

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import { date } from '../time/times'
+import { formatDate } from '../time/format'
 import AfterSealing from './erasure/AfterSealing.vue'
 import { t } from './words'
 
@@ -28,7 +28,7 @@ watch(seal, async found => {
 <template>
   <section v-if="seal">
     <h2>{{ t.seal }}</h2>
-    <p>{{ t.sealed(date(seal.sealed_at), seal.commitments.length) }}</p>
+    <p>{{ t.sealed(formatDate(seal.sealed_at), seal.commitments.length) }}</p>
     <p><code>{{ seal.seal }}</code></p>
     <p v-if="holds !== null" :class="holds ? 'right' : 'fault'" role="status">{{ holds ? t.sealHolds : t.sealDiffers }}</p>
     <AfterSealing :seal="seal" />

@@ -5,10 +5,10 @@ import { NearbyCasesQueryLimits } from '../api/lengths'
 import { url } from '../api/routes'
 import type { NearbyCase, Point } from '../api/types'
 import { caseTitle } from '../district/title'
-import { keep } from '../outbox/outbox'
-import { go } from '../router/router'
-import { may, places } from '../session/session'
-import { since } from '../time/format'
+import { enqueue } from '../outbox/outbox'
+import { navigate } from '../router/router'
+import { hasRole, places } from '../session/session'
+import { formatRelative } from '../time/format'
 import { nameOf, words } from '../words/words'
 
 /** What others have reported near by: joining it is quicker, and shows how many it concerns. */
@@ -18,7 +18,7 @@ const PAUSE_MS = 800
 const MOST = 3
 const found = ref<NearbyCase[]>([])
 /** Whoever reports for a caller has nothing to follow. */
-const canJoin = may('resident') || may('grid_worker')
+const canJoin = hasRole('resident') || hasRole('grid_worker')
 
 let timer = 0
 watch(
@@ -48,7 +48,7 @@ const whereOf = ({ grid, distance_m: metres }: NearbyCase): string =>
   metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
 
 async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
-  await keep({
+  await enqueue({
     kind: 'support',
     path: url('/cases/{case_id}/support', { case_id: caseId }),
     title: caseTitle(excerpt, category),
@@ -56,7 +56,7 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
     caseId,
   })
   emit('joined')
-  go('/records')
+  navigate('/records')
 }
 </script>
 
@@ -68,7 +68,7 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
         <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48">
         <div>
           <p>{{ caseTitle(each.excerpt, each.category) }}</p>
-          <p class="soft">{{ [whereOf(each), since(Date.parse(each.reported_at)), words.supporters(each.supporters + 1)].filter(Boolean).join(' · ') }}</p>
+          <p class="soft">{{ [whereOf(each), formatRelative(Date.parse(each.reported_at)), words.supporters(each.supporters + 1)].filter(Boolean).join(' · ') }}</p>
           <p class="soft">{{ words.states[each.state ?? ''] }}</p>
         </div>
         <button v-if="canJoin" type="button" class="button" @click="join(each)">{{ words.join }}</button>

@@ -2,7 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/steps'
 import type { CaseView } from '../api/types'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import { t as forms } from '../steps/words'
 import { words } from '../words/words'
 import { addedSinceResult, correctionsOfResult, decisiveOf, scoreOf, type Line } from './story'
@@ -29,7 +29,9 @@ const ending = computed(() => {
 const TicketEnding = defineAsyncComponent(() => import('./tickets/Ending.vue'))
 const lacksPhone = computed(() => {
   const { view } = props
-  return view.anonymous && !view.confidential && !may('dispatcher') && !ending.value.length && allows(view, 'add_text')
+  return (
+    view.anonymous && !view.confidential && !hasRole('dispatcher') && !ending.value.length && allows(view, 'add_text')
+  )
 })
 const CallToAsk = defineAsyncComponent(() => import('./centre/CallToAsk.vue'))
 const isAsked = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
@@ -64,7 +66,7 @@ const whoReads = computed(() => {
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
-  <TicketEnding v-if="view.city_ticket && may('hotline')" :view="view" />
+  <TicketEnding v-if="view.city_ticket && hasRole('hotline')" :view="view" />
   <p v-if="lacksPhone" class="standing unprinted">{{ t.phoneLater }}</p>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
   <CallToAsk v-if="isAsked && !ending.length" :view="view" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import type { Line } from './story'
 import StoryDetails from './StoryDetails.vue'
 import { t } from './words'
@@ -13,7 +13,7 @@ defineProps<{ lines: Line[] }>()
     <h2>{{ t.story }}</h2>
     <ol>
       <li v-for="line in lines" :key="line.key" :class="{ unused: line.isUnused }">
-        <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ moment(line.at) }}</time></p>
+        <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ formatDateTime(line.at) }}</time></p>
         <StoryDetails :line="line" />
       </li>
     </ol>

@@ -1,7 +1,7 @@
 import { read } from '../api/answers'
 import type { DepartmentView } from '../api/types'
+import { nameAt } from '../district/history'
 import { categories, places } from '../session/session'
-import { nameAt } from '../words/words'
 
 /** Returns the name that a code had at a moment; a code that nobody knows stays as it is. */
 type NameAt = (code: string, at: string) => string

@@ -1,7 +1,7 @@
 import type { OrderView, TimelineEntry } from '../api/types'
 import { inOneLanguage } from '../district/title'
 import { t as forms } from '../steps/words'
-import { dayOf, moment } from '../time/format'
+import { formatFullDate, formatDateTime } from '../time/format'
 import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
 import type { Names } from './names'
@@ -51,21 +51,21 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   window_code: () => t.facts.windowCode,
   contact_channel: (code, { detail }, names) =>
     code === 'no_answer'
-      ? t.facts.notReached((names.moment ?? moment)(detail.contact_at!))
-      : t.facts.contacted(choice('contact', code), (names.moment ?? moment)(detail.contact_at!)),
+      ? t.facts.notReached((names.moment ?? formatDateTime)(detail.contact_at!))
+      : t.facts.contacted(choice('contact', code), (names.moment ?? formatDateTime)(detail.contact_at!)),
   in_danger: value => (value === 'true' ? t.facts.inDanger : t.facts.notInDanger),
   after_min: minutes => t.facts.unsignedFor(minutes),
   accused_role: role => t.roles[role] ?? role,
   accused_department: (code, { at }, names) => names.department(code, at),
   was_score: score => t.facts.wasScore(score),
   photo_reused: () => t.facts.photoReused,
-  claimed_at: (at, _, names) => t.facts.claimed((names.moment ?? moment)(at)),
+  claimed_at: (at, _, names) => t.facts.claimed((names.moment ?? formatDateTime)(at)),
   accepted: value => (value === 'true' ? t.facts.timeAccepted : t.facts.timeRejected),
   removed: () => t.facts.fileRemoved,
   days: days => t.facts.days(days),
-  due_at: (at, _, names) => words.dueBy((names.moment ?? moment)(at)),
-  due_on: day => words.dueBy(dayOf(day)),
-  review_on: day => t.facts.review(dayOf(day)),
+  due_at: (at, _, names) => words.dueBy((names.moment ?? formatDateTime)(at)),
+  due_on: day => words.dueBy(formatFullDate(day)),
+  review_on: day => t.facts.review(formatFullDate(day)),
 }
 
 /** Return a score with its own name, so that a low one never reads as praise. */

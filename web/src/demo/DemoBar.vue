@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { signedOut } from '../api/call'
 import type { DemoLogin } from '../api/types'
-import { go, path } from '../router/router'
+import { navigate, path } from '../router/router'
 import { account } from '../session/session'
 import { begin, leave, resume, stageOfLastReport, tour } from './progress'
 import RoleList from './RoleList.vue'
@@ -17,7 +17,7 @@ import { t } from './words'
 const DISPLAYS = ['/cockpit/wall', '/desk/floor']
 
 const people = shallowRef<DemoLogin[] | null>(null)
-const switching = attempt()
+const switching = useAction()
 const toggleRoles = () => switching.run(async () => (people.value = people.value ? null : await offeredLogins()))
 /** Of these there are many. If the visitor's own report waits for one of them, that one is meant. */
 const OF_UNITS = ['grid_worker', 'department', 'clerk']
@@ -28,7 +28,9 @@ const choose = ({ login, role }: DemoLogin) =>
   })
 const open = (stage: Stage) =>
   switching.run(() =>
-    isActor(account.value, stage) && !signedOut.value ? go(stage.address) : switchTo(loginOf(stage), stage.address),
+    isActor(account.value, stage) && !signedOut.value
+      ? navigate(stage.address)
+      : switchTo(loginOf(stage), stage.address),
   )
 
 function start() {
@@ -53,7 +55,7 @@ function start() {
       <button type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
     </div>
     <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
-    <p v-if="switching.fault" class="fault" role="alert">{{ switching.fault }}</p>
+    <p v-if="switching.error" class="fault" role="alert">{{ switching.error }}</p>
   </aside>
 </template>
 

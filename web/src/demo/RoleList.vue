@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { DemoLogin } from '../api/types'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import { words } from '../words/words'
 import { t } from './words'
 
@@ -12,7 +12,7 @@ const emit = defineEmits<{ chosen: [person: DemoLogin] }>()
 <template>
   <ul>
     <li v-for="person in people" :key="person.login">
-      <button type="button" class="button" :disabled="busy" :aria-current="may(person.role)" @click="emit('chosen', person)">
+      <button type="button" class="button" :disabled="busy" :aria-current="hasRole(person.role)" @click="emit('chosen', person)">
         {{ words.roles[person.role] }}<small class="soft">{{ t.duties[person.role] }}</small>
       </button>
     </li>

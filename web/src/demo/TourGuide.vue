@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, watch } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { signedOut } from '../api/call'
 import { path } from '../router/router'
 import { account } from '../session/session'
@@ -23,7 +23,7 @@ const instruction = computed(() => t.instructions[task.value])
 const isUnreadable = ref(false)
 const lacksForm = ref(false)
 
-const reading = attempt()
+const reading = useAction()
 function refresh() {
   if (document.hidden || task.value === 'done') return
   void reading.run(

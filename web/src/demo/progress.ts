@@ -3,7 +3,7 @@ import { Problem, problemOf } from '../api/call'
 import { url } from '../api/routes'
 import type { CaseView, OrderView, SessionOpened } from '../api/types'
 import { entries } from '../outbox/outbox'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import { demoPassword } from './roles'
 import { FIRST_STAGE, stageOf, type Stage } from './stage'
 
@@ -101,7 +101,7 @@ watch(
   entries,
   all => {
     const current = tour.value
-    if (!current || current.report || !may('resident')) return
+    if (!current || current.report || !hasRole('resident')) return
     const sent = all.find(({ kind, keptAt, caseId }) => kind === 'report' && keptAt >= current.begunAt && caseId)
     if (!sent) return
     save({ ...current, report: { case_id: sent.caseId!, number: sent.number ?? '' } })

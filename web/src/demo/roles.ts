@@ -1,8 +1,8 @@
 import { api } from '../api/client'
 import type { DemoLogin } from '../api/types'
-import { send } from '../outbox/outbox'
+import { flushOutbox } from '../outbox/outbox'
 import { deviceName } from '../session/device'
-import { leaveAccount, may } from '../session/session'
+import { leaveAccount, hasRole } from '../session/session'
 
 const PAUSE_MS = 100
 const MOST_PAUSES = 50
@@ -14,8 +14,8 @@ export const demoPassword = async (): Promise<string> => (await offeredLogins())
 
 /** Send what would otherwise wait on this device until its author is back. */
 async function sendPending(): Promise<void> {
-  await send()
-  if (!may('dispatcher')) return
+  await flushOutbox()
+  if (!hasRole('dispatcher')) return
   const decisions = await import('../case/centre/triageDecisions')
   for (let pauses = 0; decisions.waiting.size && pauses < MOST_PAUSES; pauses++) {
     decisions.send(true)
@@ -27,7 +27,7 @@ async function sendPending(): Promise<void> {
 export async function switchTo(login: string, address = '/'): Promise<void> {
   const [password] = await Promise.all([demoPassword(), sendPending()])
   // A department answers by itself only while none of its officers is signed in.
-  if (may('department')) await api.delete('/sessions/current').catch(() => {})
+  if (hasRole('department')) await api.delete('/sessions/current').catch(() => {})
   const { account } = await api.post('/sessions', { body: { login, password, device: deviceName() } })
   await leaveAccount(account)
   // A new page drops what the last role has in memory.

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
-import { go, path } from '../router/router'
-import { account, may } from '../session/session'
+import { navigate, path } from '../router/router'
+import { account, hasRole } from '../session/session'
 import SessionEnded from '../session/SessionEnded.vue'
 import Sheet from '../ui/Sheet.vue'
 import './desk.css'
@@ -39,7 +39,11 @@ const waitingUnderMore = () => more.reduce((all, { name }) => all + (countOf(nam
 const helping = ref(false)
 useKeys(
   [
-    { keys: ['/'], name: () => t.desks.search, does: () => go(may('hotline') ? '/desk/search' : '/desk/cases') },
+    {
+      keys: ['/'],
+      name: () => t.desks.search,
+      does: () => navigate(hasRole('hotline') ? '/desk/search' : '/desk/cases'),
+    },
     { keys: ['?'], name: () => t.help, does: () => (helping.value = true) },
   ],
   true,
@@ -61,7 +65,7 @@ onUnmounted(() => {
 })
 
 // What was decided just before a page was left must not wait until the triage desk is opened again.
-if (may('dispatcher')) void import('../case/centre/triageDecisions').then(({ resume }) => resume())
+if (hasRole('dispatcher')) void import('../case/centre/triageDecisions').then(({ resume }) => resume())
 </script>
 
 <template>
@@ -85,7 +89,7 @@ if (may('dispatcher')) void import('../case/centre/triageDecisions').then(({ res
     <div>
       <SessionEnded />
       <Restored />
-      <PendingDangers v-if="may('dispatcher')" />
+      <PendingDangers v-if="hasRole('dispatcher')" />
     </div>
     <main>
       <h1 class="unseen">{{ title }}</h1>

@@ -1,5 +1,5 @@
 import type { Component } from 'vue'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import type { t } from './frame/words'
 
 /** A page with a tab of its own. Without `page`, the tab leaves the desk for a page of the phone. */
@@ -142,12 +142,12 @@ const DESKS: readonly Desk[] = [
     name: 'search',
     to: '/desk/search',
     roles: ['hotline'],
-    page: () => (may('hotline') ? import('./search/FindCalls.vue') : import('./cases/Moved.vue')),
+    page: () => (hasRole('hotline') ? import('./search/FindCalls.vue') : import('./cases/Moved.vue')),
   },
   { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/Moved.vue') },
 ]
 
-export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(may))
+export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
 
 /** Return the page of an address; somebody else's desk opens too, and says that they may not see it. */
 export const pageAt = (address: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === address)?.page

@@ -2,10 +2,10 @@ import { onScopeDispose, ref, toRaw, watch, type Ref } from 'vue'
 import { callerId } from '../api/call'
 import { uuid } from '../lib/uuid'
 import { releaseIfUnchanged } from '../outbox/outbox'
-import type { Shot } from '../storage/store'
-import { fact, learn, learnFiles, type Form } from '../storage/store'
+import type { MediaFile } from '../storage/store'
+import { loadLocal, saveLocal, saveDraftFiles, type FormSnapshot } from '../storage/store'
 
-type Shots = Record<string, Shot[]>
+type Shots = Record<string, MediaFile[]>
 
 /** An unfinished form. */
 export interface Draft<Fields> {
@@ -16,7 +16,7 @@ export interface Draft<Fields> {
   /** Take a new key, also for after a reload: the system remembers what it has refused under the old one. */
   renewKey: () => void
   /** Return it as it stands. */
-  form: () => Form
+  form: () => FormSnapshot
   /** Begin anew: it has been kept, or is not needed. */
   clear: () => void
 }
@@ -49,7 +49,7 @@ function keepInTab(name: string, text: string): void {
 async function save(name: string, stored?: StoredDraft<unknown>): Promise<void> {
   const text = JSON.stringify(stored ?? null)
   keepInTab(name, text)
-  await learn(name, stored)
+  await saveLocal(name, stored)
   if (sessionStorage.getItem(name) === text) sessionStorage.removeItem(name)
 }
 
@@ -88,8 +88,8 @@ export function draft<Fields extends object>(
     if (anew) await save(`draft ${name}`)
     else if (unwritten) await save(`draft ${name}`, JSON.parse(unwritten) ?? undefined)
     const [stored, taken] = await Promise.all([
-      fact<StoredDraft<Fields>>(`draft ${name}`),
-      fact<Shots>(`files ${name}`),
+      loadLocal<StoredDraft<Fields>>(`draft ${name}`),
+      loadLocal<Shots>(`files ${name}`),
     ])
     if (isLeft) return
     if (stored) [key, last] = [stored.key, JSON.stringify(stored.said)]
@@ -116,12 +116,12 @@ export function draft<Fields extends object>(
     const taken = Object.values(shots.value).flat().map(toRaw)
     const added = taken.flatMap(({ key, bytes }) => (bytes ? [{ key, bytes }] : []))
     write()
-    await learnFiles(name, withoutBytes(shots.value), added)
+    await saveDraftFiles(name, withoutBytes(shots.value), added)
     // They are on the disk now, and a video is as large as all else on a small phone.
     for (const shot of taken) shot.bytes = null
   }
 
-  const form = (): Form => ({
+  const form = (): FormSnapshot => ({
     // A form that was begun before signing in belongs to whoever sends it.
     name: name.startsWith(' ') ? callerId() + name : name,
     address: location.pathname + location.hash,
@@ -154,7 +154,7 @@ export function draft<Fields extends object>(
       shots.value = noShots()
       sessionStorage.removeItem(early)
       void save(`draft ${name}`)
-      void learnFiles(name, noShots(), [])
+      void saveDraftFiles(name, noShots(), [])
     },
   }
 }
@@ -168,10 +168,10 @@ const withoutBytes = (shots: Shots): Shots =>
  * Fill in the form that something was made with again, unless a correction has been begun: what is kept then is sent in
  * its place. Return the state for the history entry of the form's page.
  */
-export async function reopen({ name, said: fields, shots }: Form, key: string): Promise<object> {
-  if ((await fact<StoredDraft<object>>(`draft ${name}`))?.key !== key) {
-    await learn(`draft ${name}`, { key, said: fields })
-    await learnFiles(name, shots, [])
+export async function reopen({ name, said: fields, shots }: FormSnapshot, key: string): Promise<object> {
+  if ((await loadLocal<StoredDraft<object>>(`draft ${name}`))?.key !== key) {
+    await saveLocal(`draft ${name}`, { key, said: fields })
+    await saveDraftFiles(name, shots, [])
   }
   return { draft: name, key }
 }

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { type Shot } from '../storage/store'
+import { type MediaFile } from '../storage/store'
 import { words } from '../words/words'
 import { prepare } from './photo'
 
 /** The camera, and what has been taken with it. */
 const props = defineProps<{ label?: string; video?: boolean; compact?: boolean }>()
-const shots = defineModel<Shot[]>({ required: true })
+const shots = defineModel<MediaFile[]>({ required: true })
 
 const MOST = 6
 const preparing = ref(false)

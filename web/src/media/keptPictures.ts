@@ -1,6 +1,6 @@
 /** Reduced pictures of the day's checks and orders. They are stored like answers, and so expire and are erased with them. */
 import { callerId } from '../api/call'
-import { ageOf, copiesAt, copyOf, dropCopy, keepCopy } from '../api/copies'
+import { ageOf, copiesAt, loadCopy, dropCopy, saveCopy } from '../api/copies'
 import type { EvidenceFile } from '../api/types'
 import { reduce } from './photo'
 
@@ -22,15 +22,15 @@ export function worthKeeping(files: EvidenceFile[]): EvidenceFile[] {
 
 /** Return a kept picture as a data address. */
 export const keptPicture = async (file: EvidenceFile): Promise<string | undefined> =>
-  (await copyOf<string>(nameOf(file)))?.answer
+  (await loadCopy<string>(nameOf(file)))?.answer
 
 /** Keep a picture, or prolong the one that is there. One that cannot be fetched is left for the next time. */
 export async function keepPicture(file: EvidenceFile): Promise<void> {
   const owner = callerId()
-  const copy = await copyOf<string>(nameOf(file))
+  const copy = await loadCopy<string>(nameOf(file))
   if (copy && ageOf(copy) < RENEWED_AFTER_MS) return
   const picture = copy?.answer ?? (await reduce(file.url!, LONGER_SIDE).catch(() => null))
-  if (picture && owner === callerId()) await keepCopy(nameOf(file), picture)
+  if (picture && owner === callerId()) await saveCopy(nameOf(file), picture)
 }
 
 /** Delete all kept pictures but these. */

@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 import { uuid } from '../lib/uuid'
-import type { Shot } from '../storage/store'
+import type { MediaFile } from '../storage/store'
 
 /** Others are shown nothing larger, so nothing larger need cross a weak network. */
 const LONGER_SIDE = 1600
@@ -11,11 +11,11 @@ const PREVIEW_SIDE = 160
 const PATIENCE_MS = 30_000
 
 /** The number of files that are being made ready. A form that is sent meanwhile would leave them out. */
-export const unready = shallowRef(0)
+export const filesInProgress = shallowRef(0)
 
 /** Make a file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
-export async function prepare(file: File, takesPdf = false): Promise<Shot | string> {
-  unready.value++
+export async function prepare(file: File, takesPdf = false): Promise<MediaFile | string> {
+  filesInProgress.value++
   try {
     const shot = await (file.type.startsWith('video/') ? film(file) : shrink(file))
     if (shot.preview) return shot
@@ -23,12 +23,12 @@ export async function prepare(file: File, takesPdf = false): Promise<Shot | stri
     const check = await import('./wrongFile/wrongFile').catch(() => null)
     return (await check?.refusalOf(file, takesPdf)) || shot
   } finally {
-    unready.value--
+    filesInProgress.value--
   }
 }
 
 /** Make a photo small, and leave in it where and when it was taken. */
-async function shrink(file: File): Promise<Shot> {
+async function shrink(file: File): Promise<MediaFile> {
   const address = URL.createObjectURL(file)
   try {
     const picture = new Image()
@@ -67,7 +67,7 @@ export async function reduce(address: string, longerSide: number): Promise<strin
 const longerSideOf = (width: number, height: number): number =>
   Math.min(LONGEST_SIDE, Math.max(LONGER_SIDE, (SHORTER_SIDE * Math.max(width, height)) / Math.min(width, height)))
 
-async function film(file: File): Promise<Shot> {
+async function film(file: File): Promise<MediaFile> {
   const bytes = await file.arrayBuffer()
   return { key: uuid(), type: file.type, size: file.size, bytes, preview: await firstPictureOf(file).catch(() => '') }
 }

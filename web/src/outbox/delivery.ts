@@ -1,4 +1,4 @@
-import { call, Problem } from '../api/call'
+import { call, isFinal, Problem } from '../api/call'
 import { api, getResponse } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
@@ -29,8 +29,8 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
     if (entry?.state !== 'waiting' || !entry.sent) return
     const version = { path: await pathOf(entry), body: entry.sent! }
     // A device that knows that it has no network sends nothing.
-    if (navigator.onLine) await store.amend(key, kept => ({ unanswered: including(kept.unanswered, version) }))
-    await store.settle(arrived(entry, await send(entry, version)))
+    if (navigator.onLine) await store.updateEntry(key, kept => ({ unanswered: including(kept.unanswered, version) }))
+    await store.markArrived(arrived(entry, await send(entry, version)))
   } catch (error) {
     if (!isFinal(error)) throw error
     const { code, message: title, detail } = error
@@ -38,7 +38,12 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
     if (code === 'place_unclear' && (await guessPlace(key))) return deliver({ key })
     if (code === 'key_reused' && (await settleEarlierVersion(key))) return
-    await store.amend(key, () => ({ state: 'refused', sent: null, unanswered: [], problem: { code, title, detail } }))
+    await store.updateEntry(key, () => ({
+      state: 'refused',
+      sent: null,
+      unanswered: [],
+      problem: { code, title, detail },
+    }))
   }
 }
 
@@ -105,7 +110,7 @@ async function settleEarlierVersion(key: string): Promise<boolean> {
       problem,
       form,
     }
-    await store.keep([{ ...arrived(entry!, receipt), attachments: [] }, changed], [], undefined)
+    await store.saveEntries([{ ...arrived(entry!, receipt), attachments: [] }, changed], [], undefined)
     return true
   }
   return false
@@ -123,7 +128,7 @@ async function guessPlace(key: string): Promise<boolean> {
   const place = body && !body.grid && (await placeGuesser?.(body))
   if (!place) return false
   // Its owner may have chosen a place meanwhile.
-  await store.amend(key, kept =>
+  await store.updateEntry(key, kept =>
     kept.sent && !kept.body.grid
       ? { body: { ...kept.body, ...place }, requestKey: uuid(), sent: null, unanswered: [] }
       : {},
@@ -132,7 +137,7 @@ async function guessPlace(key: string): Promise<boolean> {
 }
 
 async function sendFilesAgain(key: string): Promise<void> {
-  const entry = await store.amend(key, ({ attachments }) => ({
+  const entry = await store.updateEntry(key, ({ attachments }) => ({
     attachments: attachments.map(each => ({ ...each, mediaId: null })),
     sent: null,
   }))
@@ -146,14 +151,14 @@ async function prepare(key: string): Promise<Entry | undefined> {
     const attachment = entry!.attachments.find(each => each.key === file)
     if (mediaId || !attachment || entry!.state !== 'waiting') continue
     const sent = await upload(attachment)
-    entry = await store.amend(key, ({ attachments }) => ({
+    entry = await store.updateEntry(key, ({ attachments }) => ({
       attachments: attachments.map(each => (each.key === file ? { ...each, mediaId: sent } : each)),
     }))
     if (!entry) return undefined
   }
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
-  return store.amend(key, kept => (isReady(kept) ? { sent: kept.sent ?? bodyOf(kept) } : {}))
+  return store.updateEntry(key, kept => (isReady(kept) ? { sent: kept.sent ?? bodyOf(kept) } : {}))
 }
 
 /** It may have been held back, or been given other files, while its files were sent. */
@@ -161,14 +166,6 @@ const isReady = ({ state, attachments }: Entry): boolean =>
   state === 'waiting' && attachments.every(each => each.mediaId)
 
 /** Return whether the same request would be answered alike again. */
-export function isFinal(error: unknown): error is Problem {
-  // A captive portal's page has no code: the system never saw the request.
-  if (!(error instanceof Problem) || error.code === 'unknown') return false
-  // A guest's limit lasts all day, which its sender has to be told.
-  if (error.code.startsWith('guest_')) return true
-  return error.status >= 400 && error.status < 500 && ![401, 408, 425, 429].includes(error.status)
-}
-
 /** Return what is sent: with the names of the files, and times by the system's clock. */
 function bodyOf({ body, times, attachments }: Entry): Record<string, unknown> {
   const sent = { ...body }

@@ -2,9 +2,9 @@ import { computed, shallowRef } from 'vue'
 import { signedOut } from '../api/call'
 import type { Body, Target, Url } from '../api/routes'
 import { uuid } from '../lib/uuid'
-import type { Shot } from '../storage/store'
+import type { MediaFile } from '../storage/store'
 import * as store from '../storage/store'
-import type { Attachment, Entry, Form, Kind } from '../storage/store'
+import type { Attachment, Entry, FormSnapshot, Kind } from '../storage/store'
 import { withoutWords } from './delivery'
 import { Lane, type Progress } from './lane'
 
@@ -26,12 +26,12 @@ interface Request {
   /** Fields of the body that are times by this device's clock; `contact.at` is one within another. */
   times?: Record<string, number>
   /** The files of each field of the request. */
-  shots?: Record<string, Shot[]>
+  shots?: Record<string, MediaFile[]>
   caseId?: string | null
   /** Its words stay on this device only until they have arrived. */
   isPrivate?: boolean
   /** The form that it was made with, which begins anew. */
-  draft?: { key: () => string; form: () => Form; clear: () => void }
+  draft?: { key: () => string; form: () => FormSnapshot; clear: () => void }
   /** What is sent once this has arrived; `{case_id}` in a path stands for the case that this makes. */
   next?: Request[]
 }
@@ -75,21 +75,21 @@ export const connection = computed((): Progress | 'signed-out' => {
 })
 
 /** Look after the outbox of an account from now on. */
-export async function attend(account: string): Promise<void> {
+export async function openOutbox(account: string): Promise<void> {
   owner = account
   // Earlier releases kept these words.
   for (const { key, state, body, sent } of await store.allEntries())
-    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.amend(key, withoutWords)
+    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.updateEntry(key, withoutWords)
   await refresh()
   await prune()
-  void send()
+  void flushOutbox()
 }
 
 let keeping: Promise<unknown> = Promise.resolve()
 
 /** Keep something to be sent: once this is done, only its owner can delete it. */
-export function keep<T extends Target<'post'>>(submission: Submission<T>): Promise<void>
-export function keep(submission: Request): Promise<void> {
+export function enqueue<T extends Target<'post'>>(submission: Submission<T>): Promise<void>
+export function enqueue(submission: Request): Promise<void> {
   const [key, form] = [submission.draft?.key() ?? uuid(), submission.draft?.form() ?? null]
   // One after the other: the second tap of a double tap finds what the first one has kept.
   const kept = keeping.then(() => keepNow(submission, key, form))
@@ -97,7 +97,7 @@ export function keep(submission: Request): Promise<void> {
   return kept
 }
 
-async function keepNow(submission: Request, key: string, form: Form | null): Promise<void> {
+async function keepNow(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
   const earlier = form
     ? await store.find(key)
@@ -118,11 +118,11 @@ async function keepNow(submission: Request, key: string, form: Form | null): Pro
       keptAt: entry.keptAt + 1 + index,
     }))
     const replaced = corrected ? (await followersOf(corrected)).filter(each => !isFile(each)) : []
-    await store.keep([...parts, ...next], files, form?.name, replaced)
+    await store.saveEntries([...parts, ...next], files, form?.name, replaced)
   }
   submission.draft?.clear()
   await changed()
-  void send()
+  void flushOutbox()
 }
 
 /** What was only held back keeps its key, so that it arrives once even if an earlier version got through. */
@@ -141,22 +141,22 @@ function timesOf({ times = {} }: Request, corrected: Entry | undefined): Record<
 const followersOf = async ({ key }: Entry): Promise<Entry[]> =>
   (await store.allEntries()).filter(({ after }) => after === key)
 
-const isSame = (one: Form | null, other: Form | null): boolean =>
+const isSame = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
   JSON.stringify(one?.said) === JSON.stringify(other?.said)
 
 function withFiles(
   entry: Entry,
-  shots: Record<string, Shot[]>,
+  shots: Record<string, MediaFile[]>,
   corrected: Entry | undefined,
 ): [Entry[], store.Bytes[]] {
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
   // Nothing can be added to an anonymous report afterwards, and one of videos alone would be refused without them.
   const { anonymous, text, danger } = entry.body
-  const isWhole = anonymous || (entry.kind === 'report' && !text && !danger && all.every(({ shot }) => isSlow(shot)))
-  const slow = entry.kind === 'evidence' || isWhole ? [] : all.filter(({ shot }) => isSlow(shot))
+  const isWhole = anonymous || (entry.kind === 'report' && !text && !danger && all.every(({ shot }) => isVideo(shot)))
+  const slow = entry.kind === 'evidence' || isWhole ? [] : all.filter(({ shot }) => isVideo(shot))
   // A correction is made without the videos that follow by themselves.
   const kept = entry.form?.shots ?? {}
-  if (slow.length) for (const field in kept) kept[field] = kept[field]!.filter(shot => !isSlow(shot))
+  if (slow.length) for (const field in kept) kept[field] = kept[field]!.filter(shot => !isVideo(shot))
   entry.attachments = all
     .filter(each => !slow.includes(each))
     .map(({ field, shot }) => attachmentOf(field, shot, corrected))
@@ -167,27 +167,27 @@ function withFiles(
 
 /** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
 export async function hold({ key }: Entry): Promise<boolean> {
-  const held = await store.amend(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
+  const held = await store.updateEntry(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
   await changed()
   return held?.state === 'refused'
 }
 
 /** Send what was held back as it is. */
 export async function release({ key, form }: Entry): Promise<void> {
-  await store.amend(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
-  if (form?.name.endsWith(key)) await store.keep([], [], form.name)
+  await store.updateEntry(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
+  if (form?.name.endsWith(key)) await store.saveEntries([], [], form.name)
   await changed()
-  void send()
+  void flushOutbox()
 }
 
 /** Whoever only looked at what waits, and changed nothing, still wants it sent. */
-export function releaseIfUnchanged(key: string, form: Form): void {
+export function releaseIfUnchanged(key: string, form: FormSnapshot): void {
   const entry = entries.value.find(each => each.key === key)
   if (entry?.form && !entry.problem && isSame(entry.form, form) && shotKeys(entry.form) === shotKeys(form))
     void release(entry)
 }
 
-const shotKeys = ({ shots }: Form): string =>
+const shotKeys = ({ shots }: FormSnapshot): string =>
   Object.values(shots)
     .flat()
     .map(({ key }) => key)
@@ -199,10 +199,10 @@ export async function discard(entry: Entry): Promise<void> {
   await changed()
 }
 
-const isSlow = (shot: Shot): boolean => shot.type.startsWith('video/')
+const isVideo = (shot: MediaFile): boolean => shot.type.startsWith('video/')
 
 /** What the system has already is not sent again. */
-const attachmentOf = (field: string, { key, type, preview, size }: Shot, old?: Entry): Attachment => ({
+const attachmentOf = (field: string, { key, type, preview, size }: MediaFile, old?: Entry): Attachment => ({
   key,
   field,
   type,
@@ -211,7 +211,7 @@ const attachmentOf = (field: string, { key, type, preview, size }: Shot, old?: E
   mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
 })
 
-function entryOf(submission: Request, account: string, key: string, form: Form | null): Entry {
+function entryOf(submission: Request, account: string, key: string, form: FormSnapshot | null): Entry {
   return {
     key,
     owner: account,
@@ -235,14 +235,14 @@ function entryOf(submission: Request, account: string, key: string, form: Form |
 }
 
 /** Return the form for a correction. */
-function formOf(form: Form, key: string): Form {
+function formOf(form: FormSnapshot, key: string): FormSnapshot {
   // A correction has a draft of its own: the form may hold the next report or entry by then.
   const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
   const address = ['/', '/report'].includes(form.address) ? `/reports/${key}` : form.address
   return { ...form, shots: { ...form.shots }, name, address }
 }
 
-const laterOf = (first: Entry, shot: Shot): Entry => ({
+const laterOf = (first: Entry, shot: MediaFile): Entry => ({
   ...entryOf(
     { kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} },
     first.owner,
@@ -256,7 +256,7 @@ const laterOf = (first: Entry, shot: Shot): Entry => ({
 })
 
 /** Send all that waits. */
-export async function send(): Promise<void> {
+export async function flushOutbox(): Promise<void> {
   if (!owner) return
   await requests.send()
   void files.send()
@@ -296,14 +296,14 @@ async function prune(): Promise<void> {
     ({ key, state, keptAt }) => state === 'arrived' && keptAt < old && !awaited.has(key),
   )
   if (forgotten.length) await store.discard(forgotten)
-  await store.sweep()
+  await store.deleteOrphanedFiles()
 }
 
 otherTabs?.addEventListener('message', refresh)
-addEventListener('online', send)
+addEventListener('online', flushOutbox)
 document.addEventListener('visibilitychange', () => {
   if (document.visibilityState !== 'visible') return
   // An old browser's tabs cannot tell each other.
   void refresh()
-  void send()
+  void flushOutbox()
 })

@@ -2,8 +2,8 @@
 import { api } from '../api/client'
 import { desksOfMine, pageAt } from '../desk/desks'
 import { tabsOf } from '../desk/frame/tabs'
-import { go, lazyPage, path } from '../router/router'
-import { may } from '../session/session'
+import { navigate, lazyPage, path } from '../router/router'
+import { hasRole } from '../session/session'
 
 /** The page of the desk that the address names. Any other address is the first tab where something waits, or the checklist of a district that is not ready. */
 const address = path.value.replace(/\/$/, '')
@@ -16,13 +16,13 @@ const PATIENCE_S = 2
 async function goToWork() {
   const [counted, setup] = await Promise.all([
     api.get('/desks', { timeoutS: PATIENCE_S }).catch(() => null),
-    may('operator') ? api.get('/setup').catch(() => null) : null,
+    hasRole('operator') ? api.get('/setup').catch(() => null) : null,
   ])
-  if (setup && !setup.ready) return go('/desk/setup', 'replaceState')
+  if (setup && !setup.ready) return navigate('/desk/setup', 'replaceState')
   const busy = new Set<string>(counted?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
   // A committee begins at its own page: the community's orders are mainly its clerks' work.
-  if (may('committee')) busy.add('decisions')
-  go((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
+  if (hasRole('committee')) busy.add('decisions')
+  navigate((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
 }
 if (!page && mine.length) void goToWork()
 </script>

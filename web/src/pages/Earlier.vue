@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import DistrictPhones from '../district/DistrictPhones.vue'
 import Frame from '../phone/Frame.vue'
-import { go } from '../router/router'
+import { navigate } from '../router/router'
 import { account } from '../session/session'
 import { enterByPhone } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
@@ -13,8 +13,8 @@ import { words } from '../words/words'
 /** Opens what a phone number reported while it was not on the register. */
 const phoneForm = ref<{ proceed(): Promise<boolean> }>()
 const isSent = ref(false)
-const sending = attempt()
-const open = () => sending.run(async () => (await phoneForm.value!.proceed()) && go('/records', 'replaceState'))
+const sending = useAction()
+const open = () => sending.run(async () => (await phoneForm.value!.proceed()) && navigate('/records', 'replaceState'))
 </script>
 
 <template>
@@ -24,7 +24,7 @@ const open = () => sending.run(async () => (await phoneForm.value!.proceed()) &&
       <p>{{ t.keptApart }}</p>
       <PhoneSignIn ref="phoneForm" v-model:sent="isSent" :sign-in="enterByPhone" />
       <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ isSent ? t.open : words.sendCode }}</button>
       <a href="/follow">{{ words.byLookupCode }}</a>
       <p class="soft">{{ t.byCall }} <DistrictPhones /></p>

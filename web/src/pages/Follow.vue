@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { LookupCodeSignInLimits } from '../api/lengths'
 import DistrictPhones from '../district/DistrictPhones.vue'
 import Frame from '../phone/Frame.vue'
-import { go } from '../router/router'
+import { navigate } from '../router/router'
 import { eraseLookupCodes, lookupCodes } from '../session/erasure'
 import { account, signOut } from '../session/session'
 import { enterByLookupCode } from '../signin/guest/session'
@@ -16,9 +16,9 @@ const linked = location.hash.slice(1)
 const code = ref(linked)
 const known = ref(Object.values(lookupCodes()))
 history.replaceState(null, '', location.pathname)
-const sending = attempt()
+const sending = useAction()
 const open = (chosen: string) =>
-  sending.run(() => enterByLookupCode(chosen.trim()).then(() => go('/records', 'replaceState')))
+  sending.run(() => enterByLookupCode(chosen.trim()).then(() => navigate('/records', 'replaceState')))
 if (linked && (!account.value || linked === lookupCodes()[account.value.account_id]?.code)) void open(linked)
 
 const dayOf = (time: number) =>
@@ -40,7 +40,7 @@ async function wipe() {
         <input id="lookup-code" v-model="code" class="input" autocomplete="off" autocapitalize="characters" v-bind="LookupCodeSignInLimits.lookup_code" required>
         <p class="soft">{{ account && account.guest !== 'lookup_code' ? t.signsOut : t.whereIsCode }}</p>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.open }}</button>
       <section v-if="known.length" class="stack" :aria-label="t.remembered">
         <h2>{{ t.remembered }}</h2>

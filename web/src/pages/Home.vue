@@ -2,7 +2,7 @@
 import { defineAsyncComponent } from 'vue'
 import MyCommunity from '../phone/home/MyCommunity.vue'
 import { lazyPage } from '../router/router'
-import { account, may } from '../session/session'
+import { account, hasRole } from '../session/session'
 
 // Most who open the first page are residents.
 const Report = lazyPage(() => import('../phone/Report.vue'))
@@ -13,9 +13,9 @@ const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
 </script>
 
 <template>
-  <Orders v-if="may('department')" />
-  <Report v-else-if="may('grid_worker') || account?.by_window_code"><GridDangers v-if="may('grid_worker')" /></Report>
-  <MyCommunity v-else-if="may('resident')" />
+  <Orders v-if="hasRole('department')" />
+  <Report v-else-if="hasRole('grid_worker') || account?.by_window_code"><GridDangers v-if="hasRole('grid_worker')" /></Report>
+  <MyCommunity v-else-if="hasRole('resident')" />
   <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
   <Cases v-else />
 </template>

@@ -7,10 +7,10 @@ import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
 import { unread } from '../notifications/unread'
 import PhoneFrame from '../phone/Frame.vue'
-import { go, hasDesk, wide } from '../router/router'
-import { may } from '../session/session'
-import { factsOf } from '../storage/store'
-import { since } from '../time/format'
+import { navigate, hasDesk, wide } from '../router/router'
+import { hasRole } from '../session/session'
+import { localKeys } from '../storage/store'
+import { formatRelative } from '../time/format'
 import Listing from '../ui/Listing.vue'
 import { inChinese, words } from '../words/words'
 
@@ -19,7 +19,7 @@ const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/Messag
 
 const messages = readList(url('/messages', { everything: true }))
 watch(messages.answer, page => page && (unread.value = page.unread))
-const announcements = may('resident') ? read(() => '/announcements').answer : null
+const announcements = hasRole('resident') ? read(() => '/announcements').answer : null
 
 /** What was announced, in the dispatcher's own words. */
 function announced({ case_id, template }: MessageView): string | null | undefined {
@@ -32,20 +32,20 @@ async function open(message: MessageView) {
   const marked = message.read
     ? null
     : api.post(url('/messages/{message_id}/read', message), { body: {} }).catch(() => {})
-  if (message.path) return go(message.path)
+  if (message.path) return navigate(message.path)
   if (message.template === 'vote.result_published') {
     // Whoever has voted here looks for their ballot first.
-    const receipts = await factsOf(`ballot ${callerId()} ${message.vote_id}`)
-    return go(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
+    const receipts = await localKeys(`ballot ${callerId()} ${message.vote_id}`)
+    return navigate(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
   }
-  if (message.vote_id && may('resident')) return go(`/votes/${message.vote_id}`)
-  if (message.template === 'week.figures') return go('/cockpit/review')
-  if (message.template.startsWith('watch.')) return go('/watches')
+  if (message.vote_id && hasRole('resident')) return navigate(`/votes/${message.vote_id}`)
+  if (message.template === 'week.figures') return navigate('/cockpit/review')
+  if (message.template.startsWith('watch.')) return navigate('/watches')
   if (!message.number) return void marked?.then(messages.refresh)
-  const isOwnWork = message.template.startsWith('order.') && (may('clerk') || may('committee'))
-  if (!may('department') && !isOwnWork) return go(`/cases/${message.case_id}`)
+  const isOwnWork = message.template.startsWith('order.') && (hasRole('clerk') || hasRole('committee'))
+  if (!hasRole('department') && !isOwnWork) return navigate(`/cases/${message.case_id}`)
   const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
-  go(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
+  navigate(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
 }
 </script>
 
@@ -60,7 +60,7 @@ async function open(message: MessageView) {
             <strong v-if="message.danger">{{ words.dangerAlert }}</strong>
             <span class="text">{{ inChinese() ? message.text_zh : message.text_en }}</span>
             <span v-if="announced(message)">{{ announced(message) }}</span>
-            <time class="soft">{{ since(Date.parse(message.at)) }}</time>
+            <time class="soft">{{ formatRelative(Date.parse(message.at)) }}</time>
           </button>
         </li>
       </ul>

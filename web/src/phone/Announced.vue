@@ -4,8 +4,8 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import type { PublicAnnouncement } from '../api/types'
 import { t } from '../district/offices/words'
-import { since } from '../time/format'
-import { inWords, words } from '../words/words'
+import { formatRelative } from '../time/format'
+import { localized, words } from '../words/words'
 
 /** What was announced, until it is over: to oneself, or to anybody for a `place`. */
 const props = defineProps<{ place?: string }>()
@@ -14,13 +14,13 @@ const own = props.place ? null : read(() => '/announcements').answer
 const open = props.place ? read(() => url('/announcements/public', { place: props.place! })).answer : null
 const running = computed(() => open?.value?.items ?? own?.value?.items.filter(each => !each.ended_at) ?? [])
 const whereOf = ({ places }: PublicAnnouncement): string =>
-  [...places.slice(0, NAMED).map(inWords), ...(places.length > NAMED ? [t.inAll(places.length)] : [])].join(' · ')
+  [...places.slice(0, NAMED).map(localized), ...(places.length > NAMED ? [t.inAll(places.length)] : [])].join(' · ')
 </script>
 
 <template>
   <div class="stack" :class="{ unseen: !running.length }" aria-live="polite">
     <p v-for="each in running" :key="each.announcement_id" :class="{ danger: each.danger }">
-      <strong>{{ each.danger ? words.warning : words.announcement }} · {{ since(Date.parse(each.made_at)) }}</strong>{{ each.text }}
+      <strong>{{ each.danger ? words.warning : words.announcement }} · {{ formatRelative(Date.parse(each.made_at)) }}</strong>{{ each.text }}
       <small v-if="place">{{ whereOf(each) }}</small>
     </p>
   </div>

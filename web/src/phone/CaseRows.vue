@@ -5,7 +5,7 @@ import { t } from '../district/offices/words'
 import { caseTitle } from '../district/title'
 import { stateInList } from '../steps/caseState'
 import { isPast } from '../time/clock'
-import { since } from '../time/format'
+import { formatRelative } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
 
@@ -17,7 +17,7 @@ const props = defineProps<{ page: CasePage | null; grids?: boolean; own?: boolea
 
 const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
   const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
-  return [...codes.map(code => named(props.page?.names, code)), since(Date.parse(reportedAt))].join(' · ')
+  return [...codes.map(code => named(props.page?.names, code)), formatRelative(Date.parse(reportedAt))].join(' · ')
 }
 </script>
 

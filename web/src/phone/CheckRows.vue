@@ -5,7 +5,7 @@ import { t } from '../care/round/words'
 import { caseTitle } from '../district/title'
 import { waiting } from '../outbox/outbox'
 import { isPast } from '../time/clock'
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
 
@@ -29,7 +29,7 @@ const rows = computed(() =>
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"
-      :state="each.isChecked ? t.checkWaits : each.due_at ? (isPast(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
+      :state="each.isChecked ? t.checkWaits : each.due_at ? (isPast(each.due_at) ? words.late : words.dueBy(formatDateTime(each.due_at))) : ''"
       :tone="each.isChecked ? 'done' : isPast(each.due_at) ? 'late' : 'waits'"
     />
   </ul>

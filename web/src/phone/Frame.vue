@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { connection, entries, refused, release, send, waiting } from '../outbox/outbox'
+import { connection, entries, refused, release, flushOutbox, waiting } from '../outbox/outbox'
 import { path } from '../router/router'
-import { account, may, places, renewing } from '../session/session'
+import { account, hasRole, places, renewing } from '../session/session'
 import { isAtRisk } from '../storage/store'
 import ManualLink from '../ui/ManualLink.vue'
 import { nameOf, words } from '../words/words'
@@ -41,12 +41,12 @@ const tabs = computed(() => {
 })
 
 function tabsOf(): (keyof typeof ICONS)[] {
-  if (may('department')) return ['orders', 'messages', 'me']
-  if (may('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
-  if (may('clerk') || may('committee')) return ['cases', 'orders', 'messages', 'me']
+  if (hasRole('department')) return ['orders', 'messages', 'me']
+  if (hasRole('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
+  if (hasRole('clerk') || hasRole('committee')) return ['cases', 'orders', 'messages', 'me']
   if (account.value?.by_window_code) return ['report', 'records', 'me']
   if (account.value?.guest) return ['home', 'records', 'messages', 'me']
-  return may('resident') ? ['home', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
+  return hasRole('resident') ? ['home', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
 }
 </script>
 
@@ -61,21 +61,21 @@ function tabsOf(): (keyof typeof ICONS)[] {
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
       <p v-else><strong>{{ words.offline }}</strong>{{ waiting.length ? words.offlineKept(waiting.length) : words.keptAll }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
       <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
-      <button v-else-if="waiting.length" class="button" type="button" @click="send">{{ words.sendNow }}</button>
+      <button v-else-if="waiting.length" class="button" type="button" @click="flushOutbox">{{ words.sendNow }}</button>
     </div>
     <div v-if="isAtRisk" class="notice unprinted" role="alert"><p>{{ words.notStored }}</p></div>
     <div v-if="changed" class="notice unprinted" role="status">
       <p>{{ words.held }}</p>
       <button class="button" type="button" @click="keepOriginal">{{ words.sendUnchanged }}</button>
     </div>
-    <PendingDangers v-if="may('dispatcher')" />
+    <PendingDangers v-if="hasRole('dispatcher')" />
     <main><slot /></main>
     <nav v-if="account" class="unprinted" :aria-label="words.qiaotou">
       <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="path === tab.to ? 'page' : undefined">
         <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><path :d="ICONS[tab.name]" /></svg>
         {{ words.tabs[tab.name] ?? words[tab.name] }}
         <span v-if="tab.name === 'records' && unfinished" class="count">{{ unfinished }}</span>
-        <UnreadBadge v-if="tab.name === 'messages' && !may('department')" class="count" />
+        <UnreadBadge v-if="tab.name === 'messages' && !hasRole('department')" class="count" />
       </a>
     </nav>
   </div>

@@ -2,10 +2,10 @@
 import { reopen } from '../forms/draft'
 import { connection, discard, hold, release } from '../outbox/outbox'
 import { t } from '../outbox/words'
-import { go } from '../router/router'
-import { relearn } from '../session/session'
+import { navigate } from '../router/router'
+import { reloadReferenceData } from '../session/session'
 import type { Entry } from '../storage/store'
-import { since } from '../time/format'
+import { formatRelative } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { words } from '../words/words'
 
@@ -18,14 +18,14 @@ const stateOf = (entry: Entry) =>
   isSending(entry) ? words.sending : isHeld(entry) ? words.held : words.entryStates[entry.state]
 /** Where the words are gone, the kind is the title already. */
 const noteOf = ({ kind, title, keptAt }: Entry) =>
-  [words.entryKinds[kind], since(keptAt)].filter(each => each !== title).join(' · ')
+  [words.entryKinds[kind], formatRelative(keptAt)].filter(each => each !== title).join(' · ')
 const askAndDiscard = (entry: Entry) =>
   confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard) && discard(entry)
 
 /** Open the form with what was kept; nothing of it is sent meanwhile. */
 async function correct(entry: Entry) {
-  if (entry.problem) void relearn()
-  if (await hold(entry)) go(entry.form!.address, 'pushState', await reopen(entry.form!, entry.key))
+  if (entry.problem) void reloadReferenceData()
+  if (await hold(entry)) navigate(entry.form!.address, 'pushState', await reopen(entry.form!, entry.key))
 }
 </script>
 

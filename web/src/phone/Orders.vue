@@ -9,7 +9,7 @@ import { t } from '../case/steering/words'
 import { inOneLanguage } from '../district/title'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import Listing from '../ui/Listing.vue'
 import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
@@ -77,7 +77,7 @@ const stateOf = (order: Order) =>
     ...marksOf(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
-    order.due_at && (isPast(order.due_at) ? words.late : words.dueBy(moment(order.due_at))),
+    order.due_at && (isPast(order.due_at) ? words.late : words.dueBy(formatDateTime(order.due_at))),
   ]
     .filter(Boolean)
     .join(' · ')

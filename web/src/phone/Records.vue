@@ -4,7 +4,7 @@ import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
-import { account, may } from '../session/session'
+import { account, hasRole } from '../session/session'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -76,6 +76,6 @@ const unsentWords = computed(() =>
     <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
     <Unconfirmed v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
-    <a v-else-if="may('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
+    <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
   </Frame>
 </template>

@@ -4,16 +4,16 @@ import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import type { ReportCase } from '../api/types'
 import { caseTitle } from '../district/title'
 import { draft } from '../forms/draft'
-import { soon } from '../lib/preload'
-import { unready } from '../media/photo'
+import { preloadComponent } from '../lib/preload'
+import { filesInProgress } from '../media/photo'
 import Photos from '../media/Photos.vue'
-import { entries, keep } from '../outbox/outbox'
+import { entries, enqueue } from '../outbox/outbox'
 import type { HomeDraft } from '../place/ownHome'
 import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, withDoubt, type Home, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
 import { prefilled } from '../place/prefill'
-import { go, id } from '../router/router'
-import { account, categories, isOffered, may, refreshFacts } from '../session/session'
+import { navigate, id } from '../router/router'
+import { account, categories, isOffered, hasRole, refreshReferenceData } from '../session/session'
 import Emergency from '../ui/Emergency.vue'
 import { usePageClass } from '../ui/pageClass'
 import Sheet from '../ui/Sheet.vue'
@@ -25,9 +25,9 @@ import { ERRAND } from './home/errand'
 const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
-const Finder = soon(() => import('../ui/Finder.vue'))
-const Warning = soon(() => import('../danger/Warning.vue'))
-const ComplaintField = soon(() => import('../case/complaint/ComplaintField.vue'))
+const Finder = preloadComponent(() => import('../ui/Finder.vue'))
+const Warning = preloadComponent(() => import('../danger/Warning.vue'))
+const ComplaintField = preloadComponent(() => import('../case/complaint/ComplaintField.vue'))
 const Recorder = defineAsyncComponent(() => import('../media/voice/Recorder.vue'))
 const SimilarReports = defineAsyncComponent(() => import('../case/SimilarReports.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
@@ -74,7 +74,7 @@ const form = draft<Fields>(
 const { fields, shots } = form
 Object.assign(fields.value, prefilled())
 // The last step must open even if the network is gone by then.
-if (!account.value) Promise.all([refreshFacts(), import('../signin/guest/Identify.vue')]).catch(() => {})
+if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest/Identify.vue')]).catch(() => {})
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
@@ -106,7 +106,7 @@ watch(
   isOn => isOn && fields.value.locatedAt && Object.assign(fields.value, { point: null, locatedAt: null }),
 )
 const mayFillHome = computed(
-  () => hasHome.value && may('resident') && !id.value && !fields.value.confidential && !fields.value.anonymous,
+  () => hasHome.value && hasRole('resident') && !id.value && !fields.value.confidential && !fields.value.anonymous,
 )
 // A flat that was filled in would give away a reporter who then asks for secrecy.
 watch(mayFillHome, isAllowed => {
@@ -122,7 +122,7 @@ watch(
   },
   isDropped => isDropped && fields.value.address === fields.value.scanned?.address && (fields.value.address = ''),
 )
-const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
+const maySettle = computed(() => hasRole('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)
 /** Photos show what was mended in public, before and after. */
@@ -131,7 +131,7 @@ const showsBoth = computed(() => isSettled.value && !!chosen.value?.photos)
 /** A grid worker shows what can be seen, unless it is urgent: the system would refuse the report otherwise. */
 const needsPicture = computed(
   () =>
-    may('grid_worker') &&
+    hasRole('grid_worker') &&
     !isSettled.value &&
     !fields.value.danger &&
     VISIBLE_KINDS.includes(chosen.value?.kind ?? '') &&
@@ -208,7 +208,7 @@ async function send() {
     : fields.value.confidential && { confidential: true }
   const submission = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
   if (isSettled.value)
-    await keep({
+    await enqueue({
       ...submission,
       kind: 'settle',
       path: '/cases/on-the-spot',
@@ -216,7 +216,7 @@ async function send() {
       shots: { before: evidence, after: after! },
     })
   else
-    await keep({
+    await enqueue({
       ...submission,
       kind: 'report',
       path: '/cases',
@@ -229,7 +229,7 @@ async function send() {
       },
       shots: { evidence },
     })
-  go('/records')
+  navigate('/records')
 }
 
 /** Browsers do not scroll to a field that is partly visible, even if the sticky button covers the rest. */
@@ -306,7 +306,7 @@ usePageClass('has-sticky-buttons')
       </PlaceField>
 
       <div v-if="!isSettled" class="field">
-        <label v-if="!simple && !may('grid_worker')" class="tick"><input v-model="fields.forOther" type="checkbox"><span>{{ words.forOther }}</span></label>
+        <label v-if="!simple && !hasRole('grid_worker')" class="tick"><input v-model="fields.forOther" type="checkbox"><span>{{ words.forOther }}</span></label>
         <template v-if="fields.forOther">
           <label for="their-phone">{{ words.theirPhone }}</label>
           <input id="their-phone" v-model="fields.theirPhone" class="input" type="tel" autocomplete="off" v-bind="CodeRequestLimits.phone">
@@ -315,7 +315,7 @@ usePageClass('has-sticky-buttons')
         <label v-if="!simple || fields.anonymous" class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="fields.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
 
-      <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>
+      <div class="last"><button class="button main" :disabled="filesInProgress > 0">{{ words.report }}</button></div>
     </form>
     <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" :hint="words.categoryHow" :likely="likely" @chosen="choose" /></Sheet>
     <Sheet v-if="!account" v-model="isIdentifying" :title="words.lastStep"><Identify :anonymous="fields.anonymous" :send="send" /></Sheet>

@@ -1,7 +1,7 @@
 /** Fetches what the day's lists lead to, so that it opens without a network and without having been opened before. */
 import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
-import { ageOf, copiesAt, copyOf, dropCopy, keepCopy } from '../api/copies'
+import { ageOf, copiesAt, loadCopy, dropCopy, saveCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
 import { keepOnly, keepPicture, keptPicture, worthKeeping } from '../media/keptPictures'
@@ -35,7 +35,7 @@ async function fetchCopy<T extends Target<'get'>>(
   try {
     const found = (await api.get<Target<'get'>>(address)) as Answer<T>
     const kept = stored ? await stored(found) : found
-    if (owner === callerId()) await keepCopy(address, kept)
+    if (owner === callerId()) await saveCopy(address, kept)
     return found
   } catch (error) {
     if (error instanceof Problem && [403, 404].includes(error.status)) return null
@@ -44,7 +44,7 @@ async function fetchCopy<T extends Target<'get'>>(
 }
 
 async function isFresh<Value>(address: string, holds = (_: Value) => true, withinMs = FRESH_MS): Promise<boolean> {
-  const copy = await copyOf<Value>(address)
+  const copy = await loadCopy<Value>(address)
   return !!copy && ageOf(copy) < withinMs && holds(copy.answer)
 }
 
@@ -66,7 +66,7 @@ const helpAt = (of: CasePage['items'][number]) => [
 
 /** Keep the photos of lists of evidence that have been fetched, and return them. */
 async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
-  const photosOf = async (list: string) => worthKeeping((await copyOf<EvidenceFiles>(list))?.answer.items ?? [])
+  const photosOf = async (list: string) => worthKeeping((await loadCopy<EvidenceFiles>(list))?.answer.items ?? [])
   const all: EvidenceFile[] = []
   for (const list of lists) {
     // A photo's link lasts only for a while.
@@ -108,16 +108,16 @@ async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> 
 async function fetchHouseholds(round: Round): Promise<void> {
   const due = dueIn(round)
   if (await isFresh<string[]>(HOUSEHOLDS, copy => copy.join() === due.join())) return
-  await keepCopy('/round', round)
+  await saveCopy('/round', round)
   for (const address of await copiesAt('/diary')) {
-    const copy = await copyOf<DiaryPage>(address)
+    const copy = await loadCopy<DiaryPage>(address)
     const left = copy && (await storedDiary(copy.answer))
     if (left?.items.length !== copy?.answer.items.length) await dropCopy(address)
   }
   await fetchCopy('/round/homes', storedHomes)
   await fetchCopy('/round/people', storedLedger)
   for (const household of due.slice(0, MOST_HOUSEHOLDS)) await fetchCopy(lastEntries(household), storedDiary)
-  await keepCopy(HOUSEHOLDS, due)
+  await saveCopy(HOUSEHOLDS, due)
 }
 
 export const keepCases = (cases: CasePage['items']): Promise<void> => inTurn(() => fetchCases(cases))
@@ -145,5 +145,5 @@ export const keepDay = (isGridWorker: boolean): Promise<void> =>
       const mine = await fetchCopy(url('/department/orders', { mine: true, order: 'due', limit: ROWS }))
       await keepOnly(await fetchOrders([...(mine?.items ?? []), ...orders]))
     }
-    await keepCopy(DAY, true)
+    await saveCopy(DAY, true)
   })

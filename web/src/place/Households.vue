@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
-import { attempt, explain } from '../api/action'
+import { useAction, errorMessage } from '../api/action'
 import { api } from '../api/client'
 import { url } from '../api/routes'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isAddress } from './address'
@@ -15,9 +15,9 @@ import { t } from './words'
 const { building } = defineProps<{ building: string }>()
 const emit = defineEmits<{ chosen: [home: Home | null] }>()
 
-const own = may('grid_worker') ? readHomes() : null
+const own = hasRole('grid_worker') ? readHomes() : null
 const listed = shallowRef<Home[] | null>(null)
-const loading = attempt()
+const loading = useAction()
 const within = async (parent: string) => (await api.get(url('/reference/places', { parent }))).items
 if (!own)
   void loading.run(async () => {
@@ -32,7 +32,7 @@ const items = computed(() => [
     return { key: code, name: nameOf(home), hint: '', home }
   }),
 ])
-const fault = computed(() => loading.fault || (own?.problem.value ? explain(own.problem.value) : ''))
+const fault = computed(() => loading.error || (own?.problem.value ? errorMessage(own.problem.value) : ''))
 </script>
 
 <template>

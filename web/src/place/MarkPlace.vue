@@ -4,7 +4,7 @@ import type { Point } from '../api/types'
 import { PlaceMap } from '../map/placeMap'
 import { places } from '../session/session'
 import { nameOf, words } from '../words/words'
-import { whereAmI } from './geolocation'
+import { currentPosition } from './geolocation'
 import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Place } from './place'
 
 /** Move the map until its middle is where something is wrong. */
@@ -15,7 +15,7 @@ const here = ref<{ point: Point; grid: string | null }>()
 const start = ref(pointOf(props.place))
 let moves = 0
 onMounted(async () => {
-  const found = start.value ? null : await whereAmI({ roughly: true })
+  const found = start.value ? null : await currentPosition({ roughly: true })
   if (found && moves < 2) start.value = found
 })
 function move(point: Point, grid: string | null) {

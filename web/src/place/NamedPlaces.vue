@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { PlaceView } from '../api/types'
-import { soon } from '../lib/preload'
+import { preloadComponent } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf } from '../words/words'
 import { t } from './words'
@@ -11,7 +11,7 @@ const props = defineProps<{ among: PlaceView[] }>()
 const emit = defineEmits<{ chosen: [place: PlaceView] }>()
 
 const MOST_BUTTONS = 3
-const PlaceFinder = soon(() => import('./PlaceFinder.vue'))
+const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const isOpen = ref(false)
 
 function choose({ key }: { key: string }) {

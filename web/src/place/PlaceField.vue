@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
-import { soon } from '../lib/preload'
+import { preloadComponent } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
 import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
@@ -12,7 +12,7 @@ import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
  */
 defineProps<{ hint?: string; simple?: boolean }>()
 const place = defineModel<Place>({ required: true })
-const PlaceFinder = soon(() => import('./PlaceFinder.vue'))
+const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlaceView, Point } from '../api/types'
-import { relearn } from '../session/session'
+import { reloadReferenceData } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isBuilding } from './address'
@@ -28,5 +28,5 @@ const way = {
 </script>
 
 <template>
-  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="way" @chosen="emit('chosen', $event)" @missed.once="relearn" />
+  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="way" @chosen="emit('chosen', $event)" @missed.once="reloadReferenceData" />
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, onScopeDispose, ref, watch } from 'vue'
 import { nameOf } from '../words/words'
-import { whereAmI } from './geolocation'
+import { currentPosition } from './geolocation'
 import { surroundings, type Place } from './place'
 import { t } from './words'
 
@@ -24,13 +24,13 @@ const drop = () => void (place.value = { ...place.value, point: null, locatedAt:
 const isOld = () => !props.corrected && isLocated.value && Math.abs(Date.now() - place.value.locatedAt!) > LASTS_MS
 
 async function locate() {
-  const point = await whereAmI()
+  const point = await currentPosition()
   isUnknown.value = !point
   if (point && !place.value.point) place.value = { ...place.value, point, locatedAt: Date.now() }
 }
 
 // It is never waited for. Asking when the page opens has it ready when the report is begun.
-onMounted(whereAmI)
+onMounted(currentPosition)
 watch(
   () => props.begun,
   begun => {

@@ -10,7 +10,7 @@ const counts = ({ coords, timestamp }: GeolocationPosition): boolean =>
   coords.accuracy <= ACCURATE_M && Date.now() - timestamp <= FRESH_MS
 
 /** Ask where this device is; null where it may not say, or does not know exactly and that matters. */
-export function whereAmI({ roughly = false } = {}): Promise<Point | null> {
+export function currentPosition({ roughly = false } = {}): Promise<Point | null> {
   if (!navigator.geolocation) return Promise.resolve(null)
   return new Promise(resolve =>
     navigator.geolocation.getCurrentPosition(

@@ -1,7 +1,7 @@
 /** The system takes no report without a grid, and an emergency must not wait for one. */
 import { Unreachable } from '../api/call'
 import { adviceFor } from '../danger/advice'
-import { places, refreshFacts } from '../session/session'
+import { places, refreshReferenceData } from '../session/session'
 import { neighbourhood } from './chosen'
 import { placesNamed } from './named'
 import { gridOf, nearFirst, offeredPlaces, withDoubt } from './place'
@@ -13,7 +13,7 @@ import { gridOf, nearFirst, offeredPlaces, withDoubt } from './place'
 export async function guessedPlace(report: { text?: string; address?: string; danger?: boolean }) {
   const { text = '', address = '', danger } = report
   if (!danger && !adviceFor(text)) return null
-  if (!places.value.length) await refreshFacts()
+  if (!places.value.length) await refreshReferenceData()
   if (!places.value.length) throw new Unreachable()
   const named = (await placesNamed({ text, address, near: null })).map(gridOf)
   const offered = offeredPlaces().filter(({ tier }) => tier === 'grid')

@@ -1,6 +1,6 @@
 /** What of the round may stay on a device. Of households that are not on the day's list, that is only the address. */
 import { read, type Reading } from '../api/answers'
-import { copiesAt, copyOf } from '../api/copies'
+import { copiesAt, loadCopy } from '../api/copies'
 import { url } from '../api/routes'
 import type { DiaryEntryView, DiaryPage, Doorsteps, GridLedger, Round } from '../api/types'
 
@@ -9,7 +9,7 @@ export const dueIn = (round: Round | undefined): string[] => [
   ...new Set(round?.items.flatMap(({ kind, household }) => (kind !== 'errand' && household) || [])),
 ]
 
-const due = async (): Promise<Set<string>> => new Set(dueIn((await copyOf<Round>('/round'))?.answer))
+const due = async (): Promise<Set<string>> => new Set(dueIn((await loadCopy<Round>('/round'))?.answer))
 
 const NO_VISITS = { visits: null, visits_every_days: null, visits_due_on: null, visits_about: null }
 
@@ -37,7 +37,7 @@ export async function storedDiary(page: DiaryPage): Promise<DiaryPage> {
 
 /** Return the entries that this device has of any page of the diary, newest first, each as it was read last. */
 export async function storedEntries(): Promise<DiaryEntryView[]> {
-  const copies = await Promise.all((await copiesAt('/diary')).map(address => copyOf<DiaryPage>(address)))
+  const copies = await Promise.all((await copiesAt('/diary')).map(address => loadCopy<DiaryPage>(address)))
   const found = copies
     .flatMap(copy => copy ?? [])
     .sort((one, other) => one.at - other.at)

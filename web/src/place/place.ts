@@ -2,7 +2,7 @@
 import { ReportCaseLimits } from '../api/lengths'
 import type { PlaceView, Point } from '../api/types'
 import { GUESSED } from '../district/title'
-import { account, isOffered, may, places } from '../session/session'
+import { account, isOffered, hasRole, places } from '../session/session'
 import { offset } from './geolocation'
 
 export interface Home {
@@ -69,11 +69,11 @@ export function fits(point: Point, chosen: PlaceView): boolean {
 
 /** The grids that a grid worker looks after: one, unless a colleague is away. */
 export const ownGrids = (): string[] =>
-  may('grid_worker') ? [account.value!.grid ?? [], account.value!.further_grids ?? []].flat() : []
+  hasRole('grid_worker') ? [account.value!.grid ?? [], account.value!.further_grids ?? []].flat() : []
 
 /** Return the buildings and grids in which the caller may report, buildings first. */
 export function offeredPlaces(): PlaceView[] {
-  const [own, community] = [ownGrids(), may('clerk') && !may('hotline') && account.value!.community]
+  const [own, community] = [ownGrids(), hasRole('clerk') && !hasRole('hotline') && account.value!.community]
   const offered = places.value.filter(isOffered)
   const grids = offered.filter(
     ({ tier, code, parent }) =>

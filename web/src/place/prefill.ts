@@ -1,11 +1,11 @@
-import { go } from '../router/router'
+import { navigate } from '../router/router'
 
 let waiting: { to: string; fields: object } | null = null
 
 /** Open a form with some fields filled in. They stay out of the address, and last through a sign-in. */
-export function goWith(to: string, fields: object): void {
+export function navigateWithPrefill(to: string, fields: object): void {
   waiting = { to, fields }
-  go(to)
+  navigate(to)
 }
 
 /** Return the fields that this page was opened with, once. */

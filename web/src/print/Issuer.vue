@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nameOfCode } from '../district/names'
 import { now } from '../time/clock'
-import { fullDate } from '../time/times'
+import { formatFullDate } from '../time/format'
 import { t } from './words'
 
 /** Who posts a sheet, and on which day. */
@@ -9,7 +9,7 @@ defineProps<{ community: string }>()
 </script>
 
 <template>
-  <p>{{ t.by(nameOfCode(community)) }}<br>{{ fullDate(now()) }}</p>
+  <p>{{ t.by(nameOfCode(community)) }}<br>{{ formatFullDate(now()) }}</p>
 </template>
 
 <style scoped>

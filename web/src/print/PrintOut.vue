@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onScopeDispose, watch } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { district, readDistrict } from '../district/district'
 import { readNames } from '../district/names'
 import { mounted } from './sheet'
@@ -9,7 +9,7 @@ import { mounted } from './sheet'
 const props = defineProps<{ label: string; numbered?: boolean; prepare?: (() => Promise<unknown>) | undefined }>()
 const own = Symbol()
 const isMounted = computed(() => mounted.value === own)
-const loading = attempt()
+const loading = useAction()
 
 const printOut = () =>
   loading.run(async () => {
@@ -29,7 +29,7 @@ onScopeDispose(() => {
 
 <template>
   <button type="button" class="button" :disabled="loading.busy" @click="printOut">{{ label }}</button>
-  <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+  <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
   <Teleport v-if="isMounted" to="body"><div class="print-out" :class="{ numbered }"><slot /></div></Teleport>
 </template>
 

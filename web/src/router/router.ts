@@ -12,17 +12,17 @@ export const lazyPage = (loader: Page): Component => defineAsyncComponent({ load
 
 export const path = shallowRef(location.pathname)
 
-export const parts = computed(() => path.value.replace(/\/$/, '').split('/'))
+export const pathSegments = computed(() => path.value.replace(/\/$/, '').split('/'))
 
 /** The id that the address names. */
-export const id = computed(() => parts.value[2] ?? '')
+export const id = computed(() => pathSegments.value[2] ?? '')
 
 let isOutdated = false
 
 /** Load the next page anew: there is a newer version of the client. */
-export const renew = (): void => void (isOutdated = true)
+export const markOutdated = (): void => void (isOutdated = true)
 
-export function go(to: string, how: 'pushState' | 'replaceState' = 'pushState', state?: object): void {
+export function navigate(to: string, how: 'pushState' | 'replaceState' = 'pushState', state?: object): void {
   if (isOutdated && !state) return location.assign(to)
   if (to !== location.pathname + location.hash) history[how](state ?? null, '', to)
   path.value = location.pathname
@@ -41,5 +41,5 @@ document.addEventListener('click', event => {
     !/^\/(api|public)(\/|$)/.test(link.pathname)
   if (!isOurs || event.button || event.metaKey || event.ctrlKey || event.shiftKey) return
   event.preventDefault()
-  go(link.pathname + link.search + link.hash)
+  navigate(link.pathname + link.search + link.hash)
 })

@@ -1,4 +1,4 @@
-import { allEntries, erase, factsOf } from '../storage/store'
+import { allEntries, erase, localKeys } from '../storage/store'
 
 /** Delete what an account has read and sent: the system has all of it. Unsent work and ballot receipts stay. */
 export async function eraseCopies(account: string): Promise<void> {
@@ -6,7 +6,7 @@ export async function eraseCopies(account: string): Promise<void> {
   const awaited = new Set(own.filter(({ state }) => state !== 'arrived').map(({ after }) => after))
   await erase(
     own.filter(({ key, state }) => state === 'arrived' && !awaited.has(key)),
-    await factsOf(`answer ${account} `),
+    await localKeys(`answer ${account} `),
   )
 }
 
@@ -26,6 +26,6 @@ export async function eraseAll(account: string): Promise<number> {
   // The second word of a name is its account, on the disk and in the tab.
   const isOwn = (name: string) => name.split(' ')[1] === account
   for (const name of Object.keys(sessionStorage).filter(isOwn)) sessionStorage.removeItem(name)
-  await erase(own, (await factsOf('')).filter(isOwn))
+  await erase(own, (await localKeys('')).filter(isOwn))
   return own.filter(({ state }) => state !== 'arrived').length
 }

@@ -1,15 +1,14 @@
 import { shallowRef, watch } from 'vue'
-import { afterTheUrgent, refreshAll } from '../api/answers'
-import { callAs, callerId, endReason, Problem, signedOut } from '../api/call'
+import { afterPageLoads, refreshAll } from '../api/answers'
+import { callAs, callerId, endReason, Problem, signedOut, isFinal } from '../api/call'
 import { api } from '../api/client'
 import { eraseExpiredCopies } from '../api/copies'
 import { follow } from '../api/live'
 import { url } from '../api/routes'
 import type { Account, CategoryView, PlaceView } from '../api/types'
-import { isFinal } from '../outbox/delivery'
-import { attend } from '../outbox/outbox'
-import { go, hasDesk, path } from '../router/router'
-import { fact, learn } from '../storage/store'
+import { openOutbox } from '../outbox/outbox'
+import { navigate, hasDesk, path } from '../router/router'
+import { loadLocal, saveLocal } from '../storage/store'
 import { now } from '../time/clock'
 import { deviceName } from './device'
 import { eraseAll, eraseCopies, eraseLookupCodes } from './erasure'
@@ -18,7 +17,7 @@ export const account = shallowRef<Account | null>(null)
 /** Somebody is signing in again; what they have kept stays. */
 export const renewing = shallowRef(false)
 /** Who has to set up a second factor before signing in. */
-export const unfinished = shallowRef<{ login: string; password: string } | null>(null)
+export const pendingSignIn = shallowRef<{ login: string; password: string } | null>(null)
 export const categories = shallowRef<CategoryView[]>([])
 export const places = shallowRef<PlaceView[]>([])
 
@@ -26,15 +25,15 @@ export const places = shallowRef<PlaceView[]>([])
 export const TRIED_AGAIN_AFTER_MS = 3000
 
 /** Return whether the account has a role. It only chooses what is offered: the system decides what is allowed. */
-export const may = (role: string): boolean => account.value?.roles.includes(role) ?? false
+export const hasRole = (role: string): boolean => account.value?.roles.includes(role) ?? false
 
 /** Find out who is using this. What the device remembers is enough: a session that has ended shows at the first answer. */
-export async function recall(): Promise<void> {
-  const remembered = await fact<Account>('account')
-  if (remembered) await enter(remembered)
+export async function restoreSession(): Promise<void> {
+  const remembered = await loadLocal<Account>('account')
+  if (remembered) await startSession(remembered)
   else
     await api.get('/me').then(
-      me => enter(me.account),
+      me => startSession(me.account),
       error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS),
     )
 }
@@ -42,17 +41,17 @@ export async function recall(): Promise<void> {
 /** Nobody is signed in, or the system does not say who. */
 const isAnswered = (error: unknown): boolean => isFinal(error) || (error instanceof Problem && error.status === 401)
 
-const recallAgain = (): void => void (account.value || recall())
+const recallAgain = (): void => void (account.value || restoreSession())
 
 export async function signIn(login: string, password: string, code = ''): Promise<void> {
   try {
-    await enter(
+    await startSession(
       (await api.post('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account,
     )
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'second_factor_needed')) throw error
-    unfinished.value = { login, password }
-    go('/second-factor')
+    pendingSignIn.value = { login, password }
+    navigate('/second-factor')
   }
 }
 
@@ -64,7 +63,7 @@ export interface SentCode {
 /** Sign a resident in; `who` is needed where several people share the phone, and the end of an identity number to vote. */
 export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: string): Promise<void> {
   const body = { ...sent, person_id: who || null, id_number_end: idNumberEnd || null, device: deviceName() }
-  await enter((await api.post('/sessions/residents', { body })).account)
+  await startSession((await api.post('/sessions/residents', { body })).account)
 }
 
 let hasLeft = false
@@ -72,7 +71,7 @@ let hasLeft = false
 /** Store whom the next page starts with, if anybody. Late answers to this page no longer replace it. */
 export function leaveAccount(next?: Account): Promise<void> {
   hasLeft = true
-  return learn('account', next)
+  return saveLocal('account', next)
 }
 
 /** End the session. Throws: Unreachable, since only the system can end it. */
@@ -89,7 +88,7 @@ export async function signOut(): Promise<void> {
 }
 
 /** What the sign-in page says after the system has ended a session. */
-export interface Farewell {
+export interface SignOutNotice {
   reason: NonNullable<typeof endReason.value>
   /** How many unsent entries were deleted. */
   lost: number
@@ -113,7 +112,7 @@ watch(endReason, async reason => {
   const owner = callerId()
   account.value = null
   await eraseCopies(owner)
-  const farewell: Farewell = { reason, lost: reason === 'closed' ? await eraseAll(owner) : 0 }
+  const farewell: SignOutNotice = { reason, lost: reason === 'closed' ? await eraseAll(owner) : 0 }
   await leaveAccount()
   sessionStorage.farewell = JSON.stringify(farewell)
   if (reason === 'closed') localStorage.removeItem('login')
@@ -126,20 +125,20 @@ watch(endReason, async reason => {
 /** They report and check where something is wrong, on whatever screen. */
 const WITHOUT_DESK = ['resident', 'grid_worker']
 
-export async function enter(who: Account): Promise<void> {
+export async function startSession(who: Account): Promise<void> {
   callAs(who.account_id)
-  await recallFacts()
+  await restoreReferenceData()
   account.value = who
   hasDesk.value = !who.roles.some(role => WITHOUT_DESK.includes(role))
   // Whoever only runs the system has nothing to report.
-  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) go('/desk')
+  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) navigate('/desk')
   renewing.value = false
   sessionStorage.removeItem('farewell')
   refreshAll()
-  await learn('account', who)
-  void attend(who.account_id)
-  void refreshFacts()
-  void afterTheUrgent().then(eraseExpiredCopies)
+  await saveLocal('account', who)
+  void openOutbox(who.account_id)
+  void refreshReferenceData()
+  void afterPageLoads().then(eraseExpiredCopies)
   if (!who.by_window_code && who.guest !== 'lookup_code') follow(refreshAccount)
   // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
   void navigator.storage?.persist?.()
@@ -150,7 +149,7 @@ async function refreshAccount(): Promise<void> {
   const me = await api.get('/me').catch(() => null)
   if (!me || !account.value || JSON.stringify(me.account) === JSON.stringify(account.value)) return
   account.value = me.account
-  if (!hasLeft) await learn('account', me.account)
+  if (!hasLeft) await saveLocal('account', me.account)
 }
 
 /** Whether a category or a place is still offered. Ended ones name what was there. */
@@ -160,17 +159,17 @@ export const isOffered = ({ valid_to }: { valid_to?: string | null }): boolean =
 const REMEMBERED_MS = 3_600_000
 
 /** Ask again for what is remembered for an hour: something that was chosen from it has been refused. */
-export const relearn = (): Promise<void> => learn('learntAt', undefined).then(refreshFacts)
+export const reloadReferenceData = (): Promise<void> => saveLocal('learntAt', undefined).then(refreshReferenceData)
 
-async function recallFacts(): Promise<void> {
-  categories.value = (await fact('categories')) ?? []
-  places.value = (await fact('places')) ?? []
+async function restoreReferenceData(): Promise<void> {
+  categories.value = (await loadLocal('categories')) ?? []
+  places.value = (await loadLocal('places')) ?? []
 }
 
 /** Learn anew what changes a few times a year: the roles of the account, the names of categories and places. */
-export async function refreshFacts(): Promise<void> {
-  if (!account.value) await recallFacts()
-  const age = Date.now() - ((await fact<number>('learntAt')) ?? 0)
+export async function refreshReferenceData(): Promise<void> {
+  if (!account.value) await restoreReferenceData()
+  const age = Date.now() - ((await loadLocal<number>('learntAt')) ?? 0)
   if (places.value.length && age >= 0 && age < REMEMBERED_MS) return
   try {
     const [me, kinds, ...units] = await Promise.all([
@@ -187,7 +186,7 @@ export async function refreshFacts(): Promise<void> {
       places: places.value,
       learntAt: Date.now(),
     }
-    await Promise.all(Object.entries(learnt).map(([name, value]) => learn(name, value)))
+    await Promise.all(Object.entries(learnt).map(([name, value]) => saveLocal(name, value)))
   } catch {
     // What was learnt before will do.
   }

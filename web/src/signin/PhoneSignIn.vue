@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, nextTick, ref, watch } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { CodeSignInLimits } from '../api/lengths'
@@ -26,7 +26,7 @@ const code = ref('')
 const holders = ref<PhoneHolder[]>([])
 const who = ref('')
 const idNumberEnd = ref('')
-const again = attempt()
+const again = useAction()
 watch(requested, id => (isSent.value = !!id), { immediate: true })
 
 const focus = (id: string) => nextTick(() => document.getElementById(id)?.focus())
@@ -83,7 +83,7 @@ defineExpose({ proceed })
     <label for="code">{{ t.code }}</label>
     <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
     <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ t.sendCodeAgain }}</button>
-    <p v-if="again.fault" class="fault" role="alert">{{ again.fault }}</p>
+    <p v-if="again.error" class="fault" role="alert">{{ again.error }}</p>
   </div>
   <fieldset v-if="holders.length" class="field">
     <legend>{{ t.whichOfYou }}</legend>

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 'vue'
-import { attempt } from '../api/action'
-import { Problem } from '../api/call'
+import { useAction } from '../api/action'
+import { Problem, isFinal } from '../api/call'
 import { api } from '../api/client'
 import { CredentialsLimits } from '../api/lengths'
 import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { isInsideWechat } from '../lib/wechat'
-import { isFinal } from '../outbox/delivery'
-import { account, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from '../session/session'
+import { account, signIn, TRIED_AGAIN_AFTER_MS, type SignOutNotice } from '../session/session'
 import DisplayOptions from '../ui/DisplayOptions.vue'
 import { inChinese, words } from '../words/words'
 import PhoneSignIn from './PhoneSignIn.vue'
@@ -18,11 +17,11 @@ let isOpen = true
 onScopeDispose(() => (isOpen = false))
 const asStaff = ref(localStorage.signedInAs === 'staff')
 const login = ref(account.value ? '' : (localStorage.login ?? ''))
-const farewell: Farewell | null = JSON.parse(sessionStorage.farewell ?? 'null')
+const farewell: SignOutNotice | null = JSON.parse(sessionStorage.farewell ?? 'null')
 const password = ref('')
 const phoneForm = ref<{ proceed(): Promise<boolean> }>()
 const requested = ref(false)
-const sending = attempt()
+const sending = useAction()
 const factor = ref('')
 const needsFactor = ref(false)
 const TryIt = defineAsyncComponent(() => import('../demo/TryIt.vue'))
@@ -135,7 +134,7 @@ function run(enter: () => Promise<void>) {
       </template>
       <WindowSignIn v-else-if="atWindow" ref="windowForm" :by-phone="byPhone" @leave="atWindow = false" />
       <PhoneSignIn v-else ref="phoneForm" v-model:sent="requested" />
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ action }}</button>
       <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
         {{ t.signInWith(provider) }}

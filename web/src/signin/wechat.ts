@@ -1,8 +1,8 @@
 import { api } from '../api/client'
 import { uuid } from '../lib/uuid'
-import { go } from '../router/router'
+import { navigate } from '../router/router'
 import { deviceName } from '../session/device'
-import { enter } from '../session/session'
+import { startSession } from '../session/session'
 
 const AUTHORIZE = 'https://open.weixin.qq.com/connect/oauth2/authorize'
 
@@ -21,8 +21,8 @@ export async function signInByWechat(appid: string): Promise<void> {
   } else if (state && answer.get('state') === state) {
     sessionStorage.wechat = '{}'
     history.replaceState(null, '', page)
-    go(page, 'replaceState')
+    navigate(page, 'replaceState')
     const body = { authorization_code: answer.get('code') ?? '', device: deviceName() }
-    await enter((await api.post('/sessions/wechat', { body })).account)
+    await startSession((await api.post('/sessions/wechat', { body })).account)
   }
 }

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, inject, nextTick, onMounted, ref, useId } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { refreshAll } from '../api/answers'
-import { call, signedOut, type Faults } from '../api/call'
+import { call, signedOut, type Faults, isFinal } from '../api/call'
 import { isOffline } from '../api/network'
 import type { WorkItem } from '../api/types'
 import { draft } from '../forms/draft'
 import { uuid } from '../lib/uuid'
-import { unready } from '../media/photo'
-import { isFinal, upload } from '../outbox/delivery'
-import { may } from '../session/session'
+import { filesInProgress } from '../media/photo'
+import { upload } from '../outbox/delivery'
+import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import {
   addressOf,
@@ -48,7 +48,7 @@ const id = useId()
 const described = formOf(props.step)!
 const { fixed = {} } = props.view
 const isAnswered = keepsDepartments(props.step, props.view)
-const isFromDesk = props.step.endsWith('_check') && !may('grid_worker')
+const isFromDesk = props.step.endsWith('_check') && !hasRole('grid_worker')
 // A file is chosen on the page, beside its picture.
 const unasked = [
   ...Object.keys(fixed),
@@ -84,7 +84,7 @@ const { fields: answers, shots } = formDraft
 
 const whole = ref<HTMLFormElement>()
 const faults = ref<Faults>({})
-const sending = attempt()
+const sending = useAction()
 /** Set once the system asks whether something unusual is meant; null before. */
 const confirmed = ref<boolean | null>(null)
 let pending: PendingRequest | null = null
@@ -115,7 +115,7 @@ function checkRedaction() {
 }
 
 async function submit() {
-  sending.fault = ''
+  sending.error = ''
   const filled = filesIn.filter(name => shots.value[name]!.length)
   faults.value = faultsOf(form, needs.value, answers.value, filled, t)
   for (const { name, kind } of form.fields) {
@@ -162,20 +162,20 @@ async function prepare(): Promise<PendingRequest> {
 
 function refused(error: unknown) {
   if (!isFinal(error)) {
-    sending.fault = signedOut.value ? '' : isOffline.value ? t.needsNetwork : pending ? t.notSure : sending.fault
+    sending.error = signedOut.value ? '' : isOffline.value ? t.needsNetwork : pending ? t.notSure : sending.error
     return
   }
   pending = null
   formDraft.renewKey()
   if (error.code === 'stale_version') {
     refreshAll()
-    sending.fault = t.hasChanged
+    sending.error = t.hasChanged
   }
   if (error.code === 'please_confirm') confirmed.value = false
   const about = fieldOf(form, error)
   if (about) {
-    faults.value = { [about]: sending.fault }
-    sending.fault = ''
+    faults.value = { [about]: sending.error }
+    sending.error = ''
   }
   showFaults()
 }
@@ -189,7 +189,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       <h3>{{ t.steps[step] }}</h3>
       <p v-if="outcome" class="soft">{{ outcome }}</p>
     </template>
-    <p v-if="isOffline && !sending.fault" role="status"><strong>{{ t.needsNetwork }}</strong></p>
+    <p v-if="isOffline && !sending.error" role="status"><strong>{{ t.needsNetwork }}</strong></p>
     <FormField
       v-for="field in visibleFields"
       :id="`${id}${field.name}`"
@@ -207,9 +207,9 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
     />
     <LeadChange v-if="step === 'correct_category' && !isAnswered && view.lead" :of="view.case_id!" :lead="view.lead" :answers="answers" @keep="answers.lead = $event" />
     <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ t.meant }}</label>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div class="ends">
-      <button class="button main" :disabled="sending.busy || unready > 0">{{ sending.busy ? t.sending : t.steps[step] }}</button>
+      <button class="button main" :disabled="sending.busy || filesInProgress > 0">{{ sending.busy ? t.sending : t.steps[step] }}</button>
       <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.close }}</button>
     </div>
   </form>

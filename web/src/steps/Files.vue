@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
 import { prepare } from '../media/photo'
-import { type Shot } from '../storage/store'
+import { type MediaFile } from '../storage/store'
 import { words } from '../words/words'
 import { t } from './words'
 
 /** Photos, videos and PDF files: chosen, or dropped here. */
 defineProps<{ id: string }>()
-const shots = defineModel<Shot[]>({ required: true })
+const shots = defineModel<MediaFile[]>({ required: true })
 
 const MOST = 20
 const KB = 1024
@@ -51,7 +51,8 @@ function drop(event: DragEvent) {
   void add(event.dataTransfer?.files)
 }
 
-const nameOf = ({ type, size }: Shot): string => `${type.split('/').pop()!.toUpperCase()} · ${Math.ceil(size / KB)} KB`
+const nameOf = ({ type, size }: MediaFile): string =>
+  `${type.split('/').pop()!.toUpperCase()} · ${Math.ceil(size / KB)} KB`
 </script>
 
 <template>

@@ -4,13 +4,14 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import type { Point, WorkItem } from '../api/types'
 import { communities } from '../district/names'
-import { account, isOffered, may, places } from '../session/session'
-import type { Shot } from '../storage/store'
+import { account, isOffered, hasRole, places } from '../session/session'
+import type { MediaFile } from '../storage/store'
+import { toLocalMinute } from '../time/calendar'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import CaseField from './CaseField.vue'
 import Files from './Files.vue'
-import { thisMinute, type Answer, type Field, type View } from './form'
+import { type Answer, type Field, type View } from './form'
 import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import Replies from './Replies.vue'
@@ -30,7 +31,7 @@ const props = defineProps<{
 }>()
 /** A field for files has those, any other an answer. */
 const answer = defineModel<Answer>({ default: null })
-const files = defineModel<Shot[]>('files', { default: () => [] })
+const files = defineModel<MediaFile[]>('files', { default: () => [] })
 
 const RepeatedPhotos = defineAsyncComponent(() => import('./RepeatedPhotos.vue'))
 const isResult = ['complete', 'complete_part'].includes(props.step)
@@ -139,7 +140,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     </div>
     <template v-else-if="field.kind === 'text'">
       <textarea :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
-      <Replies v-if="!may('resident')" v-model="texts" />
+      <Replies v-if="!hasRole('resident')" v-model="texts" />
     </template>
     <template v-else-if="field.kind === 'files'">
       <Files :id="id" v-model="files" />
@@ -160,11 +161,11 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     <PointField v-else-if="field.kind === 'point'" :id="id" v-model="point" />
     <CaseField v-else-if="field.kind === 'case'" :id="id" v-model="texts" :except="view.case_id" />
     <input v-else-if="field.kind === 'number'" :id="id" v-model.number="answer" class="input short" type="number" :min="field.least" :max="allowed?.most_days ?? field.most" :aria-describedby="described ?? (allowed && `${id}-most`)" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'day'" :id="id" v-model="texts" class="input short" type="date" :min="thisMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'past'" :id="id" v-model="texts" class="input short" type="date" :max="thisMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'ahead'" :id="id" v-model="texts" class="input short" type="datetime-local" :min="thisMinute()" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'day'" :id="id" v-model="texts" class="input short" type="date" :min="toLocalMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'past'" :id="id" v-model="texts" class="input short" type="date" :max="toLocalMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'ahead'" :id="id" v-model="texts" class="input short" type="datetime-local" :min="toLocalMinute()" :aria-describedby="described" :aria-invalid="!!fault">
     <template v-else-if="field.kind === 'moment'">
-      <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="thisMinute()" :aria-describedby="`${id}-now`">
+      <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="toLocalMinute()" :aria-describedby="`${id}-now`">
       <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
     </template>
     <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">

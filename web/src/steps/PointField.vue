@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import type { Point } from '../api/types'
-import { whereAmI } from '../place/geolocation'
+import { currentPosition } from '../place/geolocation'
 import { t } from './words'
 
 /** A position: two numbers, or where this device is. */
@@ -23,7 +23,7 @@ watch(text, typed => {
 })
 
 async function locate() {
-  const here = await whereAmI()
+  const here = await currentPosition()
   if (here) text.value = `${here.latitude_deg.toFixed(6)}, ${here.longitude_deg.toFixed(6)}`
 }
 </script>

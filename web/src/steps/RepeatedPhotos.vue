@@ -4,16 +4,16 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { shallowRef, watchEffect } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import type { Shot } from '../storage/store'
+import type { MediaFile } from '../storage/store'
 import { bytesOf } from '../storage/store'
 import { t } from './words'
 
 /** Warns of photos that an earlier cycle has handed in. The order's list of files is stored, so it needs no network. */
-const props = defineProps<{ shots: Shot[]; orderId: string; cycle: number }>()
+const props = defineProps<{ shots: MediaFile[]; orderId: string; cycle: number }>()
 const evidence = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.orderId })).answer
 const warnings = shallowRef<string[]>([])
 
-async function hashOf({ key, type, bytes }: Shot): Promise<string> {
+async function hashOf({ key, type, bytes }: MediaFile): Promise<string> {
   const content = type.startsWith('image/') && (bytes ?? (await bytesOf(key))?.bytes)
   return content ? bytesToHex(sha256(new Uint8Array(content))) : ''
 }

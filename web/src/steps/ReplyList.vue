@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../api/action'
+import { useAction } from '../api/action'
 import { read } from '../api/answers'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import { uuid } from '../lib/uuid'
-import { may } from '../session/session'
+import { hasRole } from '../session/session'
 import { t } from './words'
 
 /** The ready-made texts of somebody and of the district, and a way to keep the one that is being written. */
 const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [reply: string] }>()
 
-const shared = ref(may('operator'))
-const sending = attempt({ concurrent: true })
+const shared = ref(hasRole('operator'))
+const sending = useAction({ concurrent: true })
 const replies = read(() => '/replies')
 const items = computed(() => replies.answer.value?.items ?? [])
 const isNew = computed(() => !!props.text.trim() && !items.value.some(each => each.text === props.text.trim()))
@@ -39,10 +39,10 @@ const drop = (id: string) =>
   <!-- No form: it may stand in one. -->
   <div v-if="isNew" class="keep">
     <p class="new">{{ text }}</p>
-    <label v-if="may('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
+    <label v-if="hasRole('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
     <button type="button" class="button" @click="keep">{{ t.keepReply }}</button>
   </div>
-  <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
 </template>
 
 <style scoped>

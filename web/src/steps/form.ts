@@ -114,7 +114,6 @@ const ABOUT: Record<string, string> = {
   too_many_days: 'days',
   unknown_media: 'file',
 }
-const DISTRICT_AHEAD_MS = 8 * 3_600_000
 
 /** What leads on; of these, one at most is offered in each state. */
 const USUAL = [
@@ -228,10 +227,6 @@ export function bodyOf(
 
 /** Return a time of the district as the system wants it. */
 const momentOf = (local: string): string => (local ? `${local}:00+08:00` : new Date(now()).toISOString())
-
-/** A minute by the district's clock, as a field for a time wants it. */
-export const minuteOf = (ms: number): string => new Date(ms + DISTRICT_AHEAD_MS).toISOString().slice(0, 16)
-export const thisMinute = (): string => minuteOf(now())
 
 /** Return the first item of work that lacks something, counted from one, and what it lacks. */
 export function lackOfWork(items: WorkItem[]): [number, 'text' | 'grid' | 'category'] | undefined {

@@ -34,7 +34,7 @@ export type Kind =
   | 'watch'
 
 /** A photo, a video or a recording that somebody has made. */
-export interface Shot {
+export interface MediaFile {
   key: string
   type: string
   size: number
@@ -90,7 +90,7 @@ export interface Entry {
   /** The report has joined its reporter's open case. */
   isRepeat?: boolean
   /** The form it was made with, so that it can be corrected. */
-  form: Form | null
+  form: FormSnapshot | null
   /** Its words stay on this device only until they have arrived. */
   isPrivate?: boolean
 }
@@ -108,12 +108,12 @@ export interface Bytes {
 }
 
 /** A form as it stands, and where it is. */
-export interface Form {
+export interface FormSnapshot {
   name: string
   address: string
   /** The fields. Devices have stored them under this name. */
   said: Record<string, unknown>
-  shots: Record<string, Shot[]>
+  shots: Record<string, MediaFile[]>
 }
 
 const entry = (each: Entry): Change => ({ store: 'entries', key: each.key, value: each })
@@ -138,13 +138,13 @@ export const allEntries = (): Promise<Entry[]> => all<Entry>('entries')
 export const find = (key: string): Promise<Entry | undefined> => get('entries', key)
 
 /** Change some fields of an entry, and return it as it is then; undefined if it has been deleted. */
-export const amend = (key: string, fields: (kept: Entry) => Partial<Entry>): Promise<Entry | undefined> =>
+export const updateEntry = (key: string, fields: (kept: Entry) => Partial<Entry>): Promise<Entry | undefined> =>
   update<Entry>('entries', key, kept => ({ ...kept, ...fields(kept) }))
 
 export const bytesOf = (key: string): Promise<Bytes | undefined> => get('bytes', key)
 
 /** Keep entries with those of their files that are not kept yet; the draft and the `replaced` are gone at the same time. */
-export const keep = (
+export const saveEntries = (
   entries: Entry[],
   files: Bytes[],
   draft: string | undefined,
@@ -158,7 +158,7 @@ export const keep = (
   ])
 
 /** Note that an entry has arrived, and delete its files. */
-export const settle = (each: Entry): Promise<void> => write([entry(each), ...each.attachments.map(fileOf)])
+export const markArrived = (each: Entry): Promise<void> => write([entry(each), ...each.attachments.map(fileOf)])
 
 export const discard = (entries: Entry[]): Promise<void> =>
   write(
@@ -171,32 +171,34 @@ export const discard = (entries: Entry[]): Promise<void> =>
   )
 
 /** What is useful without a network: who is signed in, the categories, the last answers, unfinished forms. */
-export const fact = <T>(name: string): Promise<T | undefined> => get('facts', name)
+export const loadLocal = <T>(name: string): Promise<T | undefined> => get('facts', name)
 
-export const learn = (name: string, value: unknown): Promise<void> => write([factOf(name, value)])
+export const saveLocal = (name: string, value: unknown): Promise<void> => write([factOf(name, value)])
 
 /** Keep an unfinished form's files, with the bytes of those that are new. */
-export const learnFiles = (draft: string, shots: Record<string, Shot[]>, added: Bytes[]): Promise<void> =>
+export const saveDraftFiles = (draft: string, shots: Record<string, MediaFile[]>, added: Bytes[]): Promise<void> =>
   write([
     factOf(`files ${draft}`, Object.values(shots).some(({ length }) => length) ? shots : undefined),
     ...added.map(file => ({ ...fileOf(file), value: file })),
   ])
 
 /** Return the names of the facts that begin so. */
-export const factsOf = async (prefix: string): Promise<string[]> =>
+export const localKeys = async (prefix: string): Promise<string[]> =>
   (await keys('facts')).filter(name => name.startsWith(prefix))
 
 /** Delete entries and facts, and the files that only they need. */
 export async function erase(entries: Entry[], facts: string[]): Promise<void> {
   await write([...entries.map(({ key }) => ({ store: 'entries' as const, key })), ...facts.map(name => factOf(name))])
-  await sweep()
+  await deleteOrphanedFiles()
 }
 
 /** Delete files that belong to nothing any more. */
-export async function sweep(): Promise<void> {
+export async function deleteOrphanedFiles(): Promise<void> {
   // In this order: whatever another tab does meanwhile, a file that is needed is found in a draft or in an entry.
   const files = await keys('bytes')
-  const drafts = await Promise.all((await factsOf('files ')).map(name => fact<Record<string, Shot[]>>(name)))
+  const drafts = await Promise.all(
+    (await localKeys('files ')).map(name => loadLocal<Record<string, MediaFile[]>>(name)),
+  )
   const drafted = drafts.flatMap(shots => Object.values(shots ?? {}).flat())
   const needed = new Set(
     [...drafted, ...(await allEntries()).flatMap(({ attachments }) => attachments)].map(({ key }) => key),

@@ -1,11 +1,14 @@
-/**
- * The time of the system, which is the one that counts: a phone's clock may be wrong, and a demonstration lives on
- * another day. Every answer of the API carries it.
- */
-let aheadMs = remembered()
-let learntAt = -Infinity
+/** The server's clock, which every response carries. A phone's clock may be wrong, and a demo runs on another day. */
+import { onScopeDispose, shallowRef, type ShallowRef } from 'vue'
 
-function remembered(): number {
+export const MINUTE_MS = 60_000
+export const HOUR_MS = 60 * MINUTE_MS
+export const DAY_MS = 24 * HOUR_MS
+
+let deviceAheadMs = loadOffset()
+let syncedAt = -Infinity
+
+function loadOffset(): number {
   try {
     return Number(localStorage.clockAheadMs) || 0
   } catch {
@@ -13,30 +16,34 @@ function remembered(): number {
   }
 }
 
-/** Learn by how much this device's clock is ahead. */
-export function learnTime(sent: string | null): void {
-  const at = sent ? Date.parse(sent) : NaN
+/** Record how far this device's clock is ahead of the server's. */
+export function syncClock(serverTime: string | null): void {
+  const at = serverTime ? Date.parse(serverTime) : NaN
   if (Number.isNaN(at)) return
-  aheadMs = Date.now() - at
-  learntAt = performance.now()
+  deviceAheadMs = Date.now() - at
+  syncedAt = performance.now()
   try {
-    localStorage.clockAheadMs = aheadMs
+    localStorage.clockAheadMs = deviceAheadMs
   } catch {
-    // Full, or not allowed: the next answer says it again.
+    // Storage is full or blocked. The next response carries the time again.
   }
 }
 
-/** Return whether the system has said its time within the last minute: this device's clock may have been set since. */
-export const isTimeKnown = (): boolean => performance.now() - learntAt < 60_000
+/** Return whether the last sync was under a minute ago. After that, the device's clock may have been reset. */
+export const isTimeKnown = (): boolean => performance.now() - syncedAt < MINUTE_MS
 
-/** Return a moment of this device's clock by the system's clock. */
-export const systemTime = (deviceMs: number): number => deviceMs - aheadMs
+/** Convert a reading of the device's clock to server time. */
+export const systemTime = (deviceMs: number): number => deviceMs - deviceAheadMs
 
 export const now = (): number => systemTime(Date.now())
 
-/** Return today in the district, or a day after it, as `2026-03-02`. */
-export const localDay = (daysAhead = 0): string =>
-  new Date(now() + (8 + 24 * daysAhead) * 3_600_000).toISOString().slice(0, 10)
-
-/** Return whether there is such a moment, and it has passed. */
+/** Return whether a timestamp is set and has passed. */
 export const isPast = (at?: string | null): boolean => Date.parse(at ?? '') < now()
+
+/** A reactive `now()`, updated while its component is mounted. */
+export function useNow(everyMs = 1000): Readonly<ShallowRef<number>> {
+  const at = shallowRef(now())
+  const timer = setInterval(() => (at.value = now()), everyMs)
+  onScopeDispose(() => clearInterval(timer))
+  return at
+}

@@ -1,59 +1,67 @@
+/** Dates and durations in the reader's language and the district's time zone. */
 import { inChinese, words } from '../words/words'
-import { now } from './clock'
+import { daysBetween, localDay, TIME_ZONE, toLocalDay, type Time } from './calendar'
+import { DAY_MS, HOUR_MS, MINUTE_MS, now } from './clock'
 
-const MINUTE = 60_000
 const UNITS = [
-  ['day', 1440 * MINUTE],
-  ['hour', 60 * MINUTE],
-  ['minute', MINUTE],
+  ['day', DAY_MS],
+  ['hour', HOUR_MS],
+  ['minute', MINUTE_MS],
 ] as const
-const DISTRICT = 'Asia/Shanghai'
-const AHEAD_MS = 480 * MINUTE
+const HOUR_AND_MINUTE = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
 
-const language = (): string => (inChinese() ? 'zh-CN' : 'en')
+const formatters = new Map<string, unknown>()
 
-/** A formatter takes longer to make than to use, and a list needs a hundred. */
-const formats = new Map<string, object>()
-
-export function formatter<Format extends object>(kind: string, make: (language: string) => Format): Format {
-  const name = `${kind} ${language()}`
-  if (!formats.has(name)) formats.set(name, make(language()))
-  return formats.get(name) as Format
+/** Creating an `Intl` formatter is slow, and a list formats a hundred values. */
+function cachedFormatter<Formatter>(name: string, create: (locale: string) => Formatter): Formatter {
+  const locale = inChinese() ? 'zh-CN' : 'en'
+  const key = `${name} ${locale}`
+  if (!formatters.has(key)) formatters.set(key, create(locale))
+  return formatters.get(key) as Formatter
 }
 
-/** `3小时前`, `in 2 days`, by the system's clock. */
-export function since(ms: number): string {
-  const apart = ms - now()
-  if (apart <= 0 && apart > -MINUTE) return words.justNow
-  // Zero seconds read as "now".
-  const [unit, length] = UNITS.find(([, each]) => Math.abs(apart) >= each) ?? (['second', MINUTE] as const)
-  return formatter('since', of => new Intl.RelativeTimeFormat(of, { numeric: 'auto' })).format(
-    Math.trunc(apart / length),
-    unit,
-  )
+/** Format a time with any `Intl` options. */
+export function formatAs(at: Time, options: Intl.DateTimeFormatOptions): string {
+  const create = (locale: string) => new Intl.DateTimeFormat(locale, { timeZone: TIME_ZONE, ...options })
+  return cachedFormatter(JSON.stringify(options), create).format(new Date(at))
 }
 
-const yearOf = (ms: number): number => new Date(ms + AHEAD_MS).getUTCFullYear()
-
-/** A moment by the district's clock, whatever this device is set to; with its year, unless that is the present one. */
-export function moment(at: string | number): string {
-  const date = new Date(at)
-  const year = yearOf(date.getTime()) === yearOf(now()) ? undefined : 'numeric'
-  return formatter(
-    `moment ${year}`,
-    of =>
-      new Intl.DateTimeFormat(of, {
-        timeZone: DISTRICT,
-        year,
-        month: 'long',
-        day: 'numeric',
-        hour: '2-digit',
-        minute: '2-digit',
-        hourCycle: 'h23',
-      }),
-  ).format(date)
+/** The year is omitted for dates in the current year. */
+function dateOptions(at: Time): Intl.DateTimeFormatOptions {
+  const isThisYear = toLocalDay(at).slice(0, 4) === localDay().slice(0, 4)
+  return { month: 'long', day: 'numeric', ...(!isThisYear && { year: 'numeric' }) }
 }
 
-/** A day as people write it. Days have no zone. */
-export const dayOf = (day: string): string =>
-  new Intl.DateTimeFormat(language(), { timeZone: 'UTC', dateStyle: 'long' }).format(new Date(day))
+export const formatDate = (at: Time): string => formatAs(at, dateOptions(at))
+export const formatDateTime = (at: Time): string => formatAs(at, { ...dateOptions(at), ...HOUR_AND_MINUTE })
+export const formatFullDate = (at: Time): string => formatAs(at, { dateStyle: 'long' })
+export const formatFullDateTime = (at: Time): string => `${formatFullDate(at)} ${formatTime(at)}`
+export const formatWeekday = (at: Time): string => formatAs(at, { weekday: 'short' })
+export const formatTime = (at: Time): string => formatAs(at, HOUR_AND_MINUTE)
+export const formatExactTime = (at: Time): string => formatAs(at, { ...HOUR_AND_MINUTE, second: '2-digit' })
+
+/** Format a range of days. Chinese does not repeat the year or the month: 2026年12月21日至27日. */
+export function formatDateRange(first: string, last: string): string {
+  const start = formatFullDate(first)
+  if (!inChinese() || first.slice(0, 4) !== last.slice(0, 4)) return words.dateRange(start, formatFullDate(last))
+  const isSameMonth = first.slice(0, 7) === last.slice(0, 7)
+  return words.dateRange(start, formatAs(last, { day: 'numeric', ...(!isSameMonth && { month: 'long' }) }))
+}
+
+const largestUnit = (ms: number) => UNITS.find(([, length]) => Math.abs(ms) >= length) ?? UNITS[2]
+
+/** Format a duration in its largest whole unit: `3天`, `2 hours`. */
+export function formatDuration(ms: number): string {
+  const [unit, length] = largestUnit(ms)
+  const create = (locale: string) => new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' })
+  return cachedFormatter(unit, create).format(Math.trunc(Math.abs(ms) / length))
+}
+
+/** Format a time relative to now: `3小时前`, `tomorrow`. Days follow the calendar. */
+export function formatRelative(at: number): string {
+  const ahead = at - now()
+  const formatter = cachedFormatter('relative', locale => new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }))
+  if (Math.abs(ahead) < MINUTE_MS) return ahead > 0 ? formatter.format(0, 'second') : words.justNow
+  const [unit, length] = largestUnit(ahead)
+  return formatter.format(unit === 'day' ? daysBetween(now(), at) : Math.trunc(ahead / length), unit)
+}

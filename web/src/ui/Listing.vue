@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { explain } from '../api/action'
+import { errorMessage } from '../api/action'
 import type { List, Reading } from '../api/answers'
 import { Problem } from '../api/call'
-import { moment } from '../time/format'
+import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 
 /** What surrounds a list that is read from the system: loading, old, empty, unreachable, refused. */
@@ -12,11 +12,11 @@ const { reading } = defineProps<{
   empty: boolean
   nothing: string
 }>()
-const refusal = computed(() => (reading.problem.value instanceof Problem ? explain(reading.problem.value) : ''))
+const refusal = computed(() => (reading.problem.value instanceof Problem ? errorMessage(reading.problem.value) : ''))
 </script>
 
 <template>
-  <p v-if="reading.problem.value && reading.at.value" class="soft" role="status">{{ words.asOf(moment(reading.at.value), refusal) }}</p>
+  <p v-if="reading.problem.value && reading.at.value" class="soft" role="status">{{ words.asOf(formatDateTime(reading.at.value), refusal) }}</p>
   <slot />
   <div v-if="!reading.answer.value" class="aside" role="status">
     <template v-if="reading.problem.value">

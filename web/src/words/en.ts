@@ -252,4 +252,5 @@ export const en: typeof zh = {
   signOut: 'Sign out',
   notifications: 'Notifications',
   ownData: 'My data',
+  dateRange: (first, last) => `${first} to ${last}`,
 }

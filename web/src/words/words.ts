@@ -9,7 +9,7 @@ const spoken = shallowRef<Words>(zh)
 /** Every text that is shown, in the reader's language. */
 export const words = new Proxy({} as Words, { get: (_, name: keyof Words) => spoken.value[name] })
 
-export async function speak(language: Language): Promise<void> {
+export async function setLanguage(language: Language): Promise<void> {
   spoken.value = language === 'en' ? (await import('./en')).en : zh
   document.documentElement.lang = localStorage.language = language
 }
@@ -26,16 +26,10 @@ export const named = (
   code: string | null | undefined,
 ): string => names?.[code ?? '']?.[inChinese() ? 'zh' : 'en'] ?? code ?? ''
 
-type Named = { name_zh: string; name_en: string; earlier_names?: { until: string; name_zh: string; name_en: string }[] }
-
-/** Return what something was called at a moment. Days are those of the district. */
-export const nameAt = (named: Named | undefined, at: string): string =>
-  nameOf(named?.earlier_names?.find(({ until }) => Date.parse(at) < Date.parse(`${until}T00:00+08:00`)) ?? named)
-
 /** Return a name in the reader's language. */
 export const nameOf = (named: { name_zh: string; name_en: string } | undefined): string =>
   named ? (inChinese() ? named.name_zh : named.name_en) : ''
 
 /** Return what the system has named in both languages, in that of the reader. */
-export const inWords = (name: { zh: string; en: string } | null | undefined): string =>
+export const localized = (name: { zh: string; en: string } | null | undefined): string =>
   name?.[inChinese() ? 'zh' : 'en'] ?? ''

@@ -264,4 +264,5 @@ export const zh = {
   signOut: '退出登录',
   notifications: '消息提醒',
   ownData: '我的资料',
+  dateRange: (first: string, last: string): string => `${first}至${last}`,
 }

@@ -3,8 +3,8 @@ import { EndCommitmentLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import { url } from '../../api/routes'
 import { draft } from '../../forms/draft'
-import { keep } from '../../outbox/outbox'
-import { go } from '../../router/router'
+import { enqueue } from '../../outbox/outbox'
+import { navigate } from '../../router/router'
 import { t } from './words'
 
 /** Ends visits, a promise or an errand, with the reason. */
@@ -13,14 +13,14 @@ const form = draft(`end ${props.id}`, { reason: null as string | null }, [])
 const { fields } = form
 
 async function end() {
-  await keep({
+  await enqueue({
     kind: 'visits',
     path: url('/round/{commitment_id}/end', { commitment_id: props.id }),
     title: [t.end, props.title].join(' · '),
     body: { reason: fields.value.reason!.trim() },
     draft: form,
   })
-  go('/today')
+  navigate('/today')
 }
 </script>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
-import { copyOf } from '../../api/copies'
+import { loadCopy } from '../../api/copies'
 import type { DiaryEntryView, Doorsteps, EntryVersionView } from '../../api/types'
-import { keep } from '../../outbox/outbox'
-import { goWith } from '../../place/prefill'
-import { go } from '../../router/router'
-import { may } from '../../session/session'
-import { dayOf, moment } from '../../time/format'
-import { inWords, words } from '../../words/words'
+import { enqueue } from '../../outbox/outbox'
+import { navigateWithPrefill } from '../../place/prefill'
+import { navigate } from '../../router/router'
+import { hasRole } from '../../session/session'
+import { formatFullDate, formatDateTime } from '../../time/format'
+import { localized, words } from '../../words/words'
 import { nameOfDweller } from '../dwellers'
 import { reportOf } from './report'
 import { t } from './words'
@@ -16,51 +16,51 @@ import { t } from './words'
 defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
 const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
-  t.promisedBy(promise!, t.untilDay(dayOf(day!)))
+  t.promisedBy(promise!, t.untilDay(formatFullDate(day!)))
 const mayReport = ({ correctable, keeps, heard }: DiaryEntryView) =>
-  may('grid_worker') && correctable && !!heard && !keeps
+  hasRole('grid_worker') && correctable && !!heard && !keeps
 
 async function report({ entry_id: id, heard, household, address, confidential }: DiaryEntryView) {
   if (confidential && !confirm(t.reportConfidenceSure)) return
-  const homes = (await copyOf<Doorsteps>('/round/homes'))?.answer ?? (await api.get('/round/homes').catch(() => null))
+  const homes = (await loadCopy<Doorsteps>('/round/homes'))?.answer ?? (await api.get('/round/homes').catch(() => null))
   const home = homes?.items.find(({ code }) => code === household)
   const place = home
     ? { grid: home.building ?? home.grid, home: { code: home.code, name_zh: home.name_zh, name_en: home.name_en } }
     : { address: address?.zh ?? '' }
   // The form has a draft of its own there, and does not take the phone's position: the worker has walked on.
-  if (!confidential) return goWith(`/reports/${id}`, { text: heard, ...place })
+  if (!confidential) return navigateWithPrefill(`/reports/${id}`, { text: heard, ...place })
   // The form would keep a confidence on the phone, unfolded.
   const kept = reportOf(heard, home, true)
-  await keep({ ...kept, body: { ...(address && { address: address.zh }), ...kept.body } })
-  go('/records')
+  await enqueue({ ...kept, body: { ...(address && { address: address.zh }), ...kept.body } })
+  navigate('/records')
 }
 </script>
 
 <template>
   <ul>
     <li v-for="each in items" :key="each.entry_id" class="card">
-      <p class="soft">{{ moment(each.at) }} · {{ each.by }}<strong v-if="each.withdrawn_at"> · {{ t.withdrawn }}</strong></p>
+      <p class="soft">{{ formatDateTime(each.at) }} · {{ each.by }}<strong v-if="each.withdrawn_at"> · {{ t.withdrawn }}</strong></p>
       <component :is="each.confidential ? 'details' : 'div'" class="fold">
         <summary v-if="each.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
-          <p v-if="places && each.address" class="label" :class="{ withdrawn: each.withdrawn_at }">{{ inWords(each.address) }}</p>
+          <p v-if="places && each.address" class="label" :class="{ withdrawn: each.withdrawn_at }">{{ localized(each.address) }}</p>
           <p :class="{ withdrawn: each.withdrawn_at }">{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join(words.colon) }}</p>
           <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
           <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>
           <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">{{ words.colon }}{{ each.kept_promise }}</template></p>
-          <p v-if="each.withdrawn_at">{{ t.withdrawnAt(moment(each.withdrawn_at), each.withdrawal_reason!) }}</p>
+          <p v-if="each.withdrawn_at">{{ t.withdrawnAt(formatDateTime(each.withdrawn_at), each.withdrawal_reason!) }}</p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
           <button v-else-if="mayReport(each)" type="button" class="button plain" @click="report(each)">{{ each.confidential ? t.reportConfidence : t.reportIt }}</button>
           <details v-if="each.earlier?.length" class="fold">
             <summary>{{ t.versions(each.earlier.length) }}</summary>
             <div v-for="(version, at) in each.earlier" :key="at" class="version">
-              <p v-if="version.address" class="soft">{{ t.writtenAt(inWords(version.address)) }}</p>
+              <p v-if="version.address" class="soft">{{ t.writtenAt(localized(version.address)) }}</p>
               <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join(words.colon) }}</p>
               <p v-if="version.promise" class="soft">{{ promiseOf(version) }}</p>
-              <p class="soft">{{ [version.keeps && t.wasKept, speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
+              <p class="soft">{{ [version.keeps && t.wasKept, speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, formatDateTime(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
             </div>
           </details>
-          <p v-else-if="each.corrected_at" class="soft">{{ t.correctedAt(moment(each.corrected_at)) }}</p>
+          <p v-else-if="each.corrected_at" class="soft">{{ t.correctedAt(formatDateTime(each.corrected_at)) }}</p>
           <slot :entry="each" />
         </div>
       </component>

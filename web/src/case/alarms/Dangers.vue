@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
+import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { inOneLanguage } from '../../district/title'
 import { uuid } from '../../lib/uuid'
-import { isFinal } from '../../outbox/delivery'
 import { wide } from '../../router/router'
-import { since } from '../../time/format'
-import { ticking } from '../../time/ticking'
+import { useNow } from '../../time/clock'
+import { formatRelative } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -113,7 +113,7 @@ watch(
   { flush: 'post' },
 )
 
-const clock = ticking()
+const clock = useNow()
 
 const standing = computed(() => {
   const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = first.value!
@@ -136,11 +136,11 @@ const pieces = computed(() => {
   return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
 })
 
-const sending = attempt()
+const sending = useAction()
 const isHeld = computed(() => sending.busy || isPaused.value)
 const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
 // After a failure the line stays: it has the only button with which to try again.
-watch([lastDecision, () => sending.fault || sending.busy], ([, isUnsettled], _before, onCleanup) => {
+watch([lastDecision, () => sending.error || sending.busy], ([, isUnsettled], _before, onCleanup) => {
   if (isUnsettled) return
   const timer = setTimeout(() => (lastDecision.value = undefined), NOTICE_MS)
   onCleanup(() => clearTimeout(timer))
@@ -152,7 +152,7 @@ function markAnswered(danger: OpenDanger) {
 }
 
 function adviseCalling(error: unknown) {
-  if (!isFinal(error)) sending.fault += ` ${t.callInstead}`
+  if (!isFinal(error)) sending.error += ` ${t.callInstead}`
 }
 
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
@@ -194,7 +194,7 @@ if (!props.only) {
         <div role="status"><h2>{{ titleOf(first) }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
         <template v-if="!only">
           <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
-          <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
+          <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, formatRelative(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
         <p><b v-if="first.denied">{{ t.denied }}</b> {{ standing }} <RescuerPhone v-if="rescuerOf(first)" :department="rescuerOf(first)" :community="first.community" :name="nameOf(rescuerOf(first))" /> <b v-if="first.withheld">{{ t.withheld }}</b></p>
         <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
@@ -215,7 +215,7 @@ if (!props.only) {
     <!-- The key scrolls the list back to its top when a new one arrives. -->
     <div v-if="first && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
       <p v-for="each in others" :key="each.case_id">
-        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), since(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), formatRelative(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
         <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="leafedTo = each.case_id">{{ t.showThis }}</button>
       </p>
     </div>
@@ -223,7 +223,7 @@ if (!props.only) {
       <Group v-if="group" :dangers="group" :open="open" :name-of="nameOf" @answered="markAnswered" />
     </Sheet>
     <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
-    <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault line" role="alert">{{ sending.error }}</p>
     <p v-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -21,7 +21,7 @@ const groups = computed(() => {
   // What stands alone is likeliest to be real.
   return [...alike.values()].sort((a, b) => a.length - b.length)
 })
-const sending = attempt()
+const sending = useAction()
 const dismissed = ref(0)
 const { isPaused, pause } = usePause()
 // The next line moves up to where the answered one stood.
@@ -57,7 +57,7 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
       </li>
     </ul>
     <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-else-if="dismissed" role="status">{{ t.dismissedSome(dismissed) }}</p>
   </section>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, shallowReactive } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
+import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../lib/uuid'
-import { isFinal } from '../../outbox/delivery'
 import { t } from './words'
 
 /** Dangers that are read and answered together. One that has left `open` was answered elsewhere, and that answer stands. */
@@ -20,7 +20,7 @@ const answers = shallowReactive(new Map<string, boolean>())
 const waits = ({ case_id: id }: OpenDanger): boolean => !answers.has(id) && props.open.some(each => each.case_id === id)
 const isOurs = (danger: OpenDanger): boolean => waits(danger) || answers.has(danger.case_id)
 const chosen = computed(() => props.dangers.filter(each => waits(each) && ticked.value.includes(each.case_id)))
-const sending = attempt()
+const sending = useAction()
 const faults = shallowReactive(new Map<string, string>())
 const left = computed(() => props.dangers.filter(waits).length)
 /** The dialog covers these, and some may have come since it opened. */
@@ -38,7 +38,7 @@ async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Prom
     emit('answered', danger)
     return true
   } catch (error) {
-    faults.set(danger.case_id, explain(error))
+    faults.set(danger.case_id, errorMessage(error))
     return isFinal(error)
   }
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { OrderView } from '../../api/types'
 import DistrictPhones from '../../district/DistrictPhones.vue'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { t } from './words'
 
 /** Who decides where a returned order goes, and whether its department can return it. */
@@ -10,7 +10,7 @@ defineProps<{ order: OrderView }>()
 
 <template>
   <p v-if="order.designates"><strong>{{ t.designates }}</strong></p>
-  <p v-else-if="order.designated && order.state === 'offered' && may('department')">{{ t.youAreDesignated }}</p>
-  <p v-else-if="order.designated && !may('resident')" class="soft">{{ t.designated }}</p>
-  <p v-else-if="order.state === 'returned' && order.ending?.suggested && !order.history?.some(each => each.detail.to) && may('department')" class="soft">{{ t.onlySuggested }} <DistrictPhones /></p>
+  <p v-else-if="order.designated && order.state === 'offered' && hasRole('department')">{{ t.youAreDesignated }}</p>
+  <p v-else-if="order.designated && !hasRole('resident')" class="soft">{{ t.designated }}</p>
+  <p v-else-if="order.state === 'returned' && order.ending?.suggested && !order.history?.some(each => each.detail.to) && hasRole('department')" class="soft">{{ t.onlySuggested }} <DistrictPhones /></p>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { UnmergeCaseLimits } from '../../api/lengths'
@@ -15,7 +15,7 @@ const emit = defineEmits<{ done: [caseIds: string[]] }>()
 
 const form = draft(`unmerge ${props.of}`, { reason: '' }, [])
 const { fields } = form
-const sending = attempt()
+const sending = useAction()
 
 const send = () =>
   sending.run(async () => {
@@ -28,7 +28,7 @@ const send = () =>
         await api.post(url('/cases/{case_id}/separation', { case_id: each.case_id }), { key: uuid(), body })
         done.push(each.case_id)
       } catch (error) {
-        sending.fault = `${each.number} ${explain(error)}`
+        sending.error = `${each.number} ${errorMessage(error)}`
       }
     }
     if (done.length === direct.length) form.clear()
@@ -44,7 +44,7 @@ const send = () =>
       <textarea id="unmerge-reason" v-model.trim="fields.reason" class="input" :readonly="sending.busy" v-bind="UnmergeCaseLimits.reason" required />
       <p class="soft">{{ t.severalHow }}</p>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.takeOutSeveral(reports.length) }}</button>
   </form>
 </template>

@@ -1,11 +1,10 @@
 import { shallowReactive, watch } from 'vue'
 import { refreshAll } from '../../api/answers'
-import { callerId, signedOut, type Problem } from '../../api/call'
+import { callerId, signedOut, type Problem, isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { url, type Body } from '../../api/routes'
 import { uuid } from '../../lib/uuid'
-import { isFinal } from '../../outbox/delivery'
-import { fact, factsOf, learn } from '../../storage/store'
+import { loadLocal, localKeys, saveLocal } from '../../storage/store'
 
 /** What can be decided about a report, as the last part of its address. */
 export type Step = 'classification' | 'merge' | 'refusal' | 'question'
@@ -63,7 +62,7 @@ export function decide(made: readonly NewDecision[]): void {
     const decision = { ...each, key: uuid(), together, madeAt: Date.now() }
     refusals.delete(each.caseId)
     waiting.set(decision.key, decision)
-    void learn(nameOf(decision), decision)
+    void saveLocal(nameOf(decision), decision)
   }
   plan(UNDO_MS)
 }
@@ -79,7 +78,7 @@ export function undo(): string[] {
 
 /** Go on with what another page, or an earlier one, has left behind. */
 export async function resume(): Promise<void> {
-  const kept = await Promise.all((await factsOf(`decision ${callerId()} `)).map(name => fact<Decision>(name)))
+  const kept = await Promise.all((await localKeys(`decision ${callerId()} `)).map(name => loadLocal<Decision>(name)))
   for (const each of kept.sort((a, b) => (a?.madeAt ?? 0) - (b?.madeAt ?? 0))) if (each) waiting.set(each.key, each)
   send()
 }
@@ -87,7 +86,7 @@ export async function resume(): Promise<void> {
 function forget(decision: Decision): void {
   waiting.delete(decision.key)
   stuck.delete(decision.key)
-  void learn(nameOf(decision), undefined)
+  void saveLocal(nameOf(decision), undefined)
 }
 
 function plan(inMs: number): void {

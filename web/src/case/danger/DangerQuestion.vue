@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -17,7 +17,7 @@ watch(
   denied => (inDanger.value = denied ? false : undefined),
   { immediate: true },
 )
-const sending = attempt()
+const sending = useAction()
 const answer = (value: boolean) =>
   sending.run(async () => {
     const path = url('/cases/{case_id}/danger/statement', { case_id: props.of })
@@ -40,7 +40,7 @@ const answer = (value: boolean) =>
         <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.no }}</button>
       </div>
     </template>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <Emergency calm :reason="t.callIfSo" />
   </section>
 </template>

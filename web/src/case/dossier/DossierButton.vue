@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { h, ref, render } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { gather } from './dossier'
 import style from './dossier.css?inline'
 import Dossier from './Dossier.vue'
@@ -9,7 +9,7 @@ import { t } from './words'
 /** Saves a case as one file that any browser opens and prints, without a network or an account. */
 const props = defineProps<{ of: string }>()
 const KEPT_MS = 60_000
-const making = attempt()
+const making = useAction()
 const withNotes = ref(false)
 
 const save = () =>
@@ -35,5 +35,5 @@ const save = () =>
 <template>
   <button type="button" class="button plain unprinted" :disabled="making.busy" @click="save">{{ making.busy ? t.making : t.download }}</button>
   <label class="tick unprinted"><input v-model="withNotes" type="checkbox"><span>{{ t.withNotes }}</span></label>
-  <span v-if="making.fault" class="fault" role="alert">{{ making.fault }}</span>
+  <span v-if="making.error" class="fault" role="alert">{{ making.error }}</span>
 </template>

@@ -5,7 +5,7 @@ import type { CaseView, DeadlineView, DistrictView, EvidenceFile, Notes, OrderVi
 import { readDistrict } from '../../district/district'
 import { account } from '../../session/session'
 import { now } from '../../time/clock'
-import { exactly, fullDate, howLong } from '../../time/times'
+import { formatExactTime, formatFullDate, formatDuration } from '../../time/format'
 import { words } from '../../words/words'
 import { namesWith, type Names } from '../names'
 import { groupsOf } from '../pictures'
@@ -31,15 +31,16 @@ export interface Dossier {
   by: string
 }
 
-export const fullMoment = (at: string): string => `${fullDate(at)} ${exactly(at)}`
+export const fullMoment = (at: string): string => `${formatFullDate(at)} ${formatExactTime(at)}`
 
 /** Return whether an order's lead kept its last deadline, or nothing if that is still open or no longer matters. */
 export function punctuality(order: OrderView, { deadlines, at }: Pick<Dossier, 'deadlines' | 'at'>): string {
   const last = deadlines.filter(each => each.order_id === order.order_id && each.party === order.department).pop()
   if (!last) return ''
   const lateMs = Date.parse(order.completed_at ?? at) - Date.parse(last.due_at)
-  if (order.completed_at) return lateMs > 0 ? ofDossier.completedLate(howLong(lateMs)) : ofDossier.completedInTime
-  return lateMs > 0 && order.due_at && !order.ending ? ofDossier.overdue(howLong(lateMs)) : ''
+  if (order.completed_at)
+    return lateMs > 0 ? ofDossier.completedLate(formatDuration(lateMs)) : ofDossier.completedInTime
+  return lateMs > 0 && order.due_at && !order.ending ? ofDossier.overdue(formatDuration(lateMs)) : ''
 }
 
 /** Return a file as a `data:` address. Throws: Unreachable, since a dossier with a hole is none. */

@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView, TimelineEntry } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** What a reader should not take on trust: a photo that was used before, a claimed time, a rating entered by staff. */
@@ -17,7 +17,7 @@ const isReused = computed(
 )
 const claim = computed(() => {
   const { time_claim: claim, state } = props.view
-  return claim?.accepted == null && state !== 'archived' && !may('resident') ? claim : null
+  return claim?.accepted == null && state !== 'archived' && !hasRole('resident') ? claim : null
 })
 const isRatedByStaff = computed(() => {
   const rating = current.value.filter(({ detail }) => detail.score).pop()
@@ -30,7 +30,7 @@ const toCorrect = computed(() =>
 
 <template>
   <p v-if="isReused" class="doubt" role="status">{{ t.photoReused }}</p>
-  <p v-if="claim" class="doubt">{{ t.timeClaimed(moment(claim.done_at), moment(claim.received_at)) }}</p>
+  <p v-if="claim" class="doubt">{{ t.timeClaimed(formatDateTime(claim.done_at), formatDateTime(claim.received_at)) }}</p>
   <p v-if="isRatedByStaff" class="doubt">{{ t.ratedForYou }}{{ toCorrect ? t.mayCorrect : '' }}</p>
   <Actions v-if="toCorrect" :view="toCorrect" class="unprinted" @done="emit('done')" />
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { SealView } from '../../api/types'
-import { date } from '../../time/times'
+import { formatDate } from '../../time/format'
 import { t } from './words'
 
 /** The records of a seal that were erased later. */
@@ -11,7 +11,7 @@ defineProps<{ seal: SealView }>()
   <div v-if="seal.erased">
     <p>{{ t.afterSealing }}</p>
     <ul>
-      <li v-for="each in seal.erased" :key="each.position">{{ t.document(each.position + 1, t.documents[each.document], date(each.erased_at)) }}</li>
+      <li v-for="each in seal.erased" :key="each.position">{{ t.document(each.position + 1, t.documents[each.document], formatDate(each.erased_at)) }}</li>
     </ul>
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
@@ -8,7 +8,7 @@ import { ProposeErasureLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErasureView, EvidenceFile } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t as ofCase } from '../words'
 import FileSample from './FileSample.vue'
 import { t } from './words'
@@ -27,7 +27,7 @@ const empty: { passage: string; media: string; cause: (typeof CAUSES)[number] } 
 }
 const form = draft(`erasure ${props.of}`, empty, [])
 const fields = form.fields
-const sending = attempt()
+const sending = useAction()
 const section = ref<HTMLElement>()
 const isOpen = ref(!!fields.value.passage)
 
@@ -40,7 +40,7 @@ const factsOf = (each: ErasureView) =>
     t.causes[each.cause],
     each.proposed_by && t.proposedBy(nameOf(each.proposed_by)),
     each.decided_by && t.decidedBy(nameOf(each.decided_by)),
-    moment(each.at),
+    formatDateTime(each.at),
   ]
     .filter(Boolean)
     .join(' · ')
@@ -58,7 +58,7 @@ onScopeDispose(() => clearTimeout(timer))
 async function propose() {
   const [passage, { cause }] = [fields.value.passage.trim(), fields.value]
   const isOnPage = passage.length > 1 && section.value?.closest('article')?.textContent?.includes(passage)
-  if (!chosen.value && !isOnPage) return void (sending.fault = t.notOnPage)
+  if (!chosen.value && !isOnPage) return void (sending.error = t.notOnPage)
   await sending.run(async () => {
     await api.post(address, {
       key: form.key(),
@@ -114,6 +114,6 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
       </div>
       <p><button class="button" :disabled="sending.busy">{{ t.send }}</button></p>
     </form>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </section>
 </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OrderView, PhoneRevealed } from '../../api/types'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { t } from './words'
 
 /** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
@@ -15,8 +15,8 @@ const LocalOffices = defineAsyncComponent(() => import('../../district/offices/L
 
 const COMMUNITY = 'COM'
 const department = computed(() => {
-  if (may('department')) return account.value?.department
-  const isOwn = (may('clerk') || may('committee')) && account.value?.community === props.order.community
+  if (hasRole('department')) return account.value?.department
+  const isOwn = (hasRole('clerk') || hasRole('committee')) && account.value?.community === props.order.community
   return isOwn ? COMMUNITY : null
 })
 const isAtWork = computed(() => {
@@ -26,7 +26,7 @@ const isAtWork = computed(() => {
 })
 
 const found = ref<PhoneRevealed>()
-const asking = attempt()
+const asking = useAction()
 /** Local staff can find a reporter who has no phone. They must not be asked about one whose number is withheld. */
 const hasNoPhone = ref(false)
 const show = () =>
@@ -35,12 +35,12 @@ const show = () =>
     error => {
       const code = error instanceof Problem ? error.code : ''
       hasNoPhone.value = code === 'no_phone'
-      if (code === 'reporter_unknown') asking.fault = t.anonymous
+      if (code === 'reporter_unknown') asking.error = t.anonymous
     },
   )
 watch(
   () => props.order.order_id,
-  () => ([found.value, asking.fault] = [undefined, '']),
+  () => ([found.value, asking.error] = [undefined, '']),
 )
 </script>
 
@@ -53,9 +53,9 @@ watch(
       <a v-if="found.stated_phone" class="button" :href="`tel:${found.stated_phone}`">{{ t.callStated(found.stated_phone) }}</a>
     </template>
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
-    <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
+    <p v-if="asking.error" role="alert">{{ asking.error }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>
-    <div v-if="asking.fault && hasNoPhone" class="stack"><LocalOffices :place="order.grid" /></div>
+    <div v-if="asking.error && hasNoPhone" class="stack"><LocalOffices :place="order.grid" /></div>
   </div>
 </template>
 

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import { ReportCentreProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { draft } from '../../forms/draft'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { isPast } from '../../time/clock'
-import { dayOf, moment } from '../../time/format'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import './demands.css'
 import { endOf } from './marks'
 import { authorOf } from './supervision'
@@ -31,11 +31,11 @@ const instruction = computed(() =>
 const isLate = computed(() => isPast(endOf(given.value?.due_on ?? '')))
 const form = draft(`progress ${props.of}`, { text: '' }, [])
 const fields = form.fields
-const sending = attempt()
+const sending = useAction()
 
 async function report() {
   const text = fields.value.text.trim()
-  if (!text) return void (sending.fault = t.writeFirst)
+  if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
     await take(url('/cases/{case_id}/supervision/progress', { case_id: props.of }), { text })
     form.clear()
@@ -47,19 +47,19 @@ async function report() {
 <template>
   <section v-if="given && (given.at_centre || entries.length)" class="demands" :class="{ past: !given.at_centre }" :aria-label="t.atCentre">
     <template v-if="given.at_centre && !shown">
-      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(given.due_on)) }}</strong>
+      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(given.due_on)) }}</strong>
       <p>{{ given.text }}</p>
-      <p v-if="instruction">{{ t.given(authorOf(instruction), moment(instruction.at)) }}</p>
+      <p v-if="instruction">{{ t.given(authorOf(instruction), formatDateTime(instruction.at)) }}</p>
     </template>
     <p v-if="given.at_centre">{{ t.centreAnswers }}</p>
-    <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(authorOf(each), moment(each.at), dayOf(each.due_on)) : t.progress(authorOf(each), moment(each.at)) }}{{ each.text }}</p>
-    <p v-if="given.ended_at">{{ t.endedAt(moment(given.ended_at)) }}</p>
-    <form v-if="given.at_centre && may('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
+    <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(authorOf(each), formatDateTime(each.at), formatFullDate(each.due_on)) : t.progress(authorOf(each), formatDateTime(each.at)) }}{{ each.text }}</p>
+    <p v-if="given.ended_at">{{ t.endedAt(formatDateTime(given.ended_at)) }}</p>
+    <form v-if="given.at_centre && hasRole('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="centre-progress">{{ t.newProgress }}</label>
         <textarea id="centre-progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportCentreProgressLimits.text" />
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>
     </form>
   </section>

@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** A department's notes, where its crew sees them before it sets out. */
@@ -18,7 +18,7 @@ const nameOf = (id: string | null | undefined) => colleagues.value?.items.find(e
     <h2>{{ t.crewNotes }}</h2>
     <div v-for="each in notes.items" :key="each.note_id">
       <p>{{ each.text }}</p>
-      <p class="soft">{{ nameOf(each.by) }} {{ moment(each.at) }}</p>
+      <p class="soft">{{ nameOf(each.by) }} {{ formatDateTime(each.at) }}</p>
     </div>
   </section>
 </template>

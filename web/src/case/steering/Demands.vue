@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import { ReportProgressLimits } from '../../api/lengths'
@@ -8,7 +8,7 @@ import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { draft } from '../../forms/draft'
 import { isPast } from '../../time/clock'
-import { dayOf, moment } from '../../time/format'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import type { Names } from '../names'
 import './demands.css'
 import { endOf, ownDepartment } from './marks'
@@ -26,11 +26,11 @@ const isAsked = computed(() => {
 })
 const form = draft(`progress ${props.order.order_id}`, { text: '' }, [])
 const fields = form.fields
-const sending = attempt()
+const sending = useAction()
 
 async function report() {
   const text = fields.value.text.trim()
-  if (!text) return void (sending.fault = t.writeFirst)
+  if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
     await take(url('/department/orders/{order_id}/progress', props.order), { text })
     form.clear()
@@ -42,20 +42,20 @@ async function report() {
 <template>
   <section class="demands" :aria-label="t.title">
     <template v-if="order.supervision">
-      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(order.supervision.due_on)) }}</strong>
+      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(order.supervision.due_on)) }}</strong>
       <p>{{ order.supervision.text }}</p>
-      <p>{{ t.given(supervisorOf(orders), moment(order.supervision.at)) }}</p>
+      <p>{{ t.given(supervisorOf(orders), formatDateTime(order.supervision.at)) }}</p>
     </template>
     <template v-for="each in parts" :key="each.department">
-      <strong v-if="each.urged_at">{{ t.urged(names.department(each.department, each.urged_at), moment(each.urged_at)) }}</strong>
-      <p v-if="each.progress_at">{{ t.progress(names.department(each.department, each.progress_at), moment(each.progress_at)) }}{{ each.progress }}</p>
+      <strong v-if="each.urged_at">{{ t.urged(names.department(each.department, each.urged_at), formatDateTime(each.urged_at)) }}</strong>
+      <p v-if="each.progress_at">{{ t.progress(names.department(each.department, each.progress_at), formatDateTime(each.progress_at)) }}{{ each.progress }}</p>
     </template>
     <form v-if="isAsked" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="progress">{{ t.newProgress }}</label>
         <textarea id="progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportProgressLimits.text" />
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>
     </form>
   </section>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import { SetDutyPhoneLimits } from '../../api/lengths'
@@ -12,7 +12,7 @@ const props = defineProps<{ unit: string; name: string; editable: boolean }>()
 const phones = read(() => '/duty-phones').answer
 const phone = computed(() => phones.value?.phones[props.unit] ?? '')
 const typed = ref<string | null>(null)
-const sending = attempt()
+const sending = useAction()
 const save = () =>
   sending.run(async () => {
     await take('/duty-phones', { unit: props.unit, phone: typed.value ?? '' })
@@ -26,7 +26,7 @@ const save = () =>
     <input v-model="typed" class="input" type="tel" :aria-label="t.dutyPhone" v-bind="SetDutyPhoneLimits.phone">
     <button class="button" :disabled="sending.busy">{{ t.save }}</button>
     <button type="button" class="button plain" @click="typed = null">{{ t.cancel }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </form>
   <p v-else-if="phones">
     {{ name }} {{ t.dutyPhone }}

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { callerId } from '../../api/call'
 import { take } from '../../api/command'
@@ -8,7 +8,7 @@ import { AddOrderNoteLimits, AssignOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { isOpen, ownDepartment } from './marks'
 import { t } from './words'
 
@@ -36,7 +36,7 @@ watch(
   name => (crew.value = name ?? ''),
   { immediate: true },
 )
-const assigning = attempt({ concurrent: true })
+const assigning = useAction({ concurrent: true })
 const isSaved = ref(false)
 let turn: Promise<unknown> = Promise.resolve()
 
@@ -54,11 +54,11 @@ function assign() {
 
 const form = draft(`note ${props.order.order_id}`, { text: '' }, [])
 const fields = form.fields
-const sending = attempt()
+const sending = useAction()
 
 async function add() {
   const text = fields.value.text.trim()
-  if (!text) return void (sending.fault = t.writeFirst)
+  if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
     await take(url('/department/orders/{order_id}/notes', props.order), { text })
     form.clear()
@@ -88,17 +88,17 @@ async function add() {
       </div>
     </div>
     <p v-else-if="order.assignee || order.crew">{{ t.assignee }} {{ order.assignee && (nameOf(order.assignee) ?? t.left) }} {{ order.crew }}</p>
-    <p v-if="assigning.fault" class="fault" role="alert">{{ assigning.fault }}</p>
+    <p v-if="assigning.error" class="fault" role="alert">{{ assigning.error }}</p>
     <p v-else-if="isSaved" class="soft" role="status">{{ t.assigned }}</p>
     <div v-for="each in notes.answer.value.items" :key="each.note_id" class="note">
-      <p class="soft">{{ nameOf(each.by) ?? t.left }} · {{ moment(each.at) }}</p>
+      <p class="soft">{{ nameOf(each.by) ?? t.left }} · {{ formatDateTime(each.at) }}</p>
       <p>{{ each.text }}</p>
     </div>
     <div class="field">
       <label for="order-note">{{ t.newNote }}</label>
       <textarea id="order-note" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddOrderNoteLimits.text" />
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button type="button" class="button" :disabled="sending.busy" @click="add">{{ t.addNote }}</button>
   </section>
 </template>

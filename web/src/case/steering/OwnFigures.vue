@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { thisMinute } from '../../steps/form'
+import { toLocalMinute } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import { percent } from '../../words/rate'
 import { ownDepartment } from './marks'
@@ -10,7 +10,7 @@ import { t } from './words'
 
 /** A department's published figures of one month, with their counts. */
 const MONTHS = 13
-const [year, present] = thisMinute().split('-').map(Number) as [number, number]
+const [year, present] = toLocalMinute().split('-').map(Number) as [number, number]
 const firstDay = (back: number) => new Date(Date.UTC(year, present - 1 - back)).toISOString().slice(0, 10)
 
 const back = ref(0)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { SuperviseOrderLimits } from '../../api/lengths'
@@ -8,10 +8,10 @@ import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { may } from '../../session/session'
-import { thisMinute } from '../../steps/form'
+import { hasRole } from '../../session/session'
 import { telltales } from '../../steps/redaction'
 import { t as ofForms } from '../../steps/words'
+import { toLocalMinute } from '../../time/calendar'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import type { Names } from '../names'
@@ -33,7 +33,7 @@ const supervision = computed(() => props.order?.supervision ?? ofCase.value?.ite
 const hasUrged = ref(false)
 const form = draft(`supervision ${props.view.case_id}`, { text: '', due_on: '', isWriting: false }, [])
 const fields = form.fields
-const sending = attempt()
+const sending = useAction()
 
 const send = (action: () => Promise<unknown>) => sending.run(() => action().then(() => emit('done')))
 const urge = () =>
@@ -60,12 +60,12 @@ let warnedOf = ''
 
 async function supervise() {
   const body = { text: fields.value.text.trim(), due_on: fields.value.due_on }
-  if (!body.text || !body.due_on) return void (sending.fault = body.text ? t.needsDate : t.needsInstruction)
+  if (!body.text || !body.due_on) return void (sending.error = body.text ? t.needsDate : t.needsInstruction)
   // The departments read the instruction.
   const found = props.view.confidential ? telltales(body.text, props.view) : []
   const isNew = found.length && found.join() !== warnedOf
   warnedOf = found.join()
-  if (isNew) return void (sending.fault = ofForms.telltale(found))
+  if (isNew) return void (sending.error = ofForms.telltale(found))
   await send(async () => {
     if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
     else await take(url('/cases/{case_id}/supervision', props.view), body)
@@ -76,7 +76,7 @@ async function supervise() {
 
 <template>
   <div v-if="!isOver || supervision" class="steer unprinted">
-    <DutyPhone v-for="each in atWork" :key="each.department" :unit="unitOf(each.department, order!.community)" :name="names.department(each.department, order!.offered_at)" :editable="may('dispatcher')" />
+    <DutyPhone v-for="each in atWork" :key="each.department" :unit="unitOf(each.department, order!.community)" :name="names.department(each.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
     <form v-if="fields.isWriting" novalidate @submit.prevent="supervise">
       <div class="field">
         <label for="instruction">{{ t.instruction }}</label>
@@ -84,7 +84,7 @@ async function supervise() {
       </div>
       <div class="field">
         <label for="supervised-until">{{ t.dueOn }}</label>
-        <input id="supervised-until" v-model="fields.due_on" class="input" type="date" :min="thisMinute().slice(0, 10)">
+        <input id="supervised-until" v-model="fields.due_on" class="input" type="date" :min="toLocalMinute().slice(0, 10)">
       </div>
       <div class="wrap">
         <button class="button main" :disabled="sending.busy">{{ supervision ? t.save : t.start }}</button>
@@ -96,7 +96,7 @@ async function supervise() {
       <button v-if="!isOver" type="button" class="button" @click="write">{{ supervision ? t.change : t.supervise }}</button>
       <button v-if="supervision" type="button" class="button" :disabled="sending.busy" @click="end">{{ t.end }}</button>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-else-if="hasUrged" class="soft" role="status">{{ atWork.length ? t.urgedNow : t.urgedCentre }}</p>
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import DutyPhone from './DutyPhone.vue'
 import { ownDepartment, unitOf } from './marks'
@@ -15,7 +15,7 @@ const [showsMap, showsFigures, showsPhone] = [ref(false), ref(false), ref(false)
 <template>
   <div class="department-tools">
     <button type="button" class="button plain" @click="showsMap = true">{{ t.map }}</button>
-    <button v-if="may('department')" type="button" class="button plain" @click="showsFigures = true">{{ t.figures }}</button>
+    <button v-if="hasRole('department')" type="button" class="button plain" @click="showsFigures = true">{{ t.figures }}</button>
     <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
     <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
     <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>

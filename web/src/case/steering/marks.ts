@@ -1,5 +1,5 @@
 import type { OrderView } from '../../api/types'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { t } from './words'
 
 const COMMUNITY = 'COM'
@@ -7,7 +7,7 @@ const COMMUNITY = 'COM'
 export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', 'suspended'].includes(state)
 
 /** Return the department for which the reader handles orders. */
-export const ownDepartment = (): string => (may('department') ? (account.value?.department ?? '') : COMMUNITY)
+export const ownDepartment = (): string => (hasRole('department') ? (account.value?.department ?? '') : COMMUNITY)
 
 /** Return the code of those who do a part: the communities share one department. */
 export const unitOf = (department: string, community: string | null | undefined): string =>

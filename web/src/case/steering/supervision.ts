@@ -1,5 +1,5 @@
 import type { CentreSupervision, OrderView } from '../../api/types'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
 import { withName, type Line } from '../story'
 import { t } from '../words'
@@ -25,7 +25,7 @@ export function withSupervision(story: readonly Line[], given: CentreSupervision
     (entry, index): Line => ({
       ...lineOf(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
       who: authorOf(entry),
-      facts: entry.due_on ? [words.dueBy(dayOf(entry.due_on))] : [],
+      facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],
       quotes: [{ label: '', text: entry.text }],
     }),
   )

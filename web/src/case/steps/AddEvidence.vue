@@ -4,9 +4,9 @@ import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { draft } from '../../forms/draft'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
-import { keep } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
 import { words } from '../../words/words'
 
 /** 补充佐证: photos and videos that follow the step that they belong to. */
@@ -15,7 +15,7 @@ const form = draft(`evidence ${props.case.case_id}`, {}, ['evidence'])
 const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (form.shots.value.evidence = taken) })
 
 const send = () =>
-  keep({
+  enqueue({
     kind: 'evidence',
     path: url('/cases/{case_id}/evidence', props.case),
     title: caseTitle(props.case.text, props.case.category),
@@ -29,6 +29,6 @@ const send = () =>
 <template>
   <section :class="{ card: shots.length }">
     <Photos v-model="shots" :label="words.addEvidence" video compact />
-    <button v-if="shots.length" type="button" class="button main" :disabled="unready > 0" @click="send">{{ words.send }}</button>
+    <button v-if="shots.length" type="button" class="button main" :disabled="filesInProgress > 0" @click="send">{{ words.send }}</button>
   </section>
 </template>

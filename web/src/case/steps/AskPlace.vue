@@ -4,9 +4,9 @@ import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { draft } from '../../forms/draft'
-import { unready } from '../../media/photo'
-import { entries, keep } from '../../outbox/outbox'
-import { account, may } from '../../session/session'
+import { filesInProgress } from '../../media/photo'
+import { entries, enqueue } from '../../outbox/outbox'
+import { account, hasRole } from '../../session/session'
 import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
@@ -22,7 +22,7 @@ const { fields, shots } = form
 const fault = ref('')
 const told = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
-const home = may('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
+const home = hasRole('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
 const flat = computed(() => home?.value?.items[1])
 const kept = computed(() =>
   entries.value.filter(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
@@ -42,7 +42,15 @@ async function submit() {
   if (!place) return
   const text = PLACE_LABELS[inChinese() ? 0 : 1] + place
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
-  await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text }, shots: { evidence }, draft: form })
+  await enqueue({
+    kind: 'answer',
+    path,
+    title: text,
+    caseId: props.of,
+    body: { text },
+    shots: { evidence },
+    draft: form,
+  })
   told.value = place
 }
 </script>
@@ -57,7 +65,7 @@ async function submit() {
     </div>
     <Recorder v-model="shots.sounds!" />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button" :disabled="unready > 0">{{ t.tellPlace }}</button>
+    <button class="button" :disabled="filesInProgress > 0">{{ t.tellPlace }}</button>
   </form>
   <p v-else-if="told" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(told) }}</p>
 </template>

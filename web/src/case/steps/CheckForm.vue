@@ -6,11 +6,11 @@ import type { CaseView, Point } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { draft } from '../../forms/draft'
 import { mapLink } from '../../map/link'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
-import { keep, waiting } from '../../outbox/outbox'
-import { offset, wayTo, whereAmI } from '../../place/geolocation'
-import { go } from '../../router/router'
+import { enqueue, waiting } from '../../outbox/outbox'
+import { offset, wayTo, currentPosition } from '../../place/geolocation'
+import { navigate } from '../../router/router'
 import { t as forms } from '../../steps/words'
 import { words } from '../../words/words'
 import { addedSinceResult, type Line } from '../story'
@@ -43,7 +43,7 @@ const isOverruling = computed(() => !!fields.value.passes && addedSince.value.le
 const whyPassLabel = computed(() => forms.fields['pass_check.reason'])
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => props.case.point && mapLink(props.case.point))
-onMounted(async () => (here.value = await whereAmI()))
+onMounted(async () => (here.value = await currentPosition()))
 
 /** How near the system wants a check to be made; it would refuse one from afar only once the phone has a network. */
 const REACH_M = 200
@@ -53,7 +53,7 @@ async function isAtThePlace(): Promise<boolean> {
   const needsPoint = props.case.actions?.some(({ step, needs }) => step === 'pass_check' && needs?.includes('point'))
   if (!needsPoint || !props.case.point || isNear()) return true
   // The page may have been opened on the way there.
-  here.value = (await whereAmI()) ?? here.value
+  here.value = (await currentPosition()) ?? here.value
   return isNear()
 }
 
@@ -73,7 +73,7 @@ async function submit() {
     return
   }
   fields.value.madeAt = here.value
-  await keep({
+  await enqueue({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
     title: caseTitle(props.case.text, props.case.category),
@@ -88,7 +88,7 @@ async function submit() {
     shots: shots.value,
     draft: form,
   })
-  go('/checks')
+  navigate('/checks')
 }
 </script>
 
@@ -120,7 +120,7 @@ async function submit() {
       <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="fields.passes === null || unready > 0">{{ words.send }}</button>
+    <button class="button main" :disabled="fields.passes === null || filesInProgress > 0">{{ words.send }}</button>
   </form>
 </template>
 

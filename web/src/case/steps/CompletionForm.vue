@@ -4,11 +4,11 @@ import { CompletionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
-import { keep } from '../../outbox/outbox'
-import { go } from '../../router/router'
-import { may } from '../../session/session'
+import { enqueue } from '../../outbox/outbox'
+import { navigate } from '../../router/router'
+import { hasRole } from '../../session/session'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
@@ -31,7 +31,7 @@ async function complete() {
   isSent.value = true
   if (lacks.value.length) return
   isSent.value = false
-  await keep({
+  await enqueue({
     kind: 'complete',
     path: url(props.isPart ? '/department/orders/{order_id}/parts' : '/department/orders/{order_id}/completion', {
       order_id: props.order.order_id,
@@ -42,7 +42,7 @@ async function complete() {
     shots: shots.value,
     draft: form,
   })
-  go(may('department') ? '/' : '/orders')
+  navigate(hasRole('department') ? '/' : '/orders')
 }
 </script>
 
@@ -62,7 +62,7 @@ async function complete() {
       </div>
     </fieldset>
     <p v-if="isSent && lacks.length" class="fault" role="alert">{{ lacks.join(' ') }}</p>
-    <button class="button main" :disabled="unready > 0">{{ isPart ? t.completePart : words.complete }}</button>
+    <button class="button main" :disabled="filesInProgress > 0">{{ isPart ? t.completePart : words.complete }}</button>
   </form>
 </template>
 

@@ -4,7 +4,7 @@ import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { entries, keep } from '../../outbox/outbox'
+import { entries, enqueue } from '../../outbox/outbox'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -20,7 +20,7 @@ const isSent = computed(() =>
 function send(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
   const { case_id: caseId, text, category } = props.case
   if (confirm(question))
-    void keep({
+    void enqueue({
       kind: 'confidentiality',
       path: url(`/cases/{case_id}/${step}`, props.case),
       title: caseTitle(text, category),

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { usualStep } from '../../steps/form'
 import { forStep } from '../../steps/redaction'
@@ -21,7 +21,7 @@ const isActing = computed(() =>
 /** Until the work is done, these two can urge or supervise it. */
 const isSteered = computed(
   () =>
-    (may('dispatcher') || may('inspector')) &&
+    (hasRole('dispatcher') || hasRole('inspector')) &&
     ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended'].includes(props.view?.state ?? ''),
 )
 const lacksRedaction = computed(

@@ -2,10 +2,10 @@
 import { nextTick, ref } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
 import Recorder from '../../media/voice/Recorder.vue'
-import { keep } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
 import { t } from '../handling/words'
 import { objectionDraft } from './objectionDraft'
 import Phrases from './Phrases.vue'
@@ -33,7 +33,15 @@ async function submit() {
   if (!text) return
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
   const evidence = [...shots.value.evidence!, ...sounds]
-  await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text }, shots: { evidence }, draft: form })
+  await enqueue({
+    kind: 'answer',
+    path,
+    title: text,
+    caseId: props.of,
+    body: { text },
+    shots: { evidence },
+    draft: form,
+  })
   scrollTo(0, 0)
 }
 </script>
@@ -48,7 +56,7 @@ async function submit() {
     <Recorder v-model="shots.sounds!" />
     <Photos v-model="shots.evidence!" compact />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="unready > 0">{{ toCentre ? t.tellCentre : t.tellChecker }}</button>
+    <button class="button main" :disabled="filesInProgress > 0">{{ toCentre ? t.tellCentre : t.tellChecker }}</button>
     <button type="button" class="button plain" @click="fields.isOpen = false">{{ t.neverMind }}</button>
   </form>
   <button v-else type="button" class="button" @click="open">{{ label }}</button>

@@ -3,8 +3,8 @@ import { computed, watch } from 'vue'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { entries, keep } from '../../outbox/outbox'
-import { may } from '../../session/session'
+import { entries, enqueue } from '../../outbox/outbox'
+import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { forStep } from '../../steps/redaction'
 import { words } from '../../words/words'
@@ -22,7 +22,7 @@ const emit = defineEmits<{ done: [] }>()
 const OF_ORDERS = ['sign', 'complete', 'complete_part']
 const OF_CASES = [
   'add_evidence',
-  ...(may('grid_worker') ? ['pass_check', 'fail_check'] : []),
+  ...(hasRole('grid_worker') ? ['pass_check', 'fail_check'] : []),
   'mark_confidential',
   'lift_confidentiality',
 ]
@@ -64,7 +64,7 @@ watch(
 )
 
 const sign = () =>
-  keep({
+  enqueue({
     kind: 'sign',
     path: url('/department/orders/{order_id}/signature', { order_id: props.order!.order_id }),
     title: props.title,
@@ -74,7 +74,7 @@ const sign = () =>
 
 const withdraw = () =>
   confirm(props.view!.danger ? t.reallyWithdrawDanger : words.reallyWithdraw) &&
-  keep({
+  enqueue({
     kind: 'withdraw',
     path: url('/cases/{case_id}/withdrawal', props.view!),
     title: props.title,

@@ -6,10 +6,10 @@ import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { draft } from '../../forms/draft'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
-import { entries, keep, type Submission } from '../../outbox/outbox'
-import { moment } from '../../time/format'
+import { entries, enqueue, type Submission } from '../../outbox/outbox'
+import { formatDateTime } from '../../time/format'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
 import { t as handling } from '../handling/words'
@@ -62,7 +62,7 @@ function takeObjection(text: string) {
 
 /** Keep a step to be sent, and go to the top of the page, which says what becomes of it. */
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
-  keep<T>({
+  enqueue<T>({
     ...submission,
     path,
     title: caseTitle(props.case.text, props.case.category),
@@ -101,7 +101,7 @@ function submit() {
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
-      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(moment(props.case.due_at)) }}</p>
+      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(formatDateTime(props.case.due_at)) }}</p>
       <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
       <Recorder v-model="shots.sounds!" @update:model-value="showRest" />
       <Photos v-model="shots.evidence!" />
@@ -128,7 +128,7 @@ function submit() {
       <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="filesInProgress > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
   </form>
 </template>
 

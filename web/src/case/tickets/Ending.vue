@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useId } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
+import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
 import { AddTextLimits } from '../../api/lengths'
@@ -9,7 +10,6 @@ import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { isFinal } from '../../outbox/delivery'
 import CallBack from '../calls/CallBack.vue'
 import { t } from './words'
 
@@ -19,7 +19,7 @@ const id = useId()
 const form = draft(`ticket ${props.view.case_id}`, { way: '', text: '' }, [])
 const { fields } = form
 const box = ref<HTMLTextAreaElement>()
-const sending = attempt()
+const sending = useAction()
 const way = computed(() => t.endings[fields.value.way])
 const mayEnd = computed(() => allows(props.view, 'withdraw'))
 const isAtTriage = computed(() => props.view.state === 'reported')
@@ -35,7 +35,7 @@ function choose(name: string) {
 
 async function end() {
   const typed = fields.value.text.trim()
-  if (!typed) return void (sending.fault = t.needsWords)
+  if (!typed) return void (sending.error = t.needsWords)
   const [text, of] = [way.value!.begins + typed, { case_id: props.view.case_id }]
   if (added !== text) {
     added = ''
@@ -49,14 +49,14 @@ async function end() {
 }
 
 function failed(error: unknown) {
-  if (!isFinal(error)) return void (sending.fault = t.endingUnsure)
-  if (added) sending.fault = t.notEnded(sending.fault)
+  if (!isFinal(error)) return void (sending.error = t.endingUnsure)
+  if (added) sending.error = t.notEnded(sending.error)
   refreshAll()
 }
 </script>
 
 <template>
-  <section v-if="mayEnd || isAtTriage || (sending.fault && view.state !== 'cancelled')" class="ending unprinted">
+  <section v-if="mayEnd || isAtTriage || (sending.error && view.state !== 'cancelled')" class="ending unprinted">
     <form v-if="mayEnd && way" novalidate @submit.prevent="sending.run(end, failed)">
       <h3>{{ way.name }}</h3>
       <p v-if="view.danger" class="fault">{{ t.endsDanger }}</p>
@@ -67,7 +67,7 @@ function failed(error: unknown) {
       </div>
       <div class="wrap">
         <button class="button main" :disabled="sending.busy">{{ way.name }}</button>
-        <button type="button" class="button plain" :disabled="sending.busy" @click="fields.way = sending.fault = ''">{{ t.neverMind }}</button>
+        <button type="button" class="button plain" :disabled="sending.busy" @click="fields.way = sending.error = ''">{{ t.neverMind }}</button>
       </div>
     </form>
     <template v-else-if="mayEnd">
@@ -77,7 +77,7 @@ function failed(error: unknown) {
       </div>
     </template>
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </section>
   <CallBack v-if="mayRing" class="unprinted" :label="t.ringCaller" :reveal="phone" />
 </template>

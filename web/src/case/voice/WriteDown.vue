@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
@@ -24,11 +24,11 @@ const isNeeded = computed(
 const id = `heard-${uuid()}`
 const form = draft(`heard ${props.view.case_id}`, { text: '' }, [])
 const { fields } = form
-const sending = attempt()
+const sending = useAction()
 
 function save() {
   const text = fields.value.text.trim()
-  if (!text) return void (sending.fault = t.needsLine)
+  if (!text) return void (sending.error = t.needsLine)
   void sending.run(async () => {
     await api.post(url('/cases/{case_id}/additions', props.view), { key: form.key(), body: { text } })
     form.clear()
@@ -43,7 +43,7 @@ function save() {
     <label :for="id">{{ t.line }}</label>
     <p class="soft">{{ view.confidential ? t.lineHowConfidential : t.lineHow }}</p>
     <textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddTextLimits.text" />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p><button class="button" :disabled="sending.busy">{{ t.save }}</button></p>
   </form>
 </template>

@@ -24,7 +24,7 @@ const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('
         <label v-for="(each, at) in consultation.options" :key="at"><input v-model="option" class="unseen" type="radio" name="option" required :value="at"><span class="button">{{ each.text }}</span></label>
       </div>
     </fieldset>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="own !== undefined && own === option" role="status">{{ t.answered }}</p>
     <button v-else class="button main" :disabled="sending.busy">{{ t.send }}</button>
   </form>

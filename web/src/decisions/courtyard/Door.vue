@@ -29,7 +29,7 @@ const enter = (option: number | null) =>
 
 function next() {
   home.value = null
-  sending.fault = ''
+  sending.error = ''
 }
 </script>
 
@@ -43,7 +43,7 @@ function next() {
         <button v-for="(each, at) in consultation.options" :key="at" type="button" class="button" :disabled="sending.busy" @click="enter(at)">{{ each.text }}</button>
         <button v-if="earlier" type="button" class="button plain" :disabled="sending.busy" @click="enter(null)">{{ t.takeBack }}</button>
       </template>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button type="button" class="button main" @click="next">{{ t.next }}</button>
     </template>
     <template v-else>

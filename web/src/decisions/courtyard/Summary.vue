@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { nameOf } from '../../words/words'
 import { isConsultation } from './matters'
 import { t } from './words'
@@ -20,8 +20,8 @@ const percentOf = (households: number): number => Math.round((100 * households) 
     <h2 class="title">{{ matter.title }}</h2>
     <p v-if="matter.text">{{ matter.text }}</p>
     <p>{{ t.concerned }} · {{ matter.places.map(nameOf).join(' / ') }}</p>
-    <p v-if="isConsultation(matter)"><strong>{{ t.until(moment(matter.closes_at)) }}</strong></p>
-    <p v-else><strong>{{ moment(matter.held_at) }} · {{ matter.venue }}</strong></p>
+    <p v-if="isConsultation(matter)"><strong>{{ t.until(formatDateTime(matter.closes_at)) }}</strong></p>
+    <p v-else><strong>{{ formatDateTime(matter.held_at) }} · {{ matter.venue }}</strong></p>
     <p v-if="matter.reason">{{ matter.reason }}</p>
     <slot />
     <template v-if="isConsultation(matter)">
@@ -50,10 +50,10 @@ const percentOf = (households: number): number => Math.round((100 * households) 
     </template>
     <p class="soft">{{ isConsultation(matter) ? t.notAVote : t.notFormal }}</p>
     <details v-for="(each, at) in matter.amendments" :key="at">
-      <summary>{{ t.corrected(moment(each.at), each.reason) }}<span class="hint">{{ t.showEarlier }}</span></summary>
+      <summary>{{ t.corrected(formatDateTime(each.at), each.reason) }}<span class="hint">{{ t.showEarlier }}</span></summary>
       <p v-for="(text, line) in each.earlier.filter(Boolean)" :key="line">{{ text }}</p>
       <p v-if="!each.earlier.length">{{ t.erased }}</p>
-      <p>{{ moment(each.earlier_time) }}</p>
+      <p>{{ formatDateTime(each.earlier_time) }}</p>
     </details>
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import type { Recount } from './verify'
 import { t } from './words'
 
@@ -10,7 +10,7 @@ const { recount } = defineProps<{ recount: Recount & { head: NonNullable<Recount
 const facts = computed(() => {
   const { vote, rule, outcome, ballots_root, roll, rule_hash, key } = recount.head
   return {
-    period: `${moment(vote.opened_at)} – ${moment(vote.closed_at)}`,
+    period: `${formatDateTime(vote.opened_at)} – ${formatDateTime(vote.closed_at)}`,
     place: vote.place,
     mode: t.modes[vote.mode] ?? vote.mode,
     rule: String(rule.code),

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { onScopeDispose, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { id } from '../../router/router'
 import { account } from '../../session/session'
 import ManualLink from '../../ui/ManualLink.vue'
-import { inChinese, speak, words } from '../../words/words'
+import { inChinese, setLanguage, words } from '../../words/words'
 import type { Known } from './checks/check'
 import Choose from './Choose.vue'
 import { count } from './count'
@@ -19,7 +19,7 @@ const known = shallowRef<Known>({})
 const file = shallowRef<Blob>()
 const done = ref(0)
 const all = ref(0)
-const counting = attempt()
+const counting = useAction()
 const result = shallowRef<Recount | null>(null)
 const elder = ref('elder' in document.documentElement.dataset)
 
@@ -36,11 +36,11 @@ async function check(get: () => Promise<Blob>) {
       if (answer.kind === 'counted') result.value = answer.recount
       else {
         result.value = null
-        counting.fault = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
+        counting.error = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
       }
     },
     error => {
-      counting.fault = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
+      counting.error = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
     },
   )
 }
@@ -94,7 +94,7 @@ onScopeDispose(() => removeEventListener('hashchange', checkAddress))
     <header>
       <a href="/"><img src="/icon.svg" alt="" width="24" height="24">{{ words.qiaotou }}</a>
       <button type="button" class="button plain" @click="enlarge">{{ elder ? t.usualText : t.largeText }}</button>
-      <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+      <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
       <ManualLink />
     </header>
     <main>
@@ -104,7 +104,7 @@ onScopeDispose(() => removeEventListener('hashchange', checkAddress))
         <p class="soft">{{ all ? t.counted(done.toLocaleString(), all.toLocaleString()) : t.reading }}</p>
       </section>
       <Result v-else-if="result" :recount="result" :known="known" @again="another" @compare="compare" />
-      <Choose v-else :fault="counting.fault" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />
+      <Choose v-else :fault="counting.error" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />
     </main>
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { AccountEmail, StaffAccount } from '../../api/types'
@@ -13,7 +13,7 @@ const emit = defineEmits<{ done: [] }>()
 const path = url('/accounts/{account_id}/email', props.account)
 const known = ref<AccountEmail>()
 const email = ref('')
-const sending = attempt()
+const sending = useAction()
 
 void sending.run(async () => {
   known.value = await api.get(path)
@@ -35,7 +35,7 @@ const save = () =>
       <p id="account-email-how" class="soft">{{ t.alertEmailHow }}</p>
       <p v-if="!known.has_mail_server" class="fault">{{ t.noMailServer }}</p>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button v-if="known" class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

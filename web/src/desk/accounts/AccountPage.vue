@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { AccountEntry, StaffAccount } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
@@ -80,7 +80,7 @@ function done() {
           <li v-for="(each, index) in entries" :key="index">
             <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">{{ words.colon }}{{ nameOf(each.other) }}</template></span>
             <span class="soft">{{ nameOf(each.by) }}</span>
-            <time class="soft" :datetime="each.at">{{ moment(each.at) }}</time>
+            <time class="soft" :datetime="each.at">{{ formatDateTime(each.at) }}</time>
           </li>
         </ol>
       </template>

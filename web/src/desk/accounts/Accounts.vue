@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import type { StaffAccount } from '../../api/types'
 import { useChoice } from '../../router/choice'
 import Sheet from '../../ui/Sheet.vue'
@@ -19,7 +19,7 @@ const search = ref('')
 const withClosed = ref(false)
 const filter = ref<Filter>('everybody')
 const inviting = ref(false)
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 const { chosen: chosenId, choose } = useChoice()
 
 const chosen = computed(() => staff.value?.find(each => each.account_id === chosenId.value))
@@ -71,7 +71,7 @@ void load()
           <label class="soft"><input v-model="withClosed" type="checkbox"> {{ t.showClosed }}</label>
         </div>
       </div>
-      <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.error" class="aside"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!staff" class="aside">{{ words.loading }}</p>
       <p v-else-if="!shown.length" class="aside" data-empty>{{ t.nobodyFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosenId" @choose="choose" />

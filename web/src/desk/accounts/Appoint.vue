@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { ChangeAccountLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -15,7 +15,7 @@ const emit = defineEmits<{ done: [] }>()
 
 const name = ref(props.account.display_name)
 const rows = ref(props.account.appointments.map(each => ({ id: uuid(), held: each as AppointmentGiven })))
-const sending = attempt()
+const sending = useAction()
 
 async function save() {
   const body = { display_name: name.value.trim(), appointments: rows.value.map(({ held }) => held) }
@@ -34,7 +34,7 @@ async function save() {
       <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ t.remove }}</button>
     </div>
     <button type="button" class="button plain add" @click="rows.push({ id: uuid(), held: { roles: [] } })">＋ {{ t.addAppointment }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

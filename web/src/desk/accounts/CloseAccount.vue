@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { StaffAccount } from '../../api/types'
@@ -13,7 +13,7 @@ const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ done: [] }>()
 
 const successor = ref('')
-const sending = attempt()
+const sending = useAction()
 
 // Those who already work at the same place come first.
 const others = computed(() => {
@@ -45,7 +45,7 @@ async function close() {
         <option v-for="each in others" :key="each.account_id" :value="each.account_id">{{ [each.display_name, rolesOf(each.roles), placeOf(each)].filter(Boolean).join(' · ') }}</option>
       </select>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.closeAccount }}</button>
   </form>
 </template>

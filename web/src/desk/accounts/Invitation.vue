@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { onUnmounted, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import type { InvitationAccepted, Invitee } from '../../api/types'
 import PasswordField from '../../forms/PasswordField.vue'
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 import { account, signIn } from '../../session/session'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
@@ -22,14 +22,14 @@ const password = ref('')
 const accepted = ref<InvitationAccepted>()
 const invitee = ref<Invitee>()
 const isWrong = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 const refuses = (error: unknown) => error instanceof Problem && ['not_found', 'wrong_invitation'].includes(error.code)
 
 async function preview(given: string) {
   invitee.value = undefined
   isWrong.value = false
-  sending.fault = ''
+  sending.error = ''
   if (given.length < TOKEN_LENGTH) return
   try {
     const found = await api.post('/invitations/preview', { body: { token: given } })
@@ -50,11 +50,11 @@ async function accept() {
       localStorage.login = accepted.value.login
       localStorage.signedInAs = 'staff'
       await signIn(accepted.value.login, password.value)
-      if (account.value) go('/')
+      if (account.value) navigate('/')
     },
     error => {
       // The password counts: whatever else is needed, signing in says.
-      if (accepted.value) go('/')
+      if (accepted.value) navigate('/')
       else isWrong.value = refuses(error)
     },
   )
@@ -67,7 +67,7 @@ async function accept() {
     <template v-else-if="isWrong">
       <p class="fault" role="alert">{{ t.wrongInvitation }}</p>
       <p>{{ t.wrongInvitationHow }}</p>
-      <button type="button" class="button" @click="go('/')">{{ t.havePassword }}</button>
+      <button type="button" class="button" @click="navigate('/')">{{ t.havePassword }}</button>
     </template>
     <form v-else @submit.prevent="accept">
       <div v-if="invitee" role="status">
@@ -75,7 +75,7 @@ async function accept() {
         <p class="soft">{{ t.notInvitee }}</p>
       </div>
       <PasswordField v-model="password" :label="t.newPassword" is-new />
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.setAndSignIn }}</button>
     </form>
   </StandalonePage>

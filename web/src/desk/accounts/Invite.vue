@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { NewAccountLimits } from '../../api/lengths'
@@ -17,7 +17,7 @@ const login = ref('')
 const email = ref('')
 const appointment = ref<AppointmentGiven>({ roles: [] })
 const issued = ref<AccountInvited>()
-const sending = attempt()
+const sending = useAction()
 let key = uuid()
 
 async function invite() {
@@ -35,7 +35,7 @@ async function invite() {
     error => {
       // What was refused is sent anew once it is corrected; without an answer, the same is sent again.
       if (error instanceof Problem) key = uuid()
-      if (error instanceof Problem && error.code === 'conflict') sending.fault = t.loginTaken(body.login)
+      if (error instanceof Problem && error.code === 'conflict') sending.error = t.loginTaken(body.login)
     },
   )
 }
@@ -58,7 +58,7 @@ async function invite() {
       <input id="new-email" v-model="email" class="input" type="email" autocomplete="off" aria-describedby="email-how">
       <p id="email-how" class="soft">{{ t.emailHow }}</p>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.sendInvitation }}</button>
   </form>
 </template>

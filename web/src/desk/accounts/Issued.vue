@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import type { InvitationIssued, StaffAccount } from '../../api/types'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from '../words'
 import { isLocal, slips } from './staff'
@@ -24,7 +24,7 @@ const print = () => window.print()
 
 <template>
   <div class="issued">
-    <p v-if="!invitation.link" role="status">{{ t.sent(email, moment(invitation.expires_at)) }}</p>
+    <p v-if="!invitation.link" role="status">{{ t.sent(email, formatDateTime(invitation.expires_at)) }}</p>
     <template v-else>
       <p role="status">{{ t.handOver }}</p>
       <p v-if="isLocal(invitation.link)" class="fault">{{ t.localLink }}</p>
@@ -35,7 +35,7 @@ const print = () => window.print()
           <h3>{{ account.display_name }}</h3>
           <p>{{ t.login }} <strong>{{ account.login }}</strong></p>
           <p class="soft how">{{ t.slipHow }}</p>
-          <p class="soft">{{ t.validUntil(moment(invitation.expires_at)) }}</p>
+          <p class="soft">{{ t.validUntil(formatDateTime(invitation.expires_at)) }}</p>
         </div>
         <img :src="invitation.qr!" alt="" width="148" height="148">
         <p class="link">{{ invitation.link }}</p>

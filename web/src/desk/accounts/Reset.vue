@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { InvitationIssued, StaffAccount } from '../../api/types'
@@ -15,7 +15,7 @@ const isInvited = props.account.state === 'invited'
 const email = ref('')
 const lostAll = ref(false)
 const issued = ref<InvitationIssued>()
-const sending = attempt()
+const sending = useAction()
 
 async function reset() {
   const body = {
@@ -39,7 +39,7 @@ async function reset() {
       <p id="reset-how" class="soft">{{ t.emailHow }}</p>
     </div>
     <label v-if="!isInvited" class="tick"><input v-model="lostAll" type="checkbox">{{ t.removeSecondFactor }}</label>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
   </form>
 </template>

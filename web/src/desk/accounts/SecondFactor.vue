@@ -1,26 +1,26 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { OwnCredentialsLimits, SecondFactorCodeLimits } from '../../api/lengths'
 import type { SecondFactorOffered } from '../../api/types'
 import PasswordField from '../../forms/PasswordField.vue'
-import { go } from '../../router/router'
-import { account, unfinished } from '../../session/session'
+import { navigate } from '../../router/router'
+import { account, pendingSignIn } from '../../session/session'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
 /** Three steps: who somebody is, a code of the new app, and codes for the day when the phone is lost. */
-const login = ref(unfinished.value?.login ?? localStorage.login ?? '')
-const password = ref(unfinished.value?.password ?? '')
+const login = ref(pendingSignIn.value?.login ?? localStorage.login ?? '')
+const password = ref(pendingSignIn.value?.password ?? '')
 const present = ref('')
 const asksPresent = ref(false)
 const offered = ref<SecondFactorOffered>()
 const code = ref('')
 const recoveryCodes = ref<string[]>()
 const copied = ref(false)
-const sending = attempt()
+const sending = useAction()
 const canCopy = 'clipboard' in navigator
 
 async function during(step: () => Promise<void>) {
@@ -39,9 +39,9 @@ const accept = () =>
   during(async () => {
     const body = { ...credentials(), code: code.value }
     recoveryCodes.value = (await api.post('/second-factor/accept', { body })).codes
-    unfinished.value = null
+    pendingSignIn.value = null
   })
-if (unfinished.value) void offer()
+if (pendingSignIn.value) void offer()
 
 async function copy() {
   await navigator.clipboard.writeText(recoveryCodes.value!.join('\n'))
@@ -51,7 +51,7 @@ async function copy() {
 function finish() {
   localStorage.signedInAs = 'staff'
   localStorage.login = login.value.trim()
-  go(account.value ? '/me' : '/')
+  navigate(account.value ? '/me' : '/')
 }
 </script>
 
@@ -77,7 +77,7 @@ function finish() {
         <label for="new-code">{{ t.enterCode }}</label>
         <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
     </form>
 
@@ -92,7 +92,7 @@ function finish() {
         <label for="present-code">{{ t.presentCode }}</label>
         <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.next }}</button>
       <a v-if="account" href="/me">{{ t.notNow }}</a>
     </form>

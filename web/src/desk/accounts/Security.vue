@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import PasswordField from '../../forms/PasswordField.vue'
 import { words } from '../../words/words'
@@ -10,7 +10,7 @@ import StandalonePage from './StandalonePage.vue'
 /** One's own password, and the way to a second factor. */
 const current = ref('')
 const next = ref('')
-const sending = attempt()
+const sending = useAction()
 const changed = ref(false)
 
 async function change() {
@@ -28,7 +28,7 @@ async function change() {
     <form @submit.prevent="change">
       <PasswordField v-model="current" :label="t.presentPassword" />
       <PasswordField v-model="next" :label="t.newPassword" is-new />
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="changed" role="status">{{ t.passwordChanged }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.changePassword }}</button>
     </form>

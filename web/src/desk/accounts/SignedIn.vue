@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { ProviderAnswerLimits } from '../../api/lengths'
-import { go, path } from '../../router/router'
+import { navigate, path } from '../../router/router'
 import { deviceName } from '../../session/device'
-import { enter } from '../../session/session'
+import { startSession } from '../../session/session'
 import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
@@ -18,26 +18,26 @@ history.replaceState(null, '', location.pathname)
 
 const code = ref('')
 const needsCode = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 async function finish() {
   await sending.run(
     async () => {
       const body = { ...answer, code: code.value || null, device: deviceName() }
-      await enter((await api.post('/sessions/provider/accept', { body })).account)
-      if (path.value === '/signed-in') go('/')
+      await startSession((await api.post('/sessions/provider/accept', { body })).account)
+      if (path.value === '/signed-in') navigate('/')
     },
     error => {
       const refused = error instanceof Problem ? error.code : ''
-      if (refused === 'second_factor_needed') go('/second-factor')
+      if (refused === 'second_factor_needed') navigate('/second-factor')
       else if (refused === 'code_needed') needsCode.value = true
       else return
-      sending.fault = ''
+      sending.error = ''
     },
   )
 }
 if (answer.authorization_code) void finish()
-else sending.fault = t.notSignedIn
+else sending.error = t.notSignedIn
 </script>
 
 <template>
@@ -47,11 +47,11 @@ else sending.fault = t.notSignedIn
         <label for="code">{{ t.enterCode }}</label>
         <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ words.signIn }}</button>
     </form>
-    <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-else role="status">{{ t.signingIn }}</p>
-    <a v-if="sending.fault || needsCode" href="/">{{ t.backToSignIn }}</a>
+    <a v-if="sending.error || needsCode" href="/">{{ t.backToSignIn }}</a>
   </StandalonePage>
 </template>

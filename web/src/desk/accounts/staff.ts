@@ -9,7 +9,7 @@ import type {
   StaffAccount,
   StaffPage,
 } from '../../api/types'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 import { inChinese, nameOf } from '../../words/words'
 import { t } from '../words'
 
@@ -83,9 +83,9 @@ export function placeOf({ community, grid, department }: Held): string {
 export const rolesOf = (roles: readonly string[]): string =>
   roles.map(role => t.roles[role] ?? role).join(inChinese() ? '、' : ', ')
 
-export { dayOf }
+export { formatFullDate }
 
 export function periodOf({ first_day: first, last_day: last }: AppointmentGiven): string {
-  const parts = [first && t.from(dayOf(first)), last && t.until(dayOf(last))].filter(Boolean)
+  const parts = [first && t.from(formatFullDate(first)), last && t.until(formatFullDate(last))].filter(Boolean)
   return parts.join(inChinese() ? '' : ' ') || t.always
 }

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { EndAnnouncementLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { AnnouncementView } from '../../api/types'
-import { moment } from '../../time/format'
-import { inWords } from '../../words/words'
+import { formatDateTime } from '../../time/format'
+import { localized } from '../../words/words'
 import { t } from './words'
 
 /** One announcement, and while it goes on the form that ends it. */
 const { shown } = defineProps<{ shown: AnnouncementView }>()
 const emit = defineEmits<{ ended: [] }>()
 const text = ref('')
-const ending = attempt()
+const ending = useAction()
 const end = () =>
   ending.run(() =>
     take(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')),
@@ -24,15 +24,15 @@ const end = () =>
   <li class="card">
     <p class="soft">
       <strong :class="{ running: !shown.ended_at }">{{ shown.ended_at ? t.over : t.running }}</strong>
-      · {{ [moment(shown.made_at), ...shown.places.map(inWords), t.sent(shown.persons), shown.public && t.isPublic].filter(Boolean).join(' · ') }}
+      · {{ [formatDateTime(shown.made_at), ...shown.places.map(localized), t.sent(shown.persons), shown.public && t.isPublic].filter(Boolean).join(' · ') }}
     </p>
     <p>{{ shown.text }}</p>
-    <p v-if="shown.ended_at" class="soft">{{ moment(shown.ended_at) }} · {{ shown.ending }}</p>
+    <p v-if="shown.ended_at" class="soft">{{ formatDateTime(shown.ended_at) }} · {{ shown.ending }}</p>
     <form v-else @submit.prevent="end">
       <input v-model="text" class="input" v-bind="EndAnnouncementLimits.text" required :aria-label="t.ending" :placeholder="t.ending">
       <button class="button" :disabled="ending.busy">{{ t.end }}</button>
     </form>
-    <p v-if="ending.fault" class="fault" role="alert">{{ ending.fault }}</p>
+    <p v-if="ending.error" class="fault" role="alert">{{ ending.error }}</p>
   </li>
 </template>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
@@ -10,7 +10,7 @@ import { communities, nameOfCode, readNames } from '../../district/names'
 import { draft } from '../../forms/draft'
 import { isOffered, places } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
@@ -26,7 +26,7 @@ const earlier = read(() => '/announcements')
 const preview = ref<AnnouncementPreview | null>(null)
 const previewed = ref('')
 const recipients = ref(0)
-const sending = attempt()
+const sending = useAction()
 void readNames()
 
 const choices = computed(() =>
@@ -55,7 +55,7 @@ watch(
     const timer = setTimeout(() => {
       api.post('/announcements/preview', { body }).then(
         found => isCurrent && ([preview.value, previewed.value] = [found, text.trim()]),
-        error => (sending.fault = explain(error)),
+        error => (sending.error = errorMessage(error)),
       )
     }, TYPING_MS)
     onCleanup(() => {
@@ -95,7 +95,7 @@ usePageClass('has-sticky-buttons')
         </div>
         <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ t.danger }}<small class="soft">{{ t.dangerHow }}</small></span></label>
         <label class="tick"><input v-model="fields.public" type="checkbox"><span>{{ t.public }}<small class="soft">{{ t.publicHow }}</small></span></label>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <div class="last">
           <button class="button main" :disabled="sending.busy || (preview?.persons === 0 && !fields.public) || !fields.places.length">{{ t.send(preview?.persons ?? 0) }}</button>
           <p role="status">{{ recipients && !fields.places.length ? t.sent(recipients) : '' }}</p>
@@ -114,7 +114,7 @@ usePageClass('has-sticky-buttons')
         </template>
         <p v-if="isWarningShortened" role="status"><strong>{{ t.warningShortened }}</strong></p>
         <p v-for="each in smsChanges" :key="each" class="soft">{{ t.smsChanges[each] }}</p>
-        <p v-if="preview?.not_before">{{ t.notBefore(moment(preview.not_before)) }}</p>
+        <p v-if="preview?.not_before">{{ t.notBefore(formatDateTime(preview.not_before)) }}</p>
       </section>
       <section class="history">
         <h3>{{ t.earlier }}</h3>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
@@ -9,12 +9,11 @@ import Colleague from '../../case/queue/Colleague.vue'
 import { nameOfCode } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import Actions from '../../steps/Actions.vue'
-import { moment } from '../../time/format'
+import { formatDateTime, formatFullDate } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
 import { words } from '../../words/words'
 import CaseBrief from '../queue/CaseBrief.vue'
-import { dayOf } from '../queue/days'
 import Facts from '../queue/Facts.vue'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
@@ -29,7 +28,7 @@ const found = read(() => url('/orders/{order_id}', { order_id: props.id }))
 const order = found.answer
 
 const step = ref('')
-const sending = attempt()
+const sending = useAction()
 const steps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
 const suggested = computed(() => order.value?.ending?.suggested)
 /** A department that has returned the case itself is not chosen by one key. */
@@ -50,7 +49,7 @@ const what = computed(() => {
   if (asked)
     return asked.kind === 'extension'
       ? t.asks.extension(who.value, asked.days!)
-      : t.asks.suspension(who.value, dayOf(asked.review_on!))
+      : t.asks.suspension(who.value, formatFullDate(asked.review_on!))
   if (state === 'offered') return t.notSigned(who.value)
   return (state === 'recalled' ? t.recalledFrom : t.returned)(who.value)
 })
@@ -118,7 +117,7 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
           <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <KeyCap of="n" /></button>
           <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <KeyCap of="r" /></button>
         </template>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
       </template>
       <p v-if="why" class="why">{{ why }}</p>
@@ -126,7 +125,7 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
         :items="[
           [t.legalBasis, order.ending?.legal_basis],
           [t.suggested, suggested && nameOfCode(suggested)],
-          [t.askedAt, order.asked && moment(order.asked.asked_at)],
+          [t.askedAt, order.asked && formatDateTime(order.asked.asked_at)],
         ]"
       />
       <Returns v-if="steps.has('redirect')" :order="order" @found="returnedBefore = $event" />

@@ -5,7 +5,7 @@ import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { inOneLanguage } from '../../district/title'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
 import Filters from '../queue/Filters.vue'
 import { useQueue, type Line } from '../queue/queue'
@@ -58,7 +58,7 @@ const lines = computed<Line[]>(() =>
     .map(({ order, names }) => ({
       key: order.order_id,
       title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
-      note: [named(names, order.department), since(timeOf(order))].join(' · '),
+      note: [named(names, order.department), formatRelative(timeOf(order))].join(' · '),
       due: dueOf(dueAt(order)),
       isDanger: order.danger,
       waits: waitsFor(order),

@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Facts from '../queue/Facts.vue'
 import { t } from './words'
 
@@ -21,7 +21,7 @@ watch(returns, found => emit('found', found?.map(each => each.department) ?? [])
 
 <template>
   <section v-for="{ order_id: id, department, ending } in returns" :key="id">
-    <h3>{{ t.returnedBefore(nameOfCode(department), moment(ending!.at)) }}</h3>
+    <h3>{{ t.returnedBefore(nameOfCode(department), formatDateTime(ending!.at)) }}</h3>
     <Facts :items="[[t.reason, ending!.text], [t.legalBasis, ending!.legal_basis], [t.suggested, nameOfCode(ending!.suggested)]]" />
   </section>
 </template>

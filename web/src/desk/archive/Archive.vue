@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { readList } from '../../api/answers'
 import { take } from '../../api/command'
 import { filteredUrl, type Filter } from '../../api/routes'
@@ -19,7 +19,7 @@ const VIEWS = { all: { name: t.all, parameters: FILTER } }
 const filter = ref<Record<string, string>>(FILTER)
 const cases = readList(() => filteredUrl('/cases', filter.value), 100)
 const lines = computed(() => linesOf(cases.answer.value))
-const sending = attempt()
+const sending = useAction()
 const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => t.archiveIt, does: () => void archive() }], true)
 const { chosen, picked, notice } = queue
 queue.follow(() => filter.value)
@@ -40,7 +40,7 @@ async function archive() {
       picked.value = refused.map(each => each.case_id)
       await cases.refresh()
     },
-    () => (notice.value = sending.fault),
+    () => (notice.value = sending.error),
   )
 }
 </script>

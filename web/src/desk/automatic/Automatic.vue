@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { useChoice } from '../../router/choice'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import { named, words } from '../../words/words'
 import Panes from '../Panes.vue'
@@ -21,12 +21,14 @@ const rows = computed(() =>
   items.value.map(each => ({
     key: each.case_id,
     name: each.excerpt,
-    hint: [named(page.value?.names, each.lead), named(page.value?.names, each.category), moment(each.at)].join(' · '),
+    hint: [named(page.value?.names, each.lead), named(page.value?.names, each.category), formatDateTime(each.at)].join(
+      ' · ',
+    ),
     state: each.misdirected ? t.misdirected : each.recategorised ? t.recategorised : '',
   })),
 )
 const tally = computed(() => {
-  if (!page.value) return problem.value ? explain(problem.value) : words.loading
+  if (!page.value) return problem.value ? errorMessage(problem.value) : words.loading
   const all = items.value.length
   const kept = items.value.filter(each => !each.misdirected)
   return all ? t.tally(all, all - kept.length, kept.filter(each => each.recategorised).length) : t.none

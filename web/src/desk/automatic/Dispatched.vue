@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
@@ -32,7 +32,7 @@ function finish() {
       <a class="button plain" :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </Case>
-  <p v-else class="aside" role="status">{{ problem ? explain(problem) : words.loading }}</p>
+  <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
   <Sheet :model-value="isCorrecting && canCorrect" :title="t.title" @update:model-value="isCorrecting = false">
     <ActionForm v-if="view" :view="{ ...view, given: { category: view.category ?? '', reason: t.reason } }" step="correct_category" @done="finish" @cancel="isCorrecting = false" />
   </Sheet>

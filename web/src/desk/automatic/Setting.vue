@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import type { AutomaticSetting } from '../../api/types'
 import { uuid } from '../../lib/uuid'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -33,7 +33,7 @@ function stateOf(change: AutomaticSetting | undefined): string {
   return change && !change.saved_by ? t.fellBack : t.off
 }
 
-const saving = attempt()
+const saving = useAction()
 const save = (enabled: boolean) =>
   saving.run(async () => {
     await api.post('/automatic-dispatch', { key: uuid(), body: { enabled, precision_percent: percent.value } })
@@ -48,15 +48,15 @@ const save = (enabled: boolean) =>
     <label for="precision">{{ t.precision }}</label>
     <select id="precision" v-model="percent" class="input"><option v-for="each in PRECISIONS" :key="each" :value="each">{{ each }}%</option></select>
     <p role="status">{{ outlook }}</p>
-    <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
+    <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
     <p class="buttons">
       <button class="button main" :disabled="saving.busy || (setting.enabled && percent === setting.precision_percent)">{{ setting.enabled ? t.save : t.switchOn }}</button>
       <button v-if="setting.enabled || setting.fell_back" type="button" class="button" :disabled="saving.busy" @click="save(false)">{{ setting.enabled ? t.switchOff : t.keepOff }}</button>
     </p>
     <h3 v-if="setting.changes.length">{{ t.changes }}</h3>
-    <p v-for="each in setting.changes" :key="each.version" class="soft">{{ moment(each.saved_at) }} · {{ stateOf(each) }}</p>
+    <p v-for="each in setting.changes" :key="each.version" class="soft">{{ formatDateTime(each.saved_at) }} · {{ stateOf(each) }}</p>
   </form>
-  <p v-else class="aside" role="status">{{ problem ? explain(problem) : words.loading }}</p>
+  <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
 </template>
 
 <style scoped>

@@ -7,7 +7,7 @@ import type { CaseSummary } from '../../api/types'
 import { t } from '../../case/calls/words'
 import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import ListRow from '../../ui/ListRow.vue'
 import { named } from '../../words/words'
@@ -24,7 +24,7 @@ const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST 
 })
 
 const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
-  [number, moment(at), address || named(calls.answer.value?.names, grid)].join(' · ')
+  [number, formatDateTime(at), address || named(calls.answer.value?.names, grid)].join(' · ')
 </script>
 
 <template>

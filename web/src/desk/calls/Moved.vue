@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 
 /** Calls are taken on the page of the one window; bookmarks still lead here. */
-go('/desk/window', 'replaceState')
+navigate('/desk/window', 'replaceState')
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
-import { searching } from '../../api/search'
+import { useSearch } from '../../api/search'
 import { t } from '../../case/calls/words'
 import { standingOf } from './standing'
 
 /** How a case stands that the hotline has not taken. */
 const props = defineProps<{ number: string }>()
-const { answer, fault } = searching(
+const { answer, fault } = useSearch(
   () => props.number,
   number => api.post('/calls/progress', { body: { number } }),
 )

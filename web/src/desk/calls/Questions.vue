@@ -1,22 +1,22 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { searching } from '../../api/search'
+import { useSearch } from '../../api/search'
 import CallBack from '../../case/calls/CallBack.vue'
 import { t } from '../../case/calls/words'
 import { uuid } from '../../lib/uuid'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 
 /** Questions that were answered on the spot, by words or phone. A wrong one is marked, and stays on record. */
 const props = defineProps<{ search: string }>()
-const found = searching(
+const found = useSearch(
   () => props.search,
   q => api.post('/questions/search', { body: { q } }),
 )
 const items = computed(() => found.answer.value?.items ?? [])
-const sending = attempt()
+const sending = useAction()
 const withdraw = (id: string) =>
   sending.run(async () => {
     if (!confirm(t.withdrawSure)) return
@@ -35,14 +35,14 @@ const phoneOf = (question_id: string) => api.post(url('/questions/{question_id}/
         <p>{{ each.text }}</p>
         <p class="soft">{{ t.answered(each.answer) }}</p>
         <p class="soft">
-          {{ [moment(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
+          {{ [formatDateTime(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
           <button v-if="!each.withdrawn_at" type="button" class="button plain" @click="withdraw(each.question_id)">{{ t.withdraw }}</button>
         </p>
         <CallBack v-if="each.withdrawn_at" :label="t.ringBack" :reveal="() => phoneOf(each.question_id)" />
         <p v-if="each.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
       </li>
     </ul>
-    <p v-if="sending.fault || found.fault.value" class="fault" role="alert">{{ sending.fault || found.fault.value }}</p>
+    <p v-if="sending.error || found.fault.value" class="fault" role="alert">{{ sending.error || found.fault.value }}</p>
   </section>
 </template>
 

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { api } from '../../api/client'
-import { each, take } from '../../api/command'
+import { take } from '../../api/command'
 import { AddNoteLimits } from '../../api/lengths'
 import { url, type Body } from '../../api/routes'
 import type { Colleagues, TableRow } from '../../api/types'
 import { departments } from '../../district/names'
 import { caseTitle } from '../../district/title'
-import { categories, isOffered, may } from '../../session/session'
+import { runConcurrently } from '../../lib/async'
+import { categories, isOffered, hasRole } from '../../session/session'
 import { classifiedFirst, differences } from '../../steps/merging'
 import { t as ofForms } from '../../steps/words'
 import KeyCap from '../../ui/KeyCap.vue'
@@ -26,15 +27,15 @@ const AT_ONCE = 100
 const offered = computed(() => {
   const has = (state: string) => props.rows.some(row => row.state === state)
   const all: [Step, string, boolean][] = [
-    ['merge', 'm', may('dispatcher') && props.rows.length > 1],
-    ['classify', 'c', may('dispatcher') && has('reported')],
-    ['archive', 'a', may('archivist') && has('closed')],
-    ['handOver', 'h', !may('department') && props.rows.length > 0],
+    ['merge', 'm', hasRole('dispatcher') && props.rows.length > 1],
+    ['classify', 'c', hasRole('dispatcher') && has('reported')],
+    ['archive', 'a', hasRole('archivist') && has('closed')],
+    ['handOver', 'h', !hasRole('department') && props.rows.length > 0],
   ]
   return all.filter(([, , isPossible]) => isPossible)
 })
 const step = ref<Step>()
-const sending = attempt()
+const sending = useAction()
 const [category, lead, to, note] = [ref(''), ref(''), ref(''), ref('')]
 const colleagues = shallowRef<Colleagues['items']>([])
 const main = computed(() => classifiedFirst(props.rows, undefined)[0])
@@ -43,7 +44,7 @@ const others = computed(() => props.rows.filter(row => row !== main.value))
 function ask(wanted: Step) {
   if (!offered.value.some(([name]) => name === wanted)) return
   step.value = wanted
-  sending.fault = ''
+  sending.error = ''
   if (wanted !== 'handOver') return
   const path = url('/cases/{case_id}/colleagues', props.rows[0]!)
   void sending.run(async () => (colleagues.value = (await api.get(path)).items))
@@ -61,8 +62,10 @@ async function inBulk(name: Bulk['step'], rows: TableRow[], fields: object): Pro
 }
 
 async function handOver(rows: TableRow[]): Promise<Map<string, string>> {
-  const failed = await each(rows, row => take(url('/cases/{case_id}/notes', row), { text: note.value, to: to.value }))
-  return new Map([...failed].map(([row, error]) => [row.case_id, explain(error)]))
+  const failed = await runConcurrently(rows, row =>
+    take(url('/cases/{case_id}/notes', row), { text: note.value, to: to.value }),
+  )
+  return new Map([...failed].map(([row, error]) => [row.case_id, errorMessage(error)]))
 }
 
 const STEPS: Record<Step, (rows: TableRow[]) => Promise<Map<string, string>>> = {
@@ -81,14 +84,14 @@ const send = () =>
   })
 
 useKeys([
-  ...(may('dispatcher')
+  ...(hasRole('dispatcher')
     ? [
         { keys: ['m'], name: () => t.steps.merge, does: () => ask('merge') },
         { keys: ['c'], name: () => t.steps.classify, does: () => ask('classify') },
       ]
     : []),
-  ...(may('archivist') ? [{ keys: ['a'], name: () => t.steps.archive, does: () => ask('archive') }] : []),
-  ...(may('department') ? [] : [{ keys: ['h'], name: () => t.steps.handOver, does: () => ask('handOver') }]),
+  ...(hasRole('archivist') ? [{ keys: ['a'], name: () => t.steps.archive, does: () => ask('archive') }] : []),
+  ...(hasRole('department') ? [] : [{ keys: ['h'], name: () => t.steps.handOver, does: () => ask('handOver') }]),
 ])
 </script>
 
@@ -121,7 +124,7 @@ useKeys([
         <div class="field"><label for="bulk-note">{{ t.note }}</label><textarea id="bulk-note" v-model="note" class="input" v-bind="AddNoteLimits.text" required /></div>
       </template>
       <p v-if="step === 'archive'" class="soft">{{ t.archiveHow }}</p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy" :autofocus="step === 'merge'">{{ t.steps[step] }}</button>
     </form>
   </Sheet>

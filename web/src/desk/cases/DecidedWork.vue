@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
-import { searching } from '../../api/search'
-import { account, may } from '../../session/session'
+import { useSearch } from '../../api/search'
+import { account, hasRole } from '../../session/session'
 import WorkLine from '../decisions/WorkLine.vue'
 import { t } from './words'
 
@@ -9,8 +9,8 @@ import { t } from './words'
 const props = defineProps<{ search: string }>()
 const READERS = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
 const PAUSE_MS = 300
-const { answer: found } = searching(
-  () => (READERS.some(may) ? props.search : ''),
+const { answer: found } = useSearch(
+  () => (READERS.some(hasRole) ? props.search : ''),
   q => api.post('/decided-work/search', { body: { q, community: account.value?.community ?? null } }),
   PAUSE_MS,
 )

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onScopeDispose, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import type { TableFilters } from './address'
@@ -8,7 +8,7 @@ import { t } from './words'
 
 /** Exports the selected cases, or else the whole view, and shows how far it has come. */
 const props = defineProps<{ filters: TableFilters; selected: string[] }>()
-const working = attempt()
+const working = useAction()
 const progress = ref({ done: 0, all: 0 })
 const notice = ref('')
 let stopper = new AbortController()
@@ -30,7 +30,7 @@ useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
 
 <template>
   <div class="export">
-    <p v-if="working.fault" class="fault" role="alert">{{ working.fault }}</p>
+    <p v-if="working.error" class="fault" role="alert">{{ working.error }}</p>
     <template v-if="working.busy">
       <progress :aria-label="t.export" :max="progress.all || 1" :value="progress.done" />
       <span>{{ t.exporting(progress.done, progress.all) }}</span>

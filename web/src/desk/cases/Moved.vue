@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { go, path } from '../../router/router'
+import { navigate, path } from '../../router/router'
 import { tableAddress } from './address'
 
 /** The former addresses of the search and of what was handed over lead to the table. */
-go(tableAddress(path.value.includes('handed') ? { handed_over: true, sort: 'due' } : {}), 'replaceState')
+navigate(tableAddress(path.value.includes('handed') ? { handed_over: true, sort: 'due' } : {}), 'replaceState')
 </script>
 
 <template>

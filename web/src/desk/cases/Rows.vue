@@ -2,9 +2,9 @@
 import type { TableRow } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { nameOfCode } from '../../district/names'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { stateInList } from '../../steps/caseState'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import type { TableFilters } from './address'
 import Match from './Match.vue'
 import type { Selection } from './selection'
@@ -32,7 +32,7 @@ const arrowOf = (column: Column): string => {
 }
 /** A department works on its order. */
 const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
-  may('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
+  hasRole('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
 </script>
 
 <template>
@@ -53,12 +53,12 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
             <small class="soft">{{ [row.number, row.confidential && t.confidential, typeof row.counts === 'boolean' && (row.counts ? t.counts : t.countsNot)].filter(Boolean).join(' · ') }} <b v-if="row.danger && row.step && row.step < 4" class="late">{{ t.danger }}</b></small>
             <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
           </td>
-          <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? moment(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
+          <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? formatDateTime(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
           <td class="state">{{ stateInList(row) }}</td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ nameOfCode(row.category) }}</td>
           <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>
-          <td><time :datetime="row.reported_at">{{ moment(row.reported_at) }}</time></td>
+          <td><time :datetime="row.reported_at">{{ formatDateTime(row.reported_at) }}</time></td>
         </tr>
       </tbody>
     </table>

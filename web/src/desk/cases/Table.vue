@@ -6,7 +6,7 @@ import type { TableRow } from '../../api/types'
 import WaitingErasures from '../../case/erasure/Waiting.vue'
 import DistrictPhones from '../../district/DistrictPhones.vue'
 import { readNames } from '../../district/names'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
@@ -99,7 +99,7 @@ useKeys([
 <template>
   <Frame :title="t.title">
     <div class="cases">
-      <WaitingErasures v-if="may('dispatcher') || may('inspector')" />
+      <WaitingErasures v-if="hasRole('dispatcher') || hasRole('inspector')" />
       <div class="line">
         <Words ref="field" v-model="filters" class="words" @keydown.down.prevent="move(1)" />
         <Views v-model="filters" />
@@ -117,7 +117,7 @@ useKeys([
       <Listing :reading="found" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
         <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="refused" :aria-busy="!found.isCurrent.value" />
       </Listing>
-      <template v-if="page && !rows.length && filters.q && may('clerk')">
+      <template v-if="page && !rows.length && filters.q && hasRole('clerk')">
         <p><a href="/desk/window">{{ t.byPhone }}</a></p>
         <p>{{ t.elsewhere }} <DistrictPhones /></p>
       </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -20,7 +20,7 @@ const usual = computed((): [string, TableFilters][] => [
   [t.all, {}],
   [t.open, { open: true, sort: 'due' }],
   [t.due.late, { due: 'late', sort: 'due' }],
-  ...(may('department') ? [] : [[t.handedOver, { handed_over: true, sort: 'due' }] as [string, TableFilters]]),
+  ...(hasRole('department') ? [] : [[t.handedOver, { handed_over: true, sort: 'due' }] as [string, TableFilters]]),
 ])
 
 const saved = read(() => '/me/filters', { canWait: true })
@@ -32,7 +32,7 @@ const own = computed(() => saved.answer.value?.items.filter(({ list }) => ['tabl
 const kept = computed(() => parametersOf({ ...filters.value, q: '' }))
 const saving = ref(false)
 const name = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const save = () =>
   sending.run(async () => {
@@ -63,7 +63,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Num
           <input id="view-name" v-model="name" class="input" v-bind="SavedFilterLimits.name" aria-describedby="name-how" autocomplete="off" required autofocus>
           <p id="name-how" class="soft">{{ t.nameHow }}</p>
         </div>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <button class="button main">{{ t.save }}</button>
       </form>
     </Sheet>

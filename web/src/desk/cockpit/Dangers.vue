@@ -2,7 +2,7 @@
 import { inject } from 'vue'
 import type { LiveDanger } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import { WITHOUT_CONTROLS } from './details'
 import { t } from './words'
 
@@ -16,7 +16,7 @@ const textOf = ({ kind, community, certain, rescuer, signed, ...danger }: LiveDa
     !certain && t.possibleDanger,
     kind,
     community && nameOfCode(community),
-    since(Date.parse(danger.since)),
+    formatRelative(Date.parse(danger.since)),
     rescuer ? (signed ? t.rescuing : t.rescueUnsigned)(nameOfCode(rescuer)) : t.noRescuer,
   ]
     .filter(Boolean)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../../api/types'
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 import { casesOf } from './details'
 import Figure from './Figure.vue'
 import { dayOf, number } from './overview'
@@ -13,7 +13,7 @@ const most = computed(() => Math.max(1, ...props.days.map(({ reported }) => repo
 const behind = ({ since, until }: PeriodCount, figure = 'reported', counts?: true) =>
   casesOf({ figure, since, until, counts })
 const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${t.reported} ${number(reported)}`
-const open = (day: PeriodCount) => go(behind(day))
+const open = (day: PeriodCount) => navigate(behind(day))
 const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).getUTCDay())
 </script>
 

@@ -2,7 +2,7 @@
 import { computed, inject, ref } from 'vue'
 import type { GroupCount, Outlines, Overview } from '../../api/types'
 import { drawn, placeForName, WIDTH, type Label } from '../../map/shapes'
-import { wide, go } from '../../router/router'
+import { wide, navigate } from '../../router/router'
 import { inChinese } from '../../words/words'
 import { casesNow, WITHOUT_CONTROLS } from './details'
 import { textOf, useCounts } from './grids'
@@ -74,7 +74,7 @@ const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({
 function open(count: GroupCount) {
   if (isFixed || !count.open) return
   const due = count.late ? 'late' : undefined
-  go(casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }))
+  navigate(casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }))
 }
 </script>
 

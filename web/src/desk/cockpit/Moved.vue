@@ -2,7 +2,7 @@
 import type { Movement } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { now } from '../../time/clock'
-import { date } from '../../time/times'
+import { formatDate } from '../../time/format'
 import { clock, shortName } from './overview'
 import { t } from './words'
 
@@ -10,7 +10,8 @@ import { t } from './words'
 defineProps<{ moved: Movement[]; isFixed?: boolean }>()
 
 /** A time alone would pass for today's. */
-const when = (at: string): string => (date(at) === date(new Date(now()).toISOString()) ? clock(at) : date(at))
+const when = (at: string): string =>
+  formatDate(at) === formatDate(new Date(now()).toISOString()) ? clock(at) : formatDate(at)
 </script>
 
 <template>

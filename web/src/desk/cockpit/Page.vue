@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { readNames } from '../../district/names'
 import { wide } from '../../router/router'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import { dark } from '../../ui/theme'
 import Frame from '../Frame.vue'
@@ -26,7 +26,7 @@ const ROWS = 5
 const HOLDERS = 5
 const { reading, overview, steps, late, today } = readOverview()
 const { outlines, isInvented, hasNone } = readMap()
-const hasDutyList = may('inspector') || may('operator') || may('dispatcher')
+const hasDutyList = hasRole('inspector') || hasRole('operator') || hasRole('dispatcher')
 void readNames()
 
 const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))

@@ -11,7 +11,7 @@ const LOOK_AGAIN_MS = 90_000
 /** How the district stands, kept up to date while the page is open. */
 export function readOverview() {
   const reading = read(() => '/figures/overview', { isPushed: true })
-  const leave = watchOverview(reading.take)
+  const leave = watchOverview(reading.set)
   const timer = setInterval(
     () => Date.now() - reading.at.value > LOOK_AGAIN_MS && void reading.refresh(),
     LOOK_AGAIN_MS / 3,

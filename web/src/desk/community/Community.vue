@@ -7,9 +7,9 @@ import { described } from '../../care/listings'
 import { t as care } from '../../care/words'
 import { communities, nameOfCode, readNames } from '../../district/names'
 import { PlaceMap } from '../../map/placeMap'
-import { account, isOffered, may } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { account, isOffered, hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -77,12 +77,12 @@ function saved() {
           </section>
           <div class="columns">
             <section v-for="sort in SORTS" :key="sort" class="card" :aria-label="care.sorts[sort]">
-              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="may('clerk')" type="button" class="button" @click="edited = { sort, entry: null }">{{ t.add }}</button></header>
+              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="hasRole('clerk')" type="button" class="button" @click="edited = { sort, entry: null }">{{ t.add }}</button></header>
               <div v-for="entry in found.listings.filter(each => each[sort])" :key="entry.listing_id">
-                <button v-if="may('clerk')" type="button" class="name" @click="edited = { sort, entry }">{{ entry.name }}</button>
+                <button v-if="hasRole('clerk')" type="button" class="name" @click="edited = { sort, entry }">{{ entry.name }}</button>
                 <p v-else class="label">{{ entry.name }}</p>
                 <p class="soft">{{ [described(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}</p>
-                <p v-if="entry.premises?.until && entry.premises.until <= localDay(WARNED_DAYS)" class="fault">{{ t.ends(dayOf(entry.premises.until)) }}</p>
+                <p v-if="entry.premises?.until && entry.premises.until <= localDay(WARNED_DAYS)" class="fault">{{ t.ends(formatFullDate(entry.premises.until)) }}</p>
               </div>
             </section>
           </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
@@ -29,7 +29,7 @@ const premises = reactive({
 const provider = reactive({ credit_code: '', services: '', phone: '', ...entry?.provider })
 const area = ref(entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '')
 const reason = ref('')
-const sending = attempt()
+const sending = useAction()
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
   sending.run(() => take<T>(path, body).then(() => emit('saved')))
 
@@ -73,7 +73,7 @@ function save() {
         <label class="field">{{ t.services }}<input v-model="provider.services" class="input" v-bind="ProviderGivenLimits.services" required></label>
         <label class="field">{{ t.phone }}<input v-model="provider.phone" class="input" type="tel" v-bind="ProviderGivenLimits.phone" required></label>
       </template>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ care.save }}</button>
     </form>
     <form v-if="entry" class="choice" @submit.prevent="send(url('/directory/{listing_id}/removal', entry), { reason })">

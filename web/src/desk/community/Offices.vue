@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { SaveOfficeLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
 import { t as home } from '../../district/offices/words'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
-import { inWords } from '../../words/words'
+import { localized } from '../../words/words'
 import { t } from './words'
 
 /** The numbers and hours that residents see on their first page and at their doorway. */
@@ -17,11 +17,11 @@ const props = defineProps<{ community: string }>()
 const { answer, refresh } = read(() => url('/offices/{code}', { code: props.community }), { isPushed: true })
 const offices = computed(() => (answer.value ? [answer.value.centre, ...answer.value.grids] : []))
 const edited = ref<PublicOffice | null>(null)
-const sending = attempt()
-const titleOf = ({ code, name }: PublicOffice): string => (code === props.community ? home.centre : inWords(name))
+const sending = useAction()
+const titleOf = ({ code, name }: PublicOffice): string => (code === props.community ? home.centre : localized(name))
 
 function edit(office: PublicOffice) {
-  sending.fault = ''
+  sending.error = ''
   edited.value = { ...office }
 }
 
@@ -39,7 +39,7 @@ const save = () =>
     <div><h3>{{ t.offices }}</h3><p class="soft">{{ t.officesHow }}</p></div>
     <ul>
       <li v-for="each in offices" :key="each.code">
-        <button v-if="may('clerk')" type="button" class="button plain" @click="edit(each)">{{ titleOf(each) }}</button>
+        <button v-if="hasRole('clerk')" type="button" class="button plain" @click="edit(each)">{{ titleOf(each) }}</button>
         <p v-else class="label">{{ titleOf(each) }}</p>
         <p class="soft">{{ [each.number || t.noNumber, each.hours, each.location].filter(Boolean).join(' · ') }}</p>
       </li>
@@ -50,7 +50,7 @@ const save = () =>
         <label class="field">{{ t.officeHours }}<input v-model="edited.hours" class="input" v-bind="SaveOfficeLimits.hours" :placeholder="t.officeHoursHow"></label>
         <label class="field">{{ t.officeLocation }}<input v-model="edited.location" class="input" v-bind="SaveOfficeLimits.location"></label>
         <p class="soft">{{ t.officesHow }}</p>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <button class="button main" :disabled="sending.busy">{{ t.saveOffice }}</button>
       </form>
     </Sheet>

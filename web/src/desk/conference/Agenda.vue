@@ -3,9 +3,8 @@ import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { caseTitle } from '../../district/title'
-import { since } from '../../time/format'
+import { formatRelative, formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
-import { dayOf } from '../queue/days'
 import { t } from './words'
 
 const CaseBrief = defineAsyncComponent(() => import('../queue/CaseBrief.vue'))
@@ -24,8 +23,8 @@ const most = ref(AT_ONCE)
     <li v-for="item in items.slice(0, most)" :key="item.item_id">
       <CaseBrief v-if="open === item.item_id || item.excerpt == null" :id="item.case_id" :short="open !== item.item_id" />
       <h3 v-else>{{ caseTitle(item.excerpt, item.category) }}</h3>
-      <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, t.escalated(since(Date.parse(item.escalated_at)))].join(' · ') }}</p>
-      <p v-if="item.outcome" class="outcome">{{ item.lead ? t.adopted(nameOfCode(item.lead), dayOf(item.due_on!)) : t.declined }}</p>
+      <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, t.escalated(formatRelative(Date.parse(item.escalated_at)))].join(' · ') }}</p>
+      <p v-if="item.outcome" class="outcome">{{ item.lead ? t.adopted(nameOfCode(item.lead), formatFullDate(item.due_on!)) : t.declined }}</p>
       <p v-if="item.text">{{ item.text }}</p>
       <button type="button" class="button plain see" :aria-expanded="open === item.item_id" @click="open = open === item.item_id ? '' : item.item_id">{{ open === item.item_id ? t.hide : t.seeCase }}</button>
       <slot :item="item" />

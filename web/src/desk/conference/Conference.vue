@@ -5,9 +5,9 @@ import { url } from '../../api/routes'
 import type { MeetingView } from '../../api/types'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
-import { dayOf } from '../queue/days'
 import Rows, { type Row } from '../Rows.vue'
 import Meeting from './Meeting.vue'
 import { stateOf } from './state'
@@ -34,7 +34,7 @@ const rows = computed<Row[]>(() => [
   ...(agenda.value?.meetings ?? []).map(each => ({
     key: each.meeting_id,
     name: each.title,
-    hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), itemsIn(each))].join(' · '),
+    hint: [t.held(formatFullDate(each.held_on)), t.decided(decidedIn(each), itemsIn(each))].join(' · '),
     state: stateOf(each),
     waits: !each.closed_at,
   })),

@@ -2,12 +2,11 @@
 import { computed, ref } from 'vue'
 import type { MeetingView, ProblemSummary } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { account, may, places } from '../../session/session'
+import { account, hasRole, places } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
 import type { Answers } from '../../steps/form'
-import { moment } from '../../time/format'
+import { formatDateTime, formatFullDate } from '../../time/format'
 import { Referred } from '../cockpit/recurring/lazyReferred'
-import { dayOf } from '../queue/days'
 import Work from '../queue/Work.vue'
 import Agenda from './Agenda.vue'
 import { hasReplied, stateOf, wasHeld } from './state'
@@ -28,7 +27,7 @@ const present = computed(() => {
         .join(' · ')
     : ''
 })
-const chairs = may('dispatcher')
+const chairs = hasRole('dispatcher')
 const isDecided = computed(() => !props.problems.length && props.meeting.items.every(({ outcome }) => outcome))
 
 /** What a form begins with: what is on record, or for the attendance the committees that said they would come. */
@@ -43,7 +42,7 @@ const given = computed(() => {
 })
 /** A committee can open the cases of its own community only. */
 const opens = (grid: string): boolean =>
-  !may('committee') || places.value.some(({ code, parent }) => code === grid && parent === account.value?.community)
+  !hasRole('committee') || places.value.some(({ code, parent }) => code === grid && parent === account.value?.community)
 const begin = (step: string) => (open.value = { step, item: '' })
 
 function finish() {
@@ -53,13 +52,13 @@ function finish() {
 </script>
 
 <template>
-  <Work :number="[t.held(dayOf(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')" :title="meeting.title" :about="present">
+  <Work :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')" :title="meeting.title" :about="present">
     <template #now>
       <p v-if="isCounted && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
       <ActionForm v-if="open.step && !open.item" :key="open.step" :view="{ meeting_id: meeting.meeting_id, given: (given ?? {}) as Answers }" :step="open.step" @done="finish" @cancel="open.step = ''" />
       <template v-else-if="meeting.closed_at">
-        <p><strong>{{ stateOf(meeting) }}</strong> <span class="soft">{{ moment(meeting.closed_at) }}</span></p>
-        <p v-if="meeting.deferred && !may('committee')">{{ t.deferred(meeting.deferred) }}</p>
+        <p><strong>{{ stateOf(meeting) }}</strong> <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span></p>
+        <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
         <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">{{ t.published }}</a>
         <button v-if="chairs && meeting.quorum" type="button" class="button plain" @click="begin('certify_resolution')">{{ t.certify }}</button>
       </template>
@@ -70,7 +69,7 @@ function finish() {
         <button v-else type="button" class="button plain" @click="begin('close_meeting')">{{ t.callOff }}</button>
         <button type="button" class="button plain" @click="begin('correct_meeting')">{{ t.correctNotice }}</button>
       </template>
-      <button v-else-if="may('committee')" type="button" class="button" :class="{ main: !hasReplied(meeting) }" @click="begin('reply_to_meeting')">{{ hasReplied(meeting) ? t.replyAgain : t.reply }}</button>
+      <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !hasReplied(meeting) }" @click="begin('reply_to_meeting')">{{ hasReplied(meeting) ? t.replyAgain : t.reply }}</button>
       <button v-if="chairs && isCounted && !open.step" type="button" class="button plain" @click="begin('correct_attendance')">{{ t.correctAttendance }}</button>
     </template>
     <p v-if="meeting.invited?.length" class="soft">{{ t.invited(meeting.invited.map(nameOfCode).join(' / ')) }}</p>
@@ -78,7 +77,7 @@ function finish() {
       <h3>{{ t.notes }}</h3>
       <ul>
         <li v-for="(each, index) in meeting.notes" :key="index">
-          <span class="soft">{{ moment(each.at) }} · {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}</span>
+          <span class="soft">{{ formatDateTime(each.at) }} · {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}</span>
           <span class="text">{{ each.text }}</span>
         </li>
       </ul>
@@ -99,7 +98,7 @@ function finish() {
         <li v-for="each in meeting.certified" :key="each.resolution_id">
           <a v-if="opens(each.grid)" :href="`/cases/${each.case_id}`">{{ each.text }}</a>
           <span v-else>{{ each.text }}</span>
-          <span class="soft">{{ [nameOfCode(each.grid), nameOfCode(each.category), each.due_on && dayOf(each.due_on)].filter(Boolean).join(' · ') }}</span>
+          <span class="soft">{{ [nameOfCode(each.grid), nameOfCode(each.category), each.due_on && formatFullDate(each.due_on)].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>
     </section>

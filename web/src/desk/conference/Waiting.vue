@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
 import Work from '../queue/Work.vue'
@@ -19,7 +19,7 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
   <Work :number="t.items(items.length + problems.length)" :title="t.waiting">
     <template #now>
       <ActionForm v-if="convening" :view="{}" step="convene_meeting" @done="finish" @cancel="convening = false" />
-      <template v-else-if="may('dispatcher')">
+      <template v-else-if="hasRole('dispatcher')">
         <button type="button" class="button main" @click="convening = true">{{ t.convene }}</button>
         <p class="soft">{{ t.conveneHow }}</p>
       </template>

@@ -1,5 +1,5 @@
 import type { MeetingView } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { t } from './words'
 
 export const hasReplied = ({ notes = [] }: MeetingView): boolean => notes.some(({ community }) => community)
@@ -11,6 +11,6 @@ export const wasHeld = ({ members, items, certified = [] }: MeetingView): boolea
 /** Return how a meeting has ended, or what it waits for from the reader. */
 export function stateOf(meeting: MeetingView): string {
   if (meeting.closed_at) return wasHeld(meeting) ? t.closed : t.calledOff
-  if (may('committee')) return hasReplied(meeting) ? '' : t.toReply
+  if (hasRole('committee')) return hasReplied(meeting) ? '' : t.toReply
   return meeting.members == null ? t.attendance : meeting.quorum ? '' : t.noQuorum
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import { url } from '../../api/routes'
@@ -19,7 +19,7 @@ const props = defineProps<{ id: string; view: CaseView | undefined }>()
 
 const isWriting = ref(false)
 const isExcluding = ref(false)
-const sending = attempt()
+const sending = useAction()
 let afterwards: ((version: number) => void) | undefined
 
 /** Open the form, which needs the report to be confidential; `then` is a decision that has waited for it. */
@@ -52,7 +52,7 @@ defineExpose({ write })
       <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
     </Notice>
     <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ t.mark }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="forStep(view, 'name_accused')" step="name_accused" @done="excluded" @cancel="isExcluding = false" /></Sheet>
     <Sheet v-model="isWriting" :title="t.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
   </div>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import type { DutyLevel } from '../../api/types'
 import { t } from '../../case/alarms/words'
 import { draft } from '../../forms/draft'
 import { uuid } from '../../lib/uuid'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
@@ -22,7 +22,7 @@ const levels = computed({
   get: () => edit.value.levels ?? saved.answer.value?.levels ?? [],
   set: changed => (edit.value = { levels: changed }),
 })
-const canSave = may('inspector') || may('operator')
+const canSave = hasRole('inspector') || hasRole('operator')
 
 const change = (level: DutyLevel, changes: Partial<DutyLevel>) =>
   (levels.value = levels.value.map(each => (each === level ? { ...each, ...changes } : each)))
@@ -39,7 +39,7 @@ function add() {
   levels.value = [...levels.value, { after_min: Math.min(LATEST_MIN, last + STEP_MIN), accounts: [] }]
 }
 
-const saving = attempt()
+const saving = useAction()
 const isSaved = ref(false)
 const save = () =>
   saving.run(async () => {
@@ -72,7 +72,7 @@ const save = () =>
           <button v-if="edit.levels" type="button" class="button plain" @click="form.clear()">{{ t.discard }}</button>
           <p class="soft" role="status">{{ edit.levels ? t.notSaved : isSaved ? t.saved : '' }}</p>
         </div>
-        <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
+        <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
       </Listing>
     </form>
   </Frame>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -9,9 +9,9 @@ import { t } from '../../case/alarms/words'
 import { draft } from '../../forms/draft'
 import { uuid } from '../../lib/uuid'
 import { useChoice } from '../../router/choice'
-import { categories, isOffered, may } from '../../session/session'
+import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
@@ -28,7 +28,7 @@ const edit = form.fields
 const inForce = computed(() => saved.answer.value && typedOf(saved.answer.value.rules))
 const typed = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(typed.value) !== JSON.stringify(inForce.value))
-const canSave = may('dispatcher') || may('operator')
+const canSave = hasRole('dispatcher') || hasRole('operator')
 
 watch(
   [() => saved.answer.value?.version, () => edit.value.typed],
@@ -77,16 +77,16 @@ function checked() {
 
 const sentence = ref('')
 const trial = shallowRef<DangerTrial>()
-const trying = attempt()
+const trying = useAction()
 const tryIt = () =>
   trying.run(
     async () =>
       (trial.value = await api.post('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })),
   )
 
-const saving = attempt()
+const saving = useAction()
 const isSaved = ref(false)
-watch([sentence, typed], () => ([trial.value, trying.fault, saving.fault] = [undefined, '', '']), { deep: true })
+watch([sentence, typed], () => ([trial.value, trying.error, saving.error] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
     await api.post('/danger-rules', {
@@ -101,11 +101,13 @@ const save = () =>
 
 const standing = computed(() => {
   const { version, saved_at: at } = saved.answer.value!
-  return [isSaved.value && t.saved, t.inForce(t.version(version), at ? moment(at) : '')].filter(Boolean).join(' ')
+  return [isSaved.value && t.saved, t.inForce(t.version(version), at ? formatDateTime(at) : '')]
+    .filter(Boolean)
+    .join(' ')
 })
 
 function discard() {
-  saving.fault = ''
+  saving.error = ''
   form.clear()
 }
 
@@ -125,7 +127,7 @@ const load = () =>
         <p class="soft">{{ t.rulesHow }}</p>
         <button v-if="typed && canSave" type="button" class="button" @click="add">{{ t.add }}</button>
       </div>
-      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value ? explain(saved.problem.value) : words.loading }}</p>
+      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}</p>
       <Rows v-else :rows="rows" :chosen="shown" @choose="choose" />
     </template>
 
@@ -134,7 +136,7 @@ const load = () =>
         <label for="sentence">{{ t.trial }}</label>
         <input id="sentence" v-model="sentence" class="input" :readonly="saving.busy" required autocomplete="off" :placeholder="t.trialHow">
         <button class="button" :disabled="trying.busy">{{ t.tryIt }}</button>
-        <p v-if="trying.fault" class="fault" role="alert">{{ trying.fault }}</p>
+        <p v-if="trying.error" class="fault" role="alert">{{ trying.error }}</p>
         <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }} {{ trial.danger && !trial.certain ? t.asksReporter : '' }}</template></p>
       </form>
 
@@ -174,7 +176,7 @@ const load = () =>
           </template>
         </fieldset>
         <div class="buttons saving">
-          <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
+          <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
           <template v-if="canSave && isChanged">
             <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
             <button type="button" class="button" @click="discard">{{ t.discard }}</button>

@@ -8,10 +8,10 @@ import { readMatters } from '../../decisions/courtyard/matters'
 import { t as ofCourtyards } from '../../decisions/courtyard/words'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
-import { go } from '../../router/router'
-import { account, may } from '../../session/session'
+import { navigate } from '../../router/router'
+import { account, hasRole } from '../../session/session'
 import { now } from '../../time/clock'
-import { date } from '../../time/times'
+import { formatDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
@@ -76,7 +76,7 @@ const rowOf = (
   isRunning = false,
 ): Ranked => {
   const rank = ENDED.has(state) ? 2 : isRunning ? 1 : 0
-  return { key, name, hint: `${kind} · ${date(at)}`, state: word ?? '', waits: !rank, rank, at }
+  return { key, name, hint: `${kind} · ${formatDate(at)}`, state: word ?? '', waits: !rank, rank, at }
 }
 /** An admitted topic waits for its committee only until its hearing has been drafted. */
 const isOnItsWay = ({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean =>
@@ -159,7 +159,7 @@ async function openHearing(receipt: unknown) {
 
 const PREFIXES: Partial<Record<Procedure, string>> = { assembly: ASSEMBLY, hearing: TOPIC, topic: TOPIC }
 async function open(procedure: Procedure, id: string) {
-  if (procedure === 'consultation' || procedure === 'small_hearing') return go(`/desk/courtyard#${id}`)
+  if (procedure === 'consultation' || procedure === 'small_hearing') return navigate(`/desk/courtyard#${id}`)
   // An empty form in the meantime would invite a second one.
   choose((PREFIXES[procedure] ?? '') + id)
   await refresh()
@@ -170,14 +170,14 @@ async function open(procedure: Procedure, id: string) {
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
-        <a v-if="may('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
-        <button v-if="may('committee')" type="button" class="button plain" @click="choose(REGISTER)">{{ ofAssemblies.register }}</button>
+        <button v-if="hasRole('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
+        <a v-if="hasRole('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
+        <button v-if="hasRole('committee')" type="button" class="button plain" @click="choose(REGISTER)">{{ ofAssemblies.register }}</button>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
       <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <Start v-if="may('committee') && (!chosen || chosen === NEW)" class="new" @begun="open" />
+    <Start v-if="hasRole('committee') && (!chosen || chosen === NEW)" class="new" @begun="open" />
     <Representatives v-else-if="chosen === REGISTER" class="new" />
     <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
@@ -8,7 +8,7 @@ import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
 import Actions from '../../steps/Actions.vue'
 import type { Answers, View } from '../../steps/form'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Course from './Course.vue'
 import Attendance from './hearing/Attendance.vue'
@@ -102,7 +102,7 @@ async function refresh() {
 }
 
 /** Record the referral that has taken place already. Only an automatic hearing then begins its follow-up by itself. */
-const sending = attempt()
+const sending = useAction()
 const followUp = () =>
   sending.run(async () => {
     const steps = url('/hearings/{hearing_id}/steps', { hearing_id: props.hearingId })
@@ -121,7 +121,7 @@ const followUp = () =>
     <header>
       <p class="soft">{{ t.hearing }} · {{ t.hearingStates[offered.state] }}</p>
       <h2>{{ offered.title }}</h2>
-      <p v-if="hearing?.held_at">{{ moment(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
+      <p v-if="hearing?.held_at">{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
       <p v-if="next === 'dispatch' && !hearing?.led_to"><strong>{{ t.needsDecision }}</strong></p>
@@ -130,7 +130,7 @@ const followUp = () =>
       <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>
       <section v-else-if="deciding && next === 'to_assembly'" class="next" :aria-label="t.next">
         <h3>{{ t.decidedBy(deciding.title) }}</h3>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <button type="button" class="button main" :disabled="sending.busy" @click="followUp">{{ t.followUp }}</button>
       </section>
       <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />

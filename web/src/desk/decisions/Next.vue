@@ -4,7 +4,7 @@ import type { DecisionAction } from '../../api/types'
 import ActionForm from '../../steps/ActionForm.vue'
 import type { View } from '../../steps/form'
 import { t as ofForms } from '../../steps/words'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Lacks from './Lacks.vue'
 import { t } from './words'
 
@@ -21,7 +21,7 @@ const waits = computed(() => !!props.action.lacks?.length || (!!props.action.not
   <section class="next" :aria-label="t.next">
     <p class="soft">{{ t.next }}</p>
     <h3>{{ ofForms.steps[form] }}</h3>
-    <p v-if="action.not_before" class="day">{{ isNotice ? t.noticeFor[form]?.(moment(action.not_before)) : t.from(moment(action.not_before)) }}</p>
+    <p v-if="action.not_before" class="day">{{ isNotice ? t.noticeFor[form]?.(formatDateTime(action.not_before)) : t.from(formatDateTime(action.not_before)) }}</p>
     <Lacks v-if="action.lacks?.length" :lacks="action.lacks" />
     <p class="soft">{{ ofForms.outcomes[form] }}</p>
     <ActionForm v-if="!waits" :key="`${form} ${view.version}`" :view="view" :step="form" is-fixed @done="emit('done')" />

@@ -3,10 +3,10 @@ import { ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
 import { t as ofForms } from '../../steps/words'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Objector from './Objector.vue'
 import { t } from './words'
 
@@ -33,10 +33,10 @@ async function finish() {
     <ul>
       <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
-        <p class="soft">{{ t.about[each.about] }} · {{ moment(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /><template v-if="each.in_person"> · {{ t.inPerson }}</template></p>
-        <p v-if="each.due_at && !each.answered_at" class="soft">{{ t.answerBy(moment(each.due_at)) }}</p>
+        <p class="soft">{{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /><template v-if="each.in_person"> · {{ t.inPerson }}</template></p>
+        <p v-if="each.due_at && !each.answered_at" class="soft">{{ t.answerBy(formatDateTime(each.due_at)) }}</p>
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
-        <p v-else-if="!may('committee')">{{ t.awaitsAnswer }}</p>
+        <p v-else-if="!hasRole('committee')">{{ t.awaitsAnswer }}</p>
         <ActionForm v-else-if="open === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="open = ''" />
         <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps.answer_objection }}</button>
       </li>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { date } from '../../time/times'
+import { formatDate } from '../../time/format'
 import type { Passed } from './path'
 import { t } from './words'
 
@@ -13,7 +13,7 @@ const next = computed(() => (props.isOver ? -1 : props.stages.findIndex(({ at })
   <ol :aria-label="t.path">
     <li v-for="({ stage, at }, index) in stages" :key="stage" :class="{ done: at, current: index === next }" :aria-current="index === next ? 'step' : undefined">
       <span>{{ t.stages[stage] }}</span>
-      <time v-if="at" :datetime="at">{{ date(at) }}</time>
+      <time v-if="at" :datetime="at">{{ formatDate(at) }}</time>
       <span v-else-if="index === next" class="soft">{{ t.now }}</span>
     </li>
   </ol>

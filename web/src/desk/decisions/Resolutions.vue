@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { t } from '../../decisions/assembly/words'
-import { dayOf } from '../queue/days'
+import { formatFullDate } from '../../time/format'
 
 /** What an assembly has resolved on one topic. */
 const props = defineProps<{ assemblyId: string; topicId: string }>()
@@ -12,5 +12,5 @@ const points = computed(() => assembly.value?.agenda.filter(each => each.topic_i
 </script>
 
 <template>
-  <p v-for="each in points" :key="each.point_id">{{ each.resolution }} {{ t.owner(each.owner!, dayOf(each.due_on!)) }}</p>
+  <p v-for="each in points" :key="each.point_id">{{ each.resolution }} {{ t.owner(each.owner!, formatFullDate(each.due_on!)) }}</p>
 </template>

@@ -9,7 +9,7 @@ import VoteResult from '../../decisions/result/VoteResult.vue'
 import type { Count } from '../../decisions/result/wording'
 import Letterhead from '../../district/Letterhead.vue'
 import PrintOut from '../../print/PrintOut.vue'
-import { clock, fullDate } from '../../time/times'
+import { formatTime, formatFullDate } from '../../time/format'
 import SheetFoot from './vote/SheetFoot.vue'
 import { t } from './words'
 
@@ -35,7 +35,7 @@ async function readDigest(tries = 15): Promise<void> {
 function endOfPublication(): string {
   const { published_at, rule_data } = props.vote
   const end = new Date(Date.parse(published_at!) + rule_data!.publication_days * DAY_MS).toISOString()
-  return `${fullDate(end)} ${clock(end)}`
+  return `${formatFullDate(end)} ${formatTime(end)}`
 }
 </script>
 
@@ -50,10 +50,10 @@ function endOfPublication(): string {
           <h1>{{ t.resultOf(vote.title) }}</h1>
           <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
           <Concerns :vote="vote" />
-          <p>{{ t.votedOn(fullDate(vote.closes_at!), count.totals.roll) }}</p>
+          <p>{{ t.votedOn(formatFullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(fullDate(vote.published_at!), endOfPublication()) : t.scanResult }}</SheetFoot>
+          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>

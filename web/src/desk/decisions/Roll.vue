@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
-import { may, places } from '../../session/session'
-import { date } from '../../time/times'
+import { hasRole, places } from '../../session/session'
+import { formatDate } from '../../time/format'
 import { nameOf, words } from '../../words/words'
 import { buildingOf } from '../people/found'
 import { find, inBuilding, isWithin, wholeRoll, type OnRoll } from './onRoll'
@@ -18,7 +18,7 @@ const building = ref('')
 const typed = ref('')
 const found = ref<OnRoll[] | null>(null)
 const hasMore = ref(false)
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
 /** A roll of this length is shown at once. */
@@ -50,9 +50,9 @@ watch(
 
 <template>
   <section class="roll">
-    <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, date(vote.roll!.as_of)) }}</p>
+    <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, formatDate(vote.roll!.as_of)) }}</p>
     <div v-if="!isShort" class="ways">
-      <form v-if="may('committee') || may('clerk')" role="search" @submit.prevent="search">
+      <form v-if="hasRole('committee') || hasRole('clerk')" role="search" @submit.prevent="search">
         <input v-model="typed" class="input" type="search" :aria-label="t.findOnRoll" :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
         <button class="button" :disabled="loading.busy">{{ t.find }}</button>
       </form>
@@ -61,7 +61,7 @@ watch(
         <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
-    <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+    <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
     <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
     <p v-else-if="found && !found.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
     <table v-else-if="found?.length">

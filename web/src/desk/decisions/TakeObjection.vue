@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { ObjectToAssemblyLimits, ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -29,7 +29,7 @@ const target = computed(() =>
       },
 )
 const isTaken = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 const submit = () =>
   sending.run(async () => {
@@ -44,7 +44,7 @@ const submit = () =>
 <template>
   <form class="stack" @submit.prevent="submit">
     <label class="field"><span class="label">{{ target.label }}</span><textarea v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="target.limits" /></label>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="isTaken" role="status">{{ target.done }}</p>
     <div><button class="button" :disabled="sending.busy">{{ ofAssemblies.takeObjection }}</button></div>
   </form>

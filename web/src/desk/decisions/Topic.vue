@@ -3,9 +3,9 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import type { Procedure } from './start/matter'
 import './decisions.css'
 import { t } from './words'
@@ -38,7 +38,7 @@ async function refresh() {
 <template>
   <article class="decision">
     <header>
-      <p class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ moment(topic.raised_at) }}</p>
+      <p class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ formatDateTime(topic.raised_at) }}</p>
       <h2>{{ topic.title }}</h2>
       <p>{{ topic.text }}</p>
       <p v-if="topic.state === 'declined'" class="notice">{{ t.declinedFor(topic.reason ?? '') }}</p>
@@ -53,11 +53,11 @@ async function refresh() {
         <NewHearing v-if="isToBeHeard" :topic="topic" @done="receipt => emit('drafted', receipt)" />
         <Actions v-else v-model="chosen" :view="{ topic_id: topic.topic_id, actions: answers }" @done="refresh" />
       </section>
-      <section v-else-if="topic.may_be_decided && may('committee')" class="next" :aria-label="t.next">
+      <section v-else-if="topic.may_be_decided && hasRole('committee')" class="next" :aria-label="t.next">
         <h3>{{ t.decide }}</h3>
         <Start :topic="topic" @begun="(procedure, id) => emit('begun', procedure, id)" />
       </section>
-      <details v-if="isAdmitted && may('committee')">
+      <details v-if="isAdmitted && hasRole('committee')">
         <summary>{{ t.correctTopic }}</summary>
         <p class="soft">{{ t.declineLater }}</p>
         <Actions v-model="correction" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }" @done="refresh" />

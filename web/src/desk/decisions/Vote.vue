@@ -6,10 +6,10 @@ import type { DecisionAction } from '../../api/types'
 import Concerns from '../../decisions/result/Concerns.vue'
 import Turnout from '../../decisions/result/Turnout.vue'
 import { countOf } from '../../decisions/result/wording'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { formOf, type View } from '../../steps/form'
-import { dayOf, moment } from '../../time/format'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import './decisions.css'
 import { givenFor, givenToCorrect } from './defaults'
@@ -115,7 +115,7 @@ async function refresh() {
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
       <Turnout :vote="vote" />
-      <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
+      <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
       <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
@@ -133,14 +133,14 @@ async function refresh() {
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? stateOf(vote) }}</h3>
-        <p v-if="until" class="day">{{ (vote.state === 'noticed' ? t.votingFrom : t.until)(moment(until)) }}</p>
+        <p v-if="until" class="day">{{ (vote.state === 'noticed' ? t.votingFrom : t.until)(formatDateTime(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <p v-if="action?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
       <p v-if="vote.followed_by"><RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink></p>
-      <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && may('committee')" :vote="vote" @begun="emit('changed')" />
+      <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')" :vote="vote" @begun="emit('changed')" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { t as ofAssemblies } from '../../decisions/assembly/words'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Objections from './Objections.vue'
 import TakeObjection from './TakeObjection.vue'
@@ -25,7 +25,7 @@ const until = computed(() => {
   <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
   <article v-else class="stack">
     <h2>{{ vote.title }}</h2>
-    <p v-if="until">{{ ofAssemblies.objectUntil(moment(until)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ ofAssemblies.publicPage }}</a></p>
+    <p v-if="until">{{ ofAssemblies.objectUntil(formatDateTime(until)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ ofAssemblies.publicPage }}</a></p>
     <TakeObjection :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="found.refresh()" />
     <Objections :vote="vote" />
   </article>

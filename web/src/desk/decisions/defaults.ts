@@ -1,5 +1,6 @@
 import type { DecisionAction, VoteView } from '../../api/types'
-import { minuteOf, thisMinute, type Answers } from '../../steps/form'
+import { type Answers } from '../../steps/form'
+import { toLocalMinute, toLocalMinute } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { dayIn, USUAL_DAYS } from './election/begin'
 import { isElection } from './words'
@@ -10,7 +11,7 @@ const DATE = 10
 
 /** Return what the form of a step begins with: today, the only rule that fits, the first days that the law allows. */
 export function givenFor({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): Answers {
-  const today = thisMinute().slice(0, DATE)
+  const today = toLocalMinute().slice(0, DATE)
   if (step === 'record_study') return { studied_on: today }
   if (step === 'request_roll' && vote && isElection(vote)) return { as_of: vote.roll?.as_of ?? dayIn(USUAL_DAYS) }
   if (step === 'request_roll') return { as_of: (vote?.subject === 'recall' && vote.roll?.as_of) || today }
@@ -19,11 +20,11 @@ export function givenFor({ step, not_before, rules = [] }: DecisionAction, vote?
   const earliest = Math.max(not_before ? Date.parse(not_before) : 0, now())
   // The roll of an election is made for the day that was chosen for it.
   const day = vote?.subject !== 'question' && vote?.roll?.as_of
-  if (day && `${day}T08:00` > minuteOf(earliest)) return { opens_at: `${day}T08:00`, closes_at: `${day}T18:00` }
+  if (day && `${day}T08:00` > toLocalMinute(earliest)) return { opens_at: `${day}T08:00`, closes_at: `${day}T18:00` }
   const first = earliest + DAY_MS
   return {
-    opens_at: `${minuteOf(first).slice(0, DATE)}T08:00`,
-    closes_at: `${minuteOf(first + DAYS_OPEN * DAY_MS).slice(0, DATE)}T18:00`,
+    opens_at: `${toLocalMinute(first).slice(0, DATE)}T08:00`,
+    closes_at: `${toLocalMinute(first + DAYS_OPEN * DAY_MS).slice(0, DATE)}T18:00`,
   }
 }
 
@@ -48,7 +49,7 @@ export function givenToCorrect(step: string, vote: VoteView): Answers {
   return Object.fromEntries(
     Object.entries({ opens_at, closes_at, extended_until }).map(([name, at]) => [
       name,
-      at ? minuteOf(Date.parse(at)) : '',
+      at ? toLocalMinute(Date.parse(at)) : '',
     ]),
   )
 }
@@ -60,7 +61,7 @@ export function givenForHearing({ step, not_before }: DecisionAction): Answers {
   if (step !== 'notice' || !not_before) return {}
   const held = Date.parse(not_before) + DAY_MS
   return {
-    held_at: `${minuteOf(held).slice(0, DATE)}T14:00`,
-    registration_until: `${minuteOf(held - SEATED_DAYS * DAY_MS).slice(0, DATE)}T18:00`,
+    held_at: `${toLocalMinute(held).slice(0, DATE)}T14:00`,
+    registration_until: `${toLocalMinute(held - SEATED_DAYS * DAY_MS).slice(0, DATE)}T18:00`,
   }
 }

@@ -1,7 +1,7 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Homes, HomeView, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
-import { account, isOffered, may, places, relearn } from '../../session/session'
+import { account, isOffered, hasRole, places, reloadReferenceData } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 
@@ -41,7 +41,7 @@ const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(ea
 
 /** A roster may have brought new buildings since this device stored the list. */
 async function learnBuildingsOf(homes: string[]): Promise<void> {
-  if (!homes.every(buildingOf)) await relearn()
+  if (!homes.every(buildingOf)) await reloadReferenceData()
 }
 
 /** Return entries by name. An owner may have other flats than those that are `known`. */
@@ -57,7 +57,7 @@ async function rows(entries: RollEntryView[], known = new Map<string, HomeView>(
 type Vote = Pick<VoteView, 'place' | 'roll' | 'subject'>
 
 /** Return whether a roll is read with full names: that of an election or a recall, by those who post it. */
-const isByName = ({ subject }: Vote): boolean => subject !== 'question' && (may('committee') || may('clerk'))
+const isByName = ({ subject }: Vote): boolean => subject !== 'question' && (hasRole('committee') || hasRole('clerk'))
 
 async function entriesOf(vote: Vote, place: string | null): Promise<RollEntryView[]> {
   const found: RollEntryView[] = []

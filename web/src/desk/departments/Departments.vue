@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
@@ -26,8 +26,8 @@ const said = ref('')
 const step = ref<'rename' | 'remove'>('rename')
 const chosenCode = ref('')
 const isOpen = ref(false)
-const loading = attempt({ concurrent: true })
-const sending = attempt()
+const loading = useAction({ concurrent: true })
+const sending = useAction()
 
 const present = computed(() => (uses.value ?? []).filter(each => !each.department.removed))
 const removed = computed(() => (uses.value ?? []).map(each => each.department).filter(each => each.removed))
@@ -102,10 +102,10 @@ const restore = ({ code }: DepartmentView) =>
       <div class="field"><label for="new-department">{{ t.newName }}</label><input id="new-department" v-model.trim="name" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required></div>
       <button class="button main" :disabled="sending.busy">{{ t.add }}</button>
     </form>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <p v-if="sending.fault && doubted === name"><button type="button" class="button" @click="add(true)">{{ t.addDistinct }}</button></p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <p v-if="sending.error && doubted === name"><button type="button" class="button" @click="add(true)">{{ t.addDistinct }}</button></p>
     <p v-if="said" role="status">{{ said }}</p>
-    <div v-if="loading.fault"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+    <div v-if="loading.error"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
     <p v-else-if="!uses">{{ words.loading }}</p>
     <ul>
       <li v-for="each in present" :key="each.department.code">

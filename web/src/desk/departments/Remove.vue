@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DepartmentUse, DepartmentView } from '../../api/types'
@@ -13,7 +13,7 @@ const { use } = defineProps<{ use: DepartmentUse; categories: string[]; others: 
 const emit = defineEmits<{ moved: []; done: [said: string] }>()
 
 const heir = ref('')
-const sending = attempt()
+const sending = useAction()
 const { code } = use.department
 
 const move = () =>
@@ -46,7 +46,7 @@ const remove = () =>
       </div>
     </template>
     <p v-else-if="!use.open_orders" role="status">{{ t.removeHow }} {{ people ? t.accountsStay(people) : '' }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button v-if="categories.length" class="button main" :disabled="sending.busy">{{ t.move }}</button>
     <button v-else-if="!use.open_orders" class="button main" :disabled="sending.busy">{{ t.reallyRemove }}</button>
   </form>

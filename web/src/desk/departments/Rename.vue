@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
 import type { DepartmentView } from '../../api/types'
@@ -14,7 +14,7 @@ const emit = defineEmits<{ done: [said: string] }>()
 
 const chinese = ref(department.name_zh)
 const english = ref(department.name_en === department.name_zh ? '' : department.name_en)
-const sending = attempt()
+const sending = useAction()
 
 const rename = () =>
   sending.run(async () => {
@@ -28,7 +28,7 @@ const rename = () =>
   <form @submit.prevent="rename">
     <div class="field"><label for="department-zh">{{ t.name }}</label><input id="department-zh" v-model.trim="chinese" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required autofocus></div>
     <div class="field"><label for="department-en">{{ t.nameInEnglish }}</label><input id="department-en" v-model.trim="english" class="input" v-bind="AddDepartmentLimits.name_en" autocomplete="off"></div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

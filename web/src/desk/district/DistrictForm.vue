@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
 import type { DistrictPhone } from '../../api/types'
@@ -21,8 +21,8 @@ const code = ref('')
 const phones = ref<DistrictPhone[]>([])
 /** A newly chosen emblem; null if the present one is to go. */
 const chosen = shallowRef<{ png: Blob; preview: string } | null>()
-const loading = attempt()
-const sending = attempt()
+const loading = useAction()
+const sending = useAction()
 const isSaved = ref(false)
 
 const digits = computed(() => code.value.normalize('NFKC').replace(/\s/g, ''))
@@ -52,7 +52,7 @@ const readPicture = (event: Event) =>
     const png = input.files?.[0] && (await smallPng(input.files[0]))
     input.value = ''
     if (png) choose({ png, preview: URL.createObjectURL(png) })
-    else if (png === null) sending.fault = t.noPicture
+    else if (png === null) sending.error = t.noPicture
   })
 
 async function saveEmblem() {
@@ -69,7 +69,7 @@ async function saveEmblem() {
 const save = () =>
   sending.run(async () => {
     isSaved.value = false
-    if (!/^[1-9]\d{5}$/.test(digits.value)) return void (sending.fault = t.notSixDigits)
+    if (!/^[1-9]\d{5}$/.test(digits.value)) return void (sending.error = t.notSixDigits)
     const body = {
       code: digits.value,
       name_zh: nameZh.value,
@@ -123,12 +123,12 @@ const save = () =>
         <button type="button" class="button plain" @click="choose(null)">{{ t.removeEmblem }}</button>
       </div>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="isSaved" role="status">{{ t.saved }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
-  <div v-else-if="loading.fault" class="district">
-    <p class="fault" role="alert">{{ loading.fault }}</p>
+  <div v-else-if="loading.error" class="district">
+    <p class="fault" role="alert">{{ loading.error }}</p>
     <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
   </div>
   <p v-else class="soft">{{ words.loading }}</p>

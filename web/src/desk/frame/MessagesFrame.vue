@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -11,7 +11,7 @@ import { t } from './words'
 
 /** What surrounds the messages at a desk, where hundreds can pile up. */
 const AT_ONCE = 10
-const marking = attempt()
+const marking = useAction()
 
 async function markAll() {
   await marking.run(async () => {
@@ -32,7 +32,7 @@ async function markAll() {
   <Frame :title="words.messages">
     <div class="messages">
       <button v-if="unread" type="button" class="button" :disabled="marking.busy" @click="markAll">{{ t.markAll }}</button>
-      <p v-if="marking.fault" class="fault" role="alert">{{ marking.fault }}</p>
+      <p v-if="marking.error" class="fault" role="alert">{{ marking.error }}</p>
       <slot />
     </div>
   </Frame>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import type { GridView, InCharge } from '../../api/types'
 import { communities, nameOfCode, readNames, streetOf, streets } from '../../district/names'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -90,7 +90,7 @@ function done(what: string) {
               </td>
               <td>
                 <p v-for="each in cover(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
-                <button v-if="may('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="covered = grid">{{ t.arrange }}</button>
+                <button v-if="hasRole('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="covered = grid">{{ t.arrange }}</button>
               </td>
             </tr>
           </tbody>

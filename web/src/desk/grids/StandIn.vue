@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
 import { url } from '../../api/routes'
@@ -16,7 +16,7 @@ const emit = defineEmits<{ done: [what: string] }>()
 const who = ref('')
 const first = ref('')
 const last = ref('')
-const sending = attempt()
+const sending = useAction()
 
 /** Those who have a grid of their own, by community: neighbours first. */
 const colleagues = computed(() => {
@@ -68,7 +68,7 @@ async function arrange() {
       <div class="field"><label for="first">{{ t.first }}</label><input id="first" v-model="first" class="input" type="date" required></div>
       <div class="field"><label for="last">{{ t.last }}</label><input id="last" v-model="last" class="input" type="date" :min="first" required></div>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onUnmounted, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
-import { may, relearn } from '../../session/session'
+import { hasRole, reloadReferenceData } from '../../session/session'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, isUnanswered, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'
@@ -14,7 +14,7 @@ const file = ref<File>()
 const kind = ref('persons')
 const correct = ref(false)
 const isReady = ref(false)
-const sending = attempt()
+const sending = useAction()
 let isWatched = true
 onUnmounted(() => (isWatched = false))
 
@@ -27,13 +27,13 @@ void recall().then(() => {
 watch(doing, (state, before) => {
   if (!isReady.value || state || !before || job.value?.state !== 'done' || job.value.dry_run) return
   // The place picker offers the new buildings at once.
-  if (job.value.new_places) void relearn()
+  if (job.value.new_places) void reloadReferenceData()
   emit('saved')
 })
 
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  sending.fault = ''
+  sending.error = ''
 }
 
 async function send(chosen: ImportFile, how: { dry_run: boolean; skip_faulty: boolean }) {
@@ -46,7 +46,7 @@ async function send(chosen: ImportFile, how: { dry_run: boolean; skip_faulty: bo
 async function check() {
   const { name, lastModified } = file.value!
   const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) return void (sending.fault = t.changedFile)
+  if (!bytes) return void (sending.error = t.changedFile)
   // The right rows are counted although others have errors.
   await send(
     { file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value },
@@ -58,7 +58,7 @@ const take = () => send(checked.value!, { dry_run: false, skip_faulty: !!job.val
 
 function another() {
   file.value = undefined
-  sending.fault = ''
+  sending.error = ''
   void leave()
 }
 </script>
@@ -77,7 +77,7 @@ function another() {
       <p v-if="isLost" class="fault">{{ t.lost }}</p>
       <p class="soft">{{ t.leave }}</p>
     </section>
-    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :is-unanswered="isUnanswered" :fault="sending.fault" @take="take" @another="another" />
+    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :is-unanswered="isUnanswered" :fault="sending.error" @take="take" @another="another" />
     <form v-else @submit.prevent="check">
       <fieldset>
         <legend class="label">{{ t.kind }}</legend>
@@ -91,8 +91,8 @@ function another() {
         <p id="file-how" class="soft">{{ t.fileHow }} {{ t.needed[kind] }}</p>
         <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ t.sample }}</a></p>
       </div>
-      <label v-if="kind === 'persons' && (may('clerk') || may('committee'))" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <label v-if="kind === 'persons' && (hasRole('clerk') || hasRole('committee'))" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <div class="check">
         <button class="button main" :disabled="sending.busy">{{ sending.busy ? t.sending : t.check }}</button>
         <p class="soft">{{ t.checkHow }}</p>

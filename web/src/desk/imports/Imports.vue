@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
 import { t } from './words'
@@ -7,7 +7,7 @@ import { t } from './words'
 
 <template>
   <Frame :title="t.title">
-    <p v-if="may('operator')" class="other"><a class="button plain" href="/desk/history">{{ t.history }}</a></p>
+    <p v-if="hasRole('operator')" class="other"><a class="button plain" href="/desk/history">{{ t.history }}</a></p>
     <Import class="import" />
   </Frame>
 </template>

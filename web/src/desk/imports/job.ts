@@ -4,7 +4,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { uuid } from '../../lib/uuid'
-import { fact, learn } from '../../storage/store'
+import { loadLocal, saveLocal } from '../../storage/store'
 import { inChinese } from '../../words/words'
 
 /** A file with what was said of it. Its bytes are kept: what is imported is what was checked. */
@@ -39,7 +39,7 @@ export const isUnanswered = computed(() => taken.value === importId.value)
 
 const noteTaken = (id: string | undefined): Promise<void> => {
   taken.value = id
-  return learn(`import taken ${callerId()}`, id)
+  return saveLocal(`import taken ${callerId()}`, id)
 }
 
 let unanswered = { fingerprint: '', key: '' }
@@ -47,13 +47,13 @@ let unanswered = { fingerprint: '', key: '' }
 const remember = (id: string): Promise<void> => {
   importId.value = id
   job.value = undefined
-  return learn(`import ${callerId()}`, id || undefined)
+  return saveLocal(`import ${callerId()}`, id || undefined)
 }
 
 /** Return to the import that this account has begun last. */
 export async function recall(): Promise<void> {
-  const id = (await fact<string>(`import ${callerId()}`)) ?? ''
-  taken.value = await fact<string>(`import taken ${callerId()}`)
+  const id = (await loadLocal<string>(`import ${callerId()}`)) ?? ''
+  taken.value = await loadLocal<string>(`import taken ${callerId()}`)
   // Another tab, or whoever used this one before, may have begun a different one.
   if (id !== importId.value) checked.value = job.value = undefined
   importId.value = id

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { PersonSearchLimits as limits } from '../../api/lengths'
 import { findResidents, type Resident } from './residents'
 import { nameAndAddress } from './typed'
@@ -22,7 +22,7 @@ const id = useId()
 const typed = ref('')
 const found = ref<{ items: Resident[]; hasMore: boolean; nobody: string; nameAlone: string } | null>(null)
 const input = ref<HTMLInputElement>()
-const asking = attempt()
+const asking = useAction()
 
 const search = () =>
   asking.run(async () => {
@@ -59,7 +59,7 @@ function enter(event: KeyboardEvent) {
       <input :id="id" ref="input" v-model="typed" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.how" :readonly="asking.busy" @keydown.enter="enter">
       <button type="button" class="button" :disabled="asking.busy" @click="search">{{ t.find }}</button>
     </div>
-    <p v-if="asking.fault" class="fault" role="alert">{{ asking.fault }}</p>
+    <p v-if="asking.error" class="fault" role="alert">{{ asking.error }}</p>
     <template v-if="found">
       <p v-if="found.hasMore || found.items.length > MANY" role="status">{{ found.hasMore ? t.more : '' }} {{ t.narrow }}</p>
       <p v-else-if="!found.items.length" role="status">{{ found.nobody }}</p>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
-import { exactly } from '../../time/times'
+import { formatExactTime } from '../../time/format'
 import { named, words } from '../../words/words'
 import { t, spoken } from './words'
 
@@ -24,7 +24,7 @@ async function look() {
     found.value = await api.get(url('/operations/cases/{number}/messages', { number: number.value.trim() }))
     problem.value = found.value.items.length ? '' : t.noMessages
   } catch (error) {
-    problem.value = error instanceof Problem && error.status === 404 ? t.unknownCase : explain(error)
+    problem.value = error instanceof Problem && error.status === 404 ? t.unknownCase : errorMessage(error)
   }
 }
 
@@ -48,7 +48,7 @@ function received(message: TracedMessage, { service, state: progress, at, tries,
     <p v-if="silent" role="status">{{ t.silent(silent) }}</p>
     <ol v-if="found">
       <li v-for="each in found.items" :key="each.id">
-        <time :datetime="each.created_at">{{ exactly(each.created_at) }}</time>
+        <time :datetime="each.created_at">{{ formatExactTime(each.created_at) }}</time>
         <div>
           <strong>{{ nameOf(each.service) }}</strong> <code>{{ each.type }}</code>
           <p v-if="!each.sent_at" class="held">{{ t.notSent }}</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { clock } from '../../time/times'
+import { formatTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import Frame from '../Frame.vue'
@@ -35,7 +35,7 @@ const isOpen = computed({ get: () => !!page.value, set: wanted => !wanted && (pa
         <template v-if="state">
           <header>
             <h2 :class="worst"><span role="status">{{ headline }}</span></h2>
-            <p class="soft">{{ t.asOf(clock(state.at)) }}</p>
+            <p class="soft">{{ t.asOf(formatTime(state.at)) }}</p>
           </header>
           <Problems :state="state" @open="page = $event" />
           <Parked v-if="state.services.some(({ parked }) => parked)" :state="state" />

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { ReplayParkedLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Operations, ParkedView } from '../../api/types'
 import { uuid } from '../../lib/uuid'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { named } from '../../words/words'
@@ -24,7 +24,7 @@ onScopeDispose(() => clearInterval(timer))
 const chosen = ref<ParkedView>()
 const because = ref('')
 const notice = ref('')
-const sending = attempt()
+const sending = useAction()
 let key = ''
 
 function open(message: ParkedView) {
@@ -45,7 +45,7 @@ async function replay() {
       notice.value = t.asked
       void reading.refresh()
     },
-    () => (notice.value = sending.fault),
+    () => (notice.value = sending.error),
   )
 }
 </script>
@@ -60,7 +60,7 @@ async function replay() {
         <li v-for="each in reading.answer.value?.items" :key="each.service + each.key">
           <div>
             <strong>{{ named(state.names, each.service) }}</strong> {{ spoken(each.title) }}
-            <span class="soft">{{ [moment(each.parked_at), t.waitFor(each.waiting), each.type].filter(Boolean).join(' · ') }}</span>
+            <span class="soft">{{ [formatDateTime(each.parked_at), t.waitFor(each.waiting), each.type].filter(Boolean).join(' · ') }}</span>
             <p v-if="each.obstacle && t.obstacles[each.obstacle]" class="soft">{{ t.obstacles[each.obstacle] }}</p>
           </div>
           <button v-if="!each.obstacle" type="button" class="button" @click="open(each)">{{ t.replay }}</button>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Operations, ProcessView } from '../../api/types'
-import { moment } from '../../time/format'
-import { date } from '../../time/times'
+import { formatDateTime, formatDate } from '../../time/format'
 import { inChinese, named } from '../../words/words'
 import { t, spoken } from './words'
 
@@ -32,7 +31,7 @@ const stateOf = ({ up, failing }: ProcessView) =>
           <tr v-for="each in waiting" :key="each.code">
             <th scope="row">{{ nameOf(each.code) }}</th>
             <td class="number">{{ each.messages }}</td>
-            <td :class="{ gone: !each.consumers }">{{ each.consumers ? t.reads : t.readsNothing(moment(each.unread_since!)) }}</td>
+            <td :class="{ gone: !each.consumers }">{{ each.consumers ? t.reads : t.readsNothing(formatDateTime(each.unread_since!)) }}</td>
           </tr>
         </tbody>
       </table>
@@ -48,7 +47,7 @@ const stateOf = ({ up, failing }: ProcessView) =>
           <tr v-for="each in state.processes" :key="each.code">
             <th scope="row">{{ nameOf(each.code) }}</th>
             <td :class="{ bad: !each.up || each.failing.length }">{{ stateOf(each) }}</td>
-            <td>{{ each.since ? moment(each.since) : '' }}</td>
+            <td>{{ each.since ? formatDateTime(each.since) : '' }}</td>
             <td class="spare">{{ each.version }}</td>
           </tr>
         </tbody>
@@ -71,8 +70,8 @@ const stateOf = ({ up, failing }: ProcessView) =>
       <table>
         <tbody>
           <tr v-for="each in state.disks" :key="each.code"><th scope="row">{{ nameOf(each.code) }}</th><td>{{ t.free((each.free_bytes / GB).toFixed(1)) }}</td></tr>
-          <tr><th scope="row">{{ t.backup }}</th><td>{{ state.backed_up_at ? moment(state.backed_up_at) : t.noBackup }}</td></tr>
-          <tr v-if="state.certificate_until"><th scope="row">{{ t.certificate }}</th><td>{{ date(state.certificate_until) }}</td></tr>
+          <tr><th scope="row">{{ t.backup }}</th><td>{{ state.backed_up_at ? formatDateTime(state.backed_up_at) : t.noBackup }}</td></tr>
+          <tr v-if="state.certificate_until"><th scope="row">{{ t.certificate }}</th><td>{{ formatDate(state.certificate_until) }}</td></tr>
         </tbody>
       </table>
     </section>

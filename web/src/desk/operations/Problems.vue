@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import type { Operations } from '../../api/types'
-import { moment } from '../../time/format'
-import { howLong } from '../../time/times'
+import { formatDateTime, formatDuration } from '../../time/format'
 import { named } from '../../words/words'
 import { t, spoken } from './words'
 
@@ -12,9 +11,9 @@ const emit = defineEmits<{ open: [page: string] }>()
 const MINUTE_MS = 60_000
 
 function lasting(since: string): string {
-  if (since === state.watched_since) return t.atLeast(moment(since))
+  if (since === state.watched_since) return t.atLeast(formatDateTime(since))
   const ms = Date.parse(state.at) - Date.parse(since)
-  return t.since(moment(since), ms < MINUTE_MS ? '' : howLong(ms))
+  return t.since(formatDateTime(since), ms < MINUTE_MS ? '' : formatDuration(ms))
 }
 </script>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import type { TextPreviews } from '../../api/types'
 import { t } from './words'
 
 /** Every text as people get it, with the key under which its template is named in the settings. */
 const texts = ref<TextPreviews | null>(null)
-const reading = attempt()
+const reading = useAction()
 const load = () => reading.run(async () => (texts.value ??= await api.get('/operations/texts')))
 </script>
 
@@ -15,7 +15,7 @@ const load = () => reading.run(async () => (texts.value ??= await api.get('/oper
   <section class="card">
     <details @toggle="load">
       <summary>{{ t.texts }}</summary>
-      <p v-if="reading.fault" class="fault" role="alert">{{ reading.fault }}</p>
+      <p v-if="reading.error" class="fault" role="alert">{{ reading.error }}</p>
       <ul>
         <li v-for="each in texts?.items" :key="each.template">
           <p class="soft"><code>{{ each.template }}</code><br>{{ each.kind ? t.textKinds[each.kind] : t.textKinds.stays }}</p>

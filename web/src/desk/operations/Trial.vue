@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import type { SendTestMessage, VendorAnswer } from '../../api/types'
@@ -14,12 +14,12 @@ const channel = ref<SendTestMessage['channel']>()
 const to = ref('')
 const asWarning = ref(false)
 const outcome = ref<VendorAnswer>()
-const sending = attempt()
+const sending = useAction()
 const isToSelf = computed(() => channel.value === 'wechat' || channel.value === 'wecom')
 const hasTemplates = computed(() => channel.value === 'sms' || channel.value === 'wechat')
 const warning = computed(() => hasTemplates.value && asWarning.value)
 watch(channels, all => (channel.value ??= all[0]), { immediate: true })
-watch([channel, warning], () => ([outcome.value, sending.fault] = [undefined, '']))
+watch([channel, warning], () => ([outcome.value, sending.error] = [undefined, '']))
 
 const send = () =>
   sending.run(async () => {
@@ -45,7 +45,7 @@ const send = () =>
     </div>
     <label v-if="hasTemplates" class="tick"><input v-model="asWarning" type="checkbox"><span>{{ t.trialWarning }}<small class="soft">{{ t.trialWarningHow }}</small></span></label>
     <p v-if="isToSelf || (channel === 'sms' && !warning)" class="soft">{{ isToSelf ? t.trialToSelf : t.trialCode }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-else-if="outcome" role="status">{{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }} <code>{{ outcome.reason || outcome.receipt }}</code></p>
   </form>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** Notifications that did not arrive, with the vendor's own code: it is what their support asks for. */
@@ -18,7 +18,7 @@ const reading = read(() => '/operations/undelivered')
           <p><b>{{ t.channels[each.channel] }}</b> {{ t.outcomes[each.state] }}</p>
           <p>{{ t.vendors[each.reason] }} <code>{{ each.reason }}</code></p>
         </div>
-        <p class="soft"><time :datetime="each.last_at">{{ moment(each.last_at) }}</time><template v-if="each.case_number"><br>{{ t.lastCase(each.case_number) }}</template></p>
+        <p class="soft"><time :datetime="each.last_at">{{ formatDateTime(each.last_at) }}</time><template v-if="each.case_number"><br>{{ t.lastCase(each.case_number) }}</template></p>
       </li>
     </ul>
   </section>

@@ -6,7 +6,7 @@ import { allows } from '../../api/steps'
 import type { OrderReceipt } from '../../api/types'
 import Colleague from '../../case/queue/Colleague.vue'
 import { nameOfCode } from '../../district/names'
-import { soon } from '../../lib/preload'
+import { preloadComponent } from '../../lib/preload'
 import Actions from '../../steps/Actions.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
@@ -17,7 +17,7 @@ const props = defineProps<{ id: string }>()
 const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [notice: string] }>()
 
-const Case = soon(() => import('../../case/Case.vue'))
+const Case = preloadComponent(() => import('../../case/Case.vue'))
 /** Only paper shows it, so the desk does not wait for it. */
 const Slip = defineAsyncComponent(() => import('./Slip.vue'))
 

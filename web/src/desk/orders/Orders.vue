@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read, readList } from '../../api/answers'
 import { callerId } from '../../api/call'
-import { each, take } from '../../api/command'
+import { take } from '../../api/command'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import { dueOf } from '../../case/queue/due'
 import { marksOf } from '../../case/steering/marks'
 import Tools from '../../case/steering/Tools.vue'
 import { inOneLanguage } from '../../district/title'
-import { since } from '../../time/format'
+import { runConcurrently } from '../../lib/async'
+import { formatRelative } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { named, words } from '../../words/words'
@@ -61,7 +62,7 @@ const lines = computed<Line[]>(() =>
       colleagues.value?.items.find(({ account_id: id }) => id === order.assignee)?.name,
       order.crew,
       named(page.value?.names, order.grid),
-      since(Date.parse(order.offered_at)),
+      formatRelative(Date.parse(order.offered_at)),
     ]
       .filter(Boolean)
       .join(' · '),
@@ -89,11 +90,13 @@ const print = () => window.print()
 async function sign() {
   const orderIds = toSign.value
   if (!orderIds.length) return
-  const failed = await each(orderIds, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
+  const failed = await runConcurrently(orderIds, id =>
+    take(url('/department/orders/{order_id}/signature', { order_id: id }), {}),
+  )
   const [why] = failed.values()
   notice.value = [
     orderIds.length - failed.size && t.signed(orderIds.length - failed.size),
-    why && t.notSigned(failed.size, explain(why)),
+    why && t.notSigned(failed.size, errorMessage(why)),
   ]
     .filter(Boolean)
     .join(' ')

@@ -5,7 +5,7 @@ import type { Line } from '../../case/story'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { nameOfCode } from '../../district/names'
 import { now } from '../../time/clock'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
 import { words } from '../../words/words'
@@ -27,8 +27,8 @@ const text = computed(() =>
 )
 const time = computed(() => {
   const { completed_at: completed, due_at: due, state } = props.order
-  if (completed) return { label: t.completedAt, text: moment(completed) }
-  return { label: t.limit, text: due ? moment(due) : state === 'suspended' ? shared.stopped : '' }
+  if (completed) return { label: t.completedAt, text: formatDateTime(completed) }
+  return { label: t.limit, text: due ? formatDateTime(due) : state === 'suspended' ? shared.stopped : '' }
 })
 const SIGNED = ['handler', 'head', 'reporter'] as const
 
@@ -53,7 +53,7 @@ usePageClass('has-slip')
       <table>
         <tbody>
           <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }} {{ order.crew }}</td><th>{{ time.label }}</th><td><strong>{{ time.text }}</strong></td></tr>
-          <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? moment(order.case.reported_at) : '' }}</td></tr>
+          <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td></tr>
           <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
           <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
           <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
@@ -65,7 +65,7 @@ usePageClass('has-slip')
       <div class="signed">
         <p v-for="each in SIGNED" :key="each"><span>{{ t[each] }}</span><span class="day">{{ t.day }}</span></p>
       </div>
-      <p class="end">{{ t.printedAt(moment(now())) }}</p>
+      <p class="end">{{ t.printedAt(formatDateTime(now())) }}</p>
     </section>
   </Teleport>
 </template>

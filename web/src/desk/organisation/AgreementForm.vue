@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
 import type { AgreementView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { localDay } from '../../time/clock'
+import { localDay } from '../../time/calendar'
 import { t } from './words'
 
 /** Drafts an agreement with its promises, or the one that renews another. */
@@ -23,7 +23,7 @@ const form = draft(
   [],
 )
 const terms = form.fields
-const sending = attempt()
+const sending = useAction()
 
 const save = () =>
   sending.run(async () => {
@@ -51,7 +51,7 @@ const save = () =>
       </div>
       <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ t.addPledge }}</button>
     </fieldset>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

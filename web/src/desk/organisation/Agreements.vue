@@ -3,11 +3,10 @@ import { shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { url, type Url } from '../../api/routes'
 import type { AgreementView, PledgeView } from '../../api/types'
-import { may } from '../../session/session'
-import { dayOf } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { formatFullDate, formatDateRange } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { daysOf } from '../queue/days'
 import AgreementForm from './AgreementForm.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
@@ -34,7 +33,7 @@ function saved() {
   <div class="stack">
     <header class="wrap apart">
       <div><h2>{{ t.parts.agreements }}</h2><p v-if="found" class="soft">{{ t.agreementsHow(found.kept, found.due) }}</p></div>
-      <button v-if="may('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ t.draftAgreement }}</button>
+      <button v-if="hasRole('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ t.draftAgreement }}</button>
     </header>
     <Listing :reading="reading" :empty="!found?.items.length" :nothing="t.noAgreements">
       <ul class="stack">
@@ -42,9 +41,9 @@ function saved() {
           <header class="wrap apart">
             <div>
               <h3>{{ each.unit }} <span class="tag" :class="{ good: each.state === 'running' }">{{ t.agreementStates[each.state] }}</span></h3>
-              <p class="soft">{{ [daysOf(each.starts_on, each.ends_on), each.contact, each.part_time_seat && t.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
+              <p class="soft">{{ [formatDateRange(each.starts_on, each.ends_on), each.contact, each.part_time_seat && t.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
             </div>
-            <div v-if="may('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
+            <div v-if="hasRole('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
               <button type="button" class="button plain" @click="withReason(`${t.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ t.end }}</button>
               <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(url('/agreements/{agreement_id}/signatures', each), {})">{{ t.sign }}</button>
               <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ t.renew }}</button>
@@ -53,10 +52,10 @@ function saved() {
           <p v-if="each.days_left !== null" class="notice">{{ t.daysLeft(each.days_left) }}</p>
           <ul class="rows">
             <li v-for="pledge in each.pledges" :key="pledge.commitment_id" class="wrap apart">
-              <p>{{ pledge.about }} <span class="soft">{{ dayOf(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
+              <p>{{ pledge.about }} <span class="soft">{{ formatFullDate(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
               <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
-              <div v-else-if="may('clerk') && each.state !== 'draft'" class="wrap">
+              <div v-else-if="hasRole('clerk') && each.state !== 'draft'" class="wrap">
                 <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ t.drop }}</button>
                 <button type="button" class="button" @click="act(pledgeUrl(each, pledge), {})">{{ t.kept }}</button>
               </div>

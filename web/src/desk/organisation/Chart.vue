@@ -3,10 +3,10 @@ import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { nameOfCode } from '../../district/names'
-import { account, may } from '../../session/session'
-import { dayOf } from '../../time/format'
+import { account, hasRole } from '../../session/session'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { inWords } from '../../words/words'
+import { localized } from '../../words/words'
 import History from './History.vue'
 import { squareMetres, useStepDialog } from './stepDialog'
 import { t } from './words'
@@ -19,7 +19,7 @@ const shown = computed(() => {
   const isOwn = (code: string): number => Number(code === account.value?.community)
   const found =
     reading.answer.value?.items.filter(({ name }) =>
-      inWords(name).toLowerCase().includes(search.value.toLowerCase()),
+      localized(name).toLowerCase().includes(search.value.toLowerCase()),
     ) ?? []
   return found.sort((a, b) => isOwn(b.code) - isOwn(a.code))
 })
@@ -46,10 +46,10 @@ const nameSecretary = () =>
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ inWords(reading.answer.value?.district) || t.parts.chart }}</h2><p class="soft">{{ t.chartHow }}</p></div>
+      <div><h2>{{ localized(reading.answer.value?.district) || t.parts.chart }}</h2><p class="soft">{{ t.chartHow }}</p></div>
       <div class="wrap">
         <input v-model="search" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
-        <button v-if="may('dispatcher')" type="button" class="button" @click="nameSecretary">{{ t.nameSecretary }}</button>
+        <button v-if="hasRole('dispatcher')" type="button" class="button" @click="nameSecretary">{{ t.nameSecretary }}</button>
       </div>
     </header>
     <History />
@@ -57,20 +57,20 @@ const nameSecretary = () =>
       <ul class="columns">
         <li v-for="each in shown" :key="each.code" class="card">
           <header class="wrap apart">
-            <h3>{{ inWords(each.name) }}</h3>
+            <h3>{{ localized(each.name) }}</h3>
             <span class="soft">{{ each.street_office ? [t.streetOffice, t.people(each.centre_staff)].join(' · ') : t.gridsAndWorkers(each.grids, each.grid_workers) }}</span>
           </header>
           <template v-if="!each.street_office">
             <dl>
               <div><dt>{{ t.bodies[0] }}</dt><dd>{{ each.secretary ?? t.noSecretary }}</dd></div>
-              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}<br><a v-if="each.code === account?.community && may('committee')" href="/desk/decisions#representatives">{{ t.toRegister }}</a></dd></div>
+              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}<br><a v-if="each.code === account?.community && hasRole('committee')" href="/desk/decisions#representatives">{{ t.toRegister }}</a></dd></div>
               <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(each.centre_staff), each.centre_hundredths_m2 && t.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
             </dl>
             <p class="soft">{{ each.coverage.map(one => t.covered(t.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
             <p v-for="branch in each.branches" :key="branch.unit_id" class="soft"><b>{{ branch.name }}</b> {{ branch.places.map(nameOfCode).join(' · ') }}</p>
           </template>
-          <p v-if="each.ends_on" class="notice">{{ t.goesOn(dayOf(each.ends_on)) }}</p>
-          <p v-if="each.closing.length" class="notice">{{ t.closing(each.closing.map(inWords).join(' · ')) }}</p>
+          <p v-if="each.ends_on" class="notice">{{ t.goesOn(formatFullDate(each.ends_on)) }}</p>
+          <p v-if="each.closing.length" class="notice">{{ t.closing(each.closing.map(localized).join(' · ')) }}</p>
           <p v-if="!each.has_representatives" class="notice">{{ t.noRepresentatives }}</p>
           <p v-if="each.centre_hundredths_m2 && each.centre_hundredths_m2 < LEAST_CENTRE" class="notice">{{ t.smallCentre }}</p>
         </li>

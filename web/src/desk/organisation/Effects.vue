@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { t as care } from '../../care/words'
-import { inWords } from '../../words/words'
+import { localized } from '../../words/words'
 import { squareMetres, yuan } from './stepDialog'
 import { t } from './words'
 
@@ -35,7 +35,7 @@ const written = (value: number, column: number): string =>
 const tables = computed(() =>
   (['before', 'after'] as const).map(when => {
     const rows = effects.units.flatMap(each =>
-      each[when] ? [{ name: inWords(each.name), numbers: numbers(each.code, each[when], when) }] : [],
+      each[when] ? [{ name: localized(each.name), numbers: numbers(each.code, each[when], when) }] : [],
     )
     const columns = rows[0]?.numbers.map((_, index) => index) ?? []
     const atDistrict = Math.max(0, when === 'after' ? effects.staff_to_district : -effects.staff_to_district)
@@ -82,7 +82,7 @@ const way = (before: string | null, after: string | null): string =>
     </details>
     <details class="fold">
       <summary>{{ t.grids }} · {{ effects.places.length }}</summary>
-      <ul class="rows"><li v-for="each in effects.places" :key="each.code" class="wrap apart"><span>{{ inWords(each.name) }}</span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
+      <ul class="rows"><li v-for="each in effects.places" :key="each.code" class="wrap apart"><span>{{ localized(each.name) }}</span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
     </details>
     <details class="fold">
       <summary>{{ t.staff }} · {{ file.staff.length }}</summary>

@@ -4,9 +4,9 @@ import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { LedgerLine, TaskMoney } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
-import { account, isOffered, may } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { account, isOffered, hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import { useStepDialog, yuan, type Field } from './stepDialog'
@@ -21,11 +21,11 @@ const code = computed({
   get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-',
   set: each => (chosen.value = each),
 })
-const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
+const keepsBooks = computed(() => hasRole('committee') && code.value === account.value?.community)
 const reading = readList(
   () =>
     url(
-      `/communities/{code}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}`,
+      `/communities/{code}/${keepsBooks.value || hasRole('inspector') ? 'books' : 'accounts'}`,
       { code: code.value },
       { year: year.value },
     ),
@@ -90,7 +90,9 @@ const reverse = (line: LedgerLine) =>
     body: answers => ({ ...answers, reverses: line.entry_id }),
   })
 const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean =>
-  !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
+  !reverses &&
+  !is_reversed &&
+  (kind === 'budget' ? hasRole('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
 const about = (line: LedgerLine): string =>
   [
     line.reverses && t.reverse,
@@ -109,7 +111,7 @@ const about = (line: LedgerLine): string =>
       <div class="wrap unprinted">
         <select v-model="code" class="input" :aria-label="t.community"><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
         <select v-model="year" class="input" :aria-label="t.year"><option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option></select>
-        <button v-if="may('dispatcher')" type="button" class="button main" @click="grant">{{ t.grant }}</button>
+        <button v-if="hasRole('dispatcher')" type="button" class="button main" @click="grant">{{ t.grant }}</button>
         <button v-if="keepsBooks && found" type="button" class="button main" @click="pay">{{ t.pay }}</button>
       </div>
     </header>
@@ -134,7 +136,7 @@ const about = (line: LedgerLine): string =>
             <li v-for="each in found.tasks" :key="each.task_id" class="wrap apart">
               <div>
                 <p>{{ each.text }} <span v-if="each.late" class="tag bad">{{ t.late }}</span> <span v-if="each.paused" class="tag">{{ t.paused }}</span></p>
-                <p class="soft">{{ nameOfCode(each.department) }} · {{ t.promised(yuan(each.funding_fen), dayOf(each.funding_on)) }} · {{ t.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
+                <p class="soft">{{ nameOfCode(each.department) }} · {{ t.promised(yuan(each.funding_fen), formatFullDate(each.funding_on)) }} · {{ t.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
               </div>
               <div v-if="keepsBooks" class="wrap unprinted">
                 <button v-if="each.late && !each.paused" type="button" class="button" @click="act(url('/tasks/{task_id}/pause', each), {})">{{ t.pause }}</button>

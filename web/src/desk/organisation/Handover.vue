@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 
@@ -66,7 +66,7 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
     <header class="wrap apart">
       <h3>{{ t.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
       <span v-if="file.public.handover_overdue" class="tag bad">{{ t.overdue(file.public.handover_overdue) }}</span>
-      <span v-else-if="file.public.handover_open" class="soft">{{ t.handoverBy(dayOf(file.handover_due_on!)) }}</span>
+      <span v-else-if="file.public.handover_open" class="soft">{{ t.handoverBy(formatFullDate(file.handover_due_on!)) }}</span>
     </header>
     <div class="scrolls" tabindex="0" role="region" :aria-label="t.handover">
       <table>
@@ -92,7 +92,7 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
         <tr v-for="row in elections" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
           <td v-for="each in row" :key="each.body">
-            <span v-if="each.elected_on" class="tag good">✓ {{ dayOf(each.elected_on) }}</span>
+            <span v-if="each.elected_on" class="tag good">✓ {{ formatFullDate(each.elected_on) }}</span>
             <button v-if="file.steps.includes('record_election') && !(each.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(each.community)} ${t.elected[each.body]}`" @click="elect(each)">{{ t.record }}</button>
             <span v-else-if="!each.elected_on" class="soft">{{ t.notYet }}</span>
           </td>

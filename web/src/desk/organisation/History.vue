@@ -5,8 +5,8 @@ import { url } from '../../api/routes'
 import type { PlaceHistory } from '../../api/types'
 import { communities } from '../../district/names'
 import { places } from '../../session/session'
-import { dayOf } from '../../time/format'
-import { inWords, nameOf } from '../../words/words'
+import { formatFullDate } from '../../time/format'
+import { localized, nameOf } from '../../words/words'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
@@ -30,7 +30,7 @@ watch(code, () =>
         </select>
       </div>
       <ol v-if="found" class="rows">
-        <li v-for="each in found.items" :key="each.since" class="wrap apart"><b>{{ [each.community_name, each.grid_name].filter(Boolean).map(inWords).join(' · ') }}</b><span class="soft">{{ t.from(dayOf(each.since)) }}</span></li>
+        <li v-for="each in found.items" :key="each.since" class="wrap apart"><b>{{ [each.community_name, each.grid_name].filter(Boolean).map(localized).join(' · ') }}</b><span class="soft">{{ t.from(formatFullDate(each.since)) }}</span></li>
       </ol>
     </div>
   </details>

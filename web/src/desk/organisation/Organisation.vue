@@ -3,7 +3,7 @@ import { computed, type Component } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import Frame from '../Frame.vue'
 import Agreements from './Agreements.vue'
@@ -27,7 +27,7 @@ const PARTS: Record<string, [Component, string[]]> = {
   agreements: [Agreements, ['clerk', 'committee']],
   party: [Party, ['clerk', 'committee', 'department']],
 }
-const mine = Object.keys(PARTS).filter(name => PARTS[name]![1].some(may))
+const mine = Object.keys(PARTS).filter(name => PARTS[name]![1].some(hasRole))
 const { chosen, choose } = useChoice()
 const part = computed(() => mine.find(name => name === chosen.value.split('/')[0]) ?? mine[0] ?? 'chart')
 const { step, sending } = provideStepDialog()
@@ -45,7 +45,7 @@ function done() {
       <nav class="wrap unprinted" :aria-label="t.title">
         <button v-for="name in mine" :key="name" type="button" class="button plain" :aria-current="name === part ? 'page' : undefined" @click="choose(name)">{{ t.parts[name] }}</button>
       </nav>
-      <p v-if="sending.fault" class="notice bad" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="notice bad" role="alert">{{ sending.error }}</p>
       <Reorganisations v-if="part === 'reorganisations'" :chosen="chosen.split('/').slice(1)" @choose="choose(['reorganisations', ...$event].join('/'))" />
       <component :is="PARTS[part]![0]" v-else />
     </div>

@@ -6,8 +6,8 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { BranchView, OfferView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import { useStepDialog } from './stepDialog'
@@ -72,7 +72,7 @@ const record = ({ offer_id }: OfferView) =>
               <div>
                 <p><b>{{ each.name }}</b> · {{ each.offer }}</p>
                 <p class="soft">{{ [nameOfCode(found.is_community ? each.home : each.community), each.reach, each.certificate].filter(Boolean).join(' · ') }}</p>
-                <p v-for="(done, index) in each.services" :key="index" class="soft">✓ {{ dayOf(done.day) }} · {{ done.what }} · {{ done.minutes }} {{ t.minutes }}</p>
+                <p v-for="(done, index) in each.services" :key="index" class="soft">✓ {{ formatFullDate(done.day) }} · {{ done.what }} · {{ done.minutes }} {{ t.minutes }}</p>
               </div>
               <div v-if="found.is_community" class="wrap">
                 <button v-if="each.state === 'active'" type="button" class="button" @click="record(each)">{{ t.service }}</button>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { localDay } from '../../time/clock'
+import { localDay } from '../../time/calendar'
 import { words } from '../../words/words'
 import { edited } from './plan'
 import PlanForm from './PlanForm.vue'
@@ -12,7 +12,7 @@ import PlanForm from './PlanForm.vue'
 const { id } = defineProps<{ id: string }>()
 defineEmits<{ left: [id: string] }>()
 const given = shallowRef<Omit<InstanceType<typeof PlanForm>['$props'], 'id'> | null>(null)
-const loading = attempt()
+const loading = useAction()
 const DAYS_AHEAD = 60
 
 const load = () =>
@@ -52,7 +52,7 @@ void load()
 <template>
   <PlanForm v-if="given" :id="id" v-bind="given" @left="$emit('left', $event)" />
   <div v-else class="aside" role="status">
-    <p>{{ loading.fault || words.loading }}</p>
-    <button v-if="loading.fault" type="button" class="button" @click="load">{{ words.tryAgain }}</button>
+    <p>{{ loading.error || words.loading }}</p>
+    <button v-if="loading.error" type="button" class="button" @click="load">{{ words.tryAgain }}</button>
   </div>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { DefinePlaceLimits, DraftReorganisationLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
 import { draft } from '../../forms/draft'
-import { localDay } from '../../time/clock'
+import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { COMMUNITY, OFFICE, planOf, type PlanFields } from './plan'
 import PlanUnit from './PlanUnit.vue'
@@ -24,7 +24,7 @@ const { id, start, version, places } = defineProps<{
 const emit = defineEmits<{ left: [id: string] }>()
 const form = draft(`reorganisation ${id} ${version}`, start, [])
 const plan = form.fields
-const sending = attempt()
+const sending = useAction()
 
 const standing = (each: PlaceView): boolean => !plan.value.fates[each.code]?.startsWith('end')
 const named = (each: { code: string; name_zh: string; name_en: string }) => ({
@@ -91,7 +91,7 @@ const save = () =>
     <PlanUnit v-for="each in units" :key="each.code" v-model="plan" :unit="each" v-bind="{ places, staff, listings, communities, grids }" />
     <div class="card">
       <label class="tick"><input v-model="plan.pooled" type="checkbox"><span>{{ t.pooled }}<small class="soft">{{ t.pooledHow }}</small></span></label>
-      <p v-if="sending.fault" class="notice bad" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="notice bad" role="alert">{{ sending.error }}</p>
       <div class="wrap">
         <button class="button main" :disabled="sending.busy">{{ t.preview }}</button>
         <button type="button" class="button plain" @click="emit('left', id)">{{ t.back }}</button>

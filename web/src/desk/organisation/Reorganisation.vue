@@ -3,11 +3,11 @@ import { computed, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { nameOfCode, readNames } from '../../district/names'
-import { may } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { inWords } from '../../words/words'
+import { localized } from '../../words/words'
 import Effects from './Effects.vue'
 import Handover from './Handover.vue'
 import { useStepDialog } from './stepDialog'
@@ -25,7 +25,7 @@ const shown = computed(() => file.value!.public)
 const can = (step: string): boolean => file.value!.steps.includes(step)
 const nameOf = (code: string): string => {
   const { units = [], places = [] } = shown.value.effects ?? {}
-  return inWords([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
+  return localized([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
 const { ask, act } = useStepDialog()
 
@@ -79,20 +79,20 @@ watch(file, (found, before, onCleanup) => {
     <article v-if="file" class="stack">
       <header>
         <h2>{{ shown.title }}</h2>
-        <p class="soft">{{ [t.effective(dayOf(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
+        <p class="soft">{{ [t.effective(formatFullDate(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
       </header>
       <section class="card">
         <p v-if="shown.reason" class="notice">{{ t.states.withdrawn }} · {{ shown.reason }}</p>
         <ol v-else class="course" :aria-label="t.course">
           <li v-for="(each, index) in COURSE" :key="each" :class="{ reached: index <= COURSE.indexOf(shown.state) }" :aria-current="each === shown.state ? 'step' : undefined">{{ t.states[each] }}</li>
         </ol>
-        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ nameOf(file.obstacle.item) }} {{ inWords(file.obstacle.why) }}</p>
+        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ nameOf(file.obstacle.item) }} {{ localized(file.obstacle.why) }}</p>
         <div class="wrap apart">
-          <p>{{ t.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ t.commentsUntil(dayOf(shown.consulted_until!)) }}</template></p>
+          <p>{{ t.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ t.commentsUntil(formatFullDate(shown.consulted_until!)) }}</template></p>
           <div class="wrap unprinted">
             <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ t.steps.withdraw }}</button>
             <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
-            <button v-if="shown.in_force_on && may('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
+            <button v-if="shown.in_force_on && hasRole('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
             <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ t.steps.consult }}</button>
             <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ t.steps.approve }}</button>
             <button v-if="can('settle')" type="button" class="button main" @click="act(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ t.steps.settle }}</button>

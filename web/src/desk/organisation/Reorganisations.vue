@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { may } from '../../session/session'
-import { dayOf } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Plan from './Plan.vue'
 import Reorganisation from './Reorganisation.vue'
@@ -27,7 +27,7 @@ function show(one: string) {
   <div v-else class="stack">
     <header class="wrap apart">
       <h2>{{ t.parts.reorganisations }}</h2>
-      <button v-if="may('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">{{ t.draft }}</button>
+      <button v-if="hasRole('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">{{ t.draft }}</button>
     </header>
     <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.none">
       <ul class="stack">
@@ -36,7 +36,7 @@ function show(one: string) {
             <button type="button" class="button plain" @click="show(each.reorganisation_id)">{{ each.title }}</button>
             <p class="wrap">
               <span v-if="each.handover_overdue" class="tag bad">{{ t.overdue(each.handover_overdue) }}</span>
-              <span class="soft">{{ t.effective(dayOf(each.in_force_on ?? each.effective_on)) }}</span>
+              <span class="soft">{{ t.effective(formatFullDate(each.in_force_on ?? each.effective_on)) }}</span>
               <span class="tag" :class="{ good: each.in_force_on }">{{ t.states[each.state] }}</span>
             </p>
           </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { takeUnchecked } from '../../api/command'
 import { draft } from '../../forms/draft'
 import type { Field, Step } from './stepDialog'
@@ -16,7 +16,7 @@ const form = draft<Record<string, any>>(
   [],
 )
 const answers = form.fields
-const sending = attempt()
+const sending = useAction()
 
 function sent({ name, kind }: Field): unknown {
   const answer = answers.value[name]
@@ -48,7 +48,7 @@ const submit = () =>
         <input v-else v-model="answers[name]" class="input" :type="kind" :required="!isOptional" :autofocus="!index">
       </label>
     </template>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

@@ -4,9 +4,9 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OwnTask } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
-import { account, isOffered, may } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { dayOf, moment } from '../../time/format'
+import { account, isOffered, hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import { useStepDialog, yuan } from './stepDialog'
@@ -69,11 +69,11 @@ const reopen = (task: OwnTask) =>
               <span v-else-if="each.due_on < localDay()" class="tag bad">{{ t.taskOverdue }}</span>
             </p>
             <button v-if="each.done_at" type="button" class="button plain" @click="reopen(each)">{{ t.notDone }}</button>
-            <button v-else-if="may('committee')" type="button" class="button" @click="reportDone(each)">{{ t.reportDone }}</button>
+            <button v-else-if="hasRole('committee')" type="button" class="button" @click="reportDone(each)">{{ t.reportDone }}</button>
           </div>
-          <p class="soft">{{ nameOfCode(own ? each.community : each.department) }} · {{ t.dueOn }} {{ dayOf(each.due_on) }} · {{ t.amount }} {{ yuan(each.funding_fen) }}</p>
+          <p class="soft">{{ nameOfCode(own ? each.community : each.department) }} · {{ t.dueOn }} {{ formatFullDate(each.due_on) }} · {{ t.amount }} {{ yuan(each.funding_fen) }}</p>
           <p v-for="(report, index) in each.reports" :key="index" class="report">
-            <span class="soft">{{ moment(report.at) }} · {{ nameOfCode(report.role === 'department' ? each.department : each.community) }} · {{ report.done ? t.reportDone : t.notDone }}</span>
+            <span class="soft">{{ formatDateTime(report.at) }} · {{ nameOfCode(report.role === 'department' ? each.department : each.community) }} · {{ report.done ? t.reportDone : t.notDone }}</span>
             {{ report.text }}
           </p>
         </li>

@@ -1,5 +1,5 @@
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import type { Answer, Body, Target } from '../../api/routes'
@@ -42,7 +42,7 @@ interface StepDialog {
   ask: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
   /** Take a step that needs no form. */
   act: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => Promise<void>
-  sending: ReturnType<typeof attempt>
+  sending: ReturnType<typeof useAction>
 }
 
 const KEY: InjectionKey<StepDialog> = Symbol()
@@ -50,7 +50,7 @@ const KEY: InjectionKey<StepDialog> = Symbol()
 /** Let the parts of a page share one dialog for their forms. */
 export function provideStepDialog(): StepDialog {
   const step = shallowRef<Step | null>(null)
-  const sending = attempt()
+  const sending = useAction()
   const dialog: StepDialog = {
     step,
     sending,

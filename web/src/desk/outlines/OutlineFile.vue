@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, reactive, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { OutlinePreview, PreviewedOutline } from '../../api/types'
@@ -27,7 +27,7 @@ const allowsFar = ref(false)
 const preview = shallowRef<OutlinePreview>()
 /** Each preview gets a map of its own. */
 const previews = ref(0)
-const sending = attempt()
+const sending = useAction()
 const done = ref('')
 
 /** The codes of the places that are chosen by hand, by the labels of their features. */
@@ -113,12 +113,12 @@ function form(chosen = new Map<string, string>()): FormData {
 async function choose() {
   file.value = input.value?.files?.[0]
   preview.value = undefined
-  meridian.value = sending.fault = done.value = ''
+  meridian.value = sending.error = done.value = ''
   leavesUnmatched.value = false
   assigned.clear()
   assigning.value = undefined
   if (!file.value) return
-  if (file.value.size > LARGEST_BYTES) sending.fault = t.tooLarge
+  if (file.value.size > LARGEST_BYTES) sending.error = t.tooLarge
   else await check()
 }
 
@@ -221,10 +221,10 @@ function forget() {
       </details>
     </template>
     <p v-if="sending.busy && !preview" role="status">{{ t.reading }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="done" role="status">{{ done }}</p>
     <button v-if="outlines.length" class="button main" :disabled="sending.busy || !canSave">{{ t.save }}</button>
-    <button v-else-if="sending.fault && file && file.size <= LARGEST_BYTES" type="button" class="button" @click="check">{{ words.tryAgain }}</button>
+    <button v-else-if="sending.error && file && file.size <= LARGEST_BYTES" type="button" class="button" @click="check">{{ words.tryAgain }}</button>
   </form>
 </template>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { AnswerDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem } from '../../api/types'
 import { uuid } from '../../lib/uuid'
 import { account } from '../../session/session'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** What somebody asks about their data, and the answer. A deletion takes two members of staff. */
@@ -15,7 +15,7 @@ const props = defineProps<{ request: DataRequestItem }>()
 const emit = defineEmits<{ answered: [what: string, deleted: boolean] }>()
 
 const text = ref('')
-const sending = attempt()
+const sending = useAction()
 const isDeletion = computed(() => props.request.kind === 'deletion')
 const isMine = computed(() => props.request.checked_by === account.value?.account_id)
 /** Nothing stands against a deletion, and this person may agree to it. */
@@ -25,7 +25,7 @@ const agree = computed(() =>
 )
 
 async function answer(agreed: boolean) {
-  if (!agreed && !text.value.trim()) return void (sending.fault = t.sayWhy)
+  if (!agreed && !text.value.trim()) return void (sending.error = t.sayWhy)
   const { person_id: person, request_id: request } = props.request
   await sending.run(async () => {
     const { state } = await api.post(
@@ -43,7 +43,7 @@ async function answer(agreed: boolean) {
     <div>
       <h3>{{ t.wishes[request.kind] }}</h3>
       <p v-if="request.text">{{ request.text }}</p>
-      <p class="soft">{{ moment(request.asked_at) }}</p>
+      <p class="soft">{{ formatDateTime(request.asked_at) }}</p>
     </div>
     <p v-for="each in request.still_needed" :key="each" class="needed">{{ t.needed[each] }}</p>
     <p v-if="isDeletion && !request.still_needed.length" class="soft">{{ isMine ? t.otherConfirms : request.state === 'checked' ? t.confirmHow : t.deletionHow }}</p>
@@ -52,7 +52,7 @@ async function answer(agreed: boolean) {
       <label :for="`answer-${request.request_id}`">{{ isDeletion ? t.whyNot : t.answerThem }}</label>
       <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" v-bind="AnswerDataRequestLimits.answer" />
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button v-if="!isDeletion" class="button main" :disabled="sending.busy">{{ agree }}</button>
     <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.decline }}</button>
   </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { NoteDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -14,7 +14,7 @@ const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const kind = ref<DataWish>('deletion')
 const text = ref('')
-const sending = attempt()
+const sending = useAction()
 const key = uuid()
 
 async function note() {
@@ -42,7 +42,7 @@ async function note() {
       <label for="wish-text">{{ t.theirWords }}</label>
       <textarea id="wish-text" v-model="text" class="input" rows="3" v-bind="NoteDataRequestLimits.text" :required="kind === 'correction'" />
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.note }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { CorrectPersonLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -38,7 +38,7 @@ const fields = ref({
 const kind = ref(props.person.id_kind ?? 'identity_card')
 const removed = ref<string[]>([])
 const reason = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const isKnown = (field: (typeof REMOVABLE)[number]) => !!props.person[field]
 
@@ -46,7 +46,7 @@ async function correct() {
   const changed = Object.fromEntries(
     Object.entries(fields.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])),
   )
-  if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = t.nothing)
+  if (!Object.keys(changed).length && !removed.value.length) return void (sending.error = t.nothing)
   await sending.run(async () => {
     const body = {
       ...changed,
@@ -96,7 +96,7 @@ async function correct() {
       <input id="reason" v-model="reason" class="input" v-bind="CorrectPersonLimits.reason" required aria-describedby="reason-how">
       <p id="reason-how" class="soft">{{ t.reasonHow }}</p>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.saveCorrection }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

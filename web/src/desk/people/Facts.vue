@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { RevealLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -20,7 +20,7 @@ const plain = ref<Partial<PersonRevealed>>({})
 const fieldToReveal = ref<Hidden>()
 /** One reason often does for several values. Each of them is recorded. */
 const reason = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const masked = computed<Record<Hidden, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
@@ -47,7 +47,7 @@ watch(
 
 async function ask(field: Hidden) {
   fieldToReveal.value = field
-  sending.fault = ''
+  sending.error = ''
   await nextTick()
   document.getElementById('why')?.focus()
 }
@@ -75,7 +75,7 @@ async function reveal() {
           <label for="why">{{ t.whyReveal(RevealLimits.reason.minlength) }}</label>
           <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="fieldToReveal = undefined">
           <p id="why-how" class="soft">{{ t.revealHow }}</p>
-          <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+          <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
           <p class="steps">
             <button class="button main" :disabled="sending.busy">{{ t.show(t.fields[field]!) }}</button>
             <button type="button" class="button plain" @click="fieldToReveal = undefined">{{ t.cancel }}</button>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { download } from '../../api/client'
 import { HandOutLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -12,7 +12,7 @@ const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const reason = ref('')
-const sending = attempt()
+const sending = useAction()
 
 async function handOut() {
   await sending.run(async () => {
@@ -32,7 +32,7 @@ async function handOut() {
       <label for="reason">{{ t.handOutWhy(HandOutLimits.reason.minlength) }}</label>
       <input id="reason" v-model="reason" class="input" v-bind="HandOutLimits.reason" required>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.saveFile }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { readPages } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -21,7 +21,7 @@ const MOST = 1000
 const homes = ref<HomeView[]>([])
 const people = ref<PersonView[]>([])
 const units = ref<UnitView[]>([])
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 const adding = ref(false)
 
 const home = computed(() => homes.value[0])
@@ -79,7 +79,7 @@ function added() {
       <p v-else class="soft">{{ t.noUnits }}</p>
     </section>
   </article>
-  <p v-else class="aside" :role="loading.fault ? 'alert' : 'status'">{{ loading.fault || words.loading }}</p>
+  <p v-else class="aside" :role="loading.error ? 'alert' : 'status'">{{ loading.error || words.loading }}</p>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { PersonView, RegisterPerson } from '../../api/types'
@@ -15,10 +15,10 @@ const leaves = ref(false)
 const household = ref('')
 const relation = ref<RegisterPerson['relation']>('other')
 const on = ref('')
-const sending = attempt()
+const sending = useAction()
 
 async function move() {
-  if (!leaves.value && !household.value) return void (sending.fault = t.chooseHome)
+  if (!leaves.value && !household.value) return void (sending.error = t.chooseHome)
   await sending.run(async () => {
     const home = leaves.value ? {} : { household: household.value, relation: relation.value }
     await take(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
@@ -39,7 +39,7 @@ async function move() {
       </div>
     </template>
     <div class="field"><label for="on">{{ t.movesOn }}</label><input id="on" v-model="on" class="input" type="date" required></div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
@@ -22,7 +22,7 @@ const fields = ref({
   address: '',
 })
 const kind = ref<NonNullable<RegisterPerson['id_kind']>>('identity_card')
-const sending = attempt()
+const sending = useAction()
 
 async function register() {
   await sending.run(async () => {
@@ -61,7 +61,7 @@ async function register() {
     <div class="steps">
       <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
       <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     </div>
   </form>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -8,7 +8,7 @@ import type { DataRequestItem, PersonView } from '../../api/types'
 import { communities, readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
 import { account, isOffered, places } from '../../session/session'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
@@ -24,7 +24,7 @@ const { chosen, choose } = useChoice()
 const typed = ref('')
 const found = ref<Found | null>(null)
 const person = ref<PersonView | null>(null)
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 const deleted = ref('')
 const field = ref<HTMLInputElement>()
 
@@ -47,7 +47,7 @@ const asking = computed<Row[]>(() =>
   [...new Map(requests.value.map(each => [each.person_id, each])).values()].map(each => ({
     key: each.person_id,
     name: each.name,
-    hint: `${t.wishes[each.kind]} · ${moment(each.asked_at)}`,
+    hint: `${t.wishes[each.kind]} · ${formatDateTime(each.asked_at)}`,
     state: t.waits[each.state] ?? '',
     waits: true,
   })),
@@ -154,7 +154,7 @@ useKeys([
         <select v-else v-model="community" class="input" :aria-label="t.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
         <p class="soft">{{ keeps ? t.findHow : t.masked }}</p>
       </div>
-      <p v-if="loading.fault && !isPerson" class="aside fault" role="alert">{{ loading.fault }}</p>
+      <p v-if="loading.error && !isPerson" class="aside fault" role="alert">{{ loading.error }}</p>
       <p v-else-if="!rows.length" class="aside" role="status" data-empty>{{ keeps ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
@@ -166,7 +166,7 @@ useKeys([
 
     <PersonPage v-if="isPerson && person" :person="person" :requests="requests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="leave" @choose="choose" />
     <HomePage v-else-if="chosen && !isPerson" :key="chosen" :code="chosen" @choose="choose" />
-    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.fault || words.loading : keeps ? t.start : t.startMasked }}</p>
+    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.error || words.loading : keeps ? t.start : t.startMasked }}</p>
   </Panes>
 </template>
 

@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { inChinese, nameOf } from '../../words/words'
 import { dayOf } from '../accounts/staff'
 import PhoneChanges from '../phones/OfPerson.vue'
@@ -100,7 +100,7 @@ function finish(what: string, isDeleted = false) {
       <ol>
         <li v-for="each in corrections" :key="each.at">
           <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, earlier.place ? nameOf({ name_zh: earlier.place.zh, name_en: earlier.place.en }) : was(earlier.field, earlier.value)) }}</p>
-          <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
+          <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
     </section>
@@ -109,7 +109,7 @@ function finish(what: string, isDeleted = false) {
       <ol>
         <li v-for="each in signOuts" :key="each.at">
           <p>{{ t.signOutCauses[each.cause] }}</p>
-          <p class="soft">{{ [moment(each.at), each.name].filter(Boolean).join(' · ') }}</p>
+          <p class="soft">{{ [formatDateTime(each.at), each.name].filter(Boolean).join(' · ') }}</p>
         </li>
       </ol>
     </section>
@@ -118,7 +118,7 @@ function finish(what: string, isDeleted = false) {
       <ol>
         <li v-for="each in reveals" :key="each.at">
           <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>
-          <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
+          <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
     </section>

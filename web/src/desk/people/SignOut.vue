@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
@@ -9,7 +9,7 @@ import { t } from './words'
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
-const sending = attempt()
+const sending = useAction()
 
 async function signOut() {
   await sending.run(async () => {
@@ -24,7 +24,7 @@ async function signOut() {
     <h3>{{ t.signOut }}</h3>
     <p>{{ t.signOutHow }}</p>
     <p class="soft">{{ t.signOutPhone }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.confirmSignOut }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PersonView, WindowCode } from '../../api/types'
@@ -11,7 +11,7 @@ const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const made = ref<WindowCode>()
-const sending = attempt()
+const sending = useAction()
 
 const handOut = () =>
   sending.run(async () => {
@@ -29,7 +29,7 @@ const handOut = () =>
     </template>
     <template v-else>
       <p>{{ t.windowCodeHow }}</p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.makeWindowCode }}</button>
       <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
     </template>

@@ -1,6 +1,6 @@
 import { api } from '../../api/client'
 import type { Homes, PersonPage, PlaceView } from '../../api/types'
-import { may, places } from '../../session/session'
+import { hasRole, places } from '../../session/session'
 import { nameOf } from '../../words/words'
 import type { Row } from '../Rows.vue'
 import { t } from './words'
@@ -11,7 +11,7 @@ const NUMBER = /^[+\d\s-]+[xX]?$/
 const DOCUMENT = /^(?=(\D*\d){4})(?=.*[a-z])[a-z\d]{5,14}$|^\d{7,9}$|^[1-9]\d{9}$/i
 
 /** Whoever keeps the records of a community searches and changes them; others look at any community, behind masks. */
-export const isKeeper = (): boolean => may('clerk') || may('committee')
+export const isKeeper = (): boolean => hasRole('clerk') || hasRole('committee')
 
 /** What is found: homes by their address, people by their name or a number. */
 export interface Found {

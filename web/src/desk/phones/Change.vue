@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PhoneChangeView } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** Who changed a number, and what has become of that. */
@@ -11,7 +11,7 @@ const state = computed(() => {
   if (change.confirmed_at)
     return line(
       t.confirmed,
-      moment(change.confirmed_at),
+      formatDateTime(change.confirmed_at),
       change.confirmed_by,
       change.checked && t.checks[change.checked],
     )
@@ -23,7 +23,7 @@ const state = computed(() => {
 <template>
   <p>{{ state }}</p>
   <p class="soft">
-    {{ line(moment(change.changed_at), change.changed_by && t.changedBy(change.changed_by), change.old_number_told === false && t.notTold) }}
+    {{ line(formatDateTime(change.changed_at), change.changed_by && t.changedBy(change.changed_by), change.old_number_told === false && t.notTold) }}
     <template v-if="change.vote_id"> · <a :href="`/votes/${change.vote_id}`">{{ t.vote }}</a></template>
   </p>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { ConfirmPhoneLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Change from './Change.vue'
 import { t } from './words'
 
@@ -15,7 +15,7 @@ const { person } = defineProps<{ person: PersonView }>()
 const changes = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), { isPrivate: true })
 const items = computed(() => changes.answer.value?.items ?? [])
 const form = reactive({ phone: '', checked: 'at_centre' as keyof typeof t.checks })
-const sending = attempt()
+const sending = useAction()
 watch(
   () => person,
   () => changes.refresh(),
@@ -33,14 +33,14 @@ async function confirm() {
     <ol aria-live="polite">
       <li v-for="each in items" :key="each.change_id"><Change :change="each" /></li>
     </ol>
-    <form v-if="items[0]?.is_pending && (may('inspector') || may('dispatcher'))" class="stack" @submit.prevent="sending.run(confirm)">
+    <form v-if="items[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher'))" class="stack" @submit.prevent="sending.run(confirm)">
       <p>{{ t.how }}</p>
       <label class="field"><span class="label">{{ t.phone }}</span><input v-model="form.phone" class="input" type="tel" autocomplete="off" required v-bind="ConfirmPhoneLimits.phone"></label>
       <label class="field">
         <span class="label">{{ t.checked }}</span>
         <select v-model="form.checked" class="input"><option v-for="(name, value) in t.checks" :key="value" :value="value">{{ name }}</option></select>
       </label>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
     </form>
   </section>

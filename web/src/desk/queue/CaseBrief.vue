@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import Pictures from '../../case/Pictures.vue'
 import { nameOfCode } from '../../district/names'
 import { caseTitle } from '../../district/title'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Facts from './Facts.vue'
 import { t } from './words'
 
@@ -23,7 +23,7 @@ const place = computed(() =>
     <h3>{{ caseTitle(view.text, view.category) }}</h3>
     <template v-if="!short">
       <Pictures :files="files?.items ?? []" />
-      <Facts :items="[[t.place, place], [t.category, nameOfCode(view.category)], [t.reported, moment(view.reported_at)]]" />
+      <Facts :items="[[t.place, place], [t.category, nameOfCode(view.category)], [t.reported, formatDateTime(view.reported_at)]]" />
       <a :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </section>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
-import { afterTheUrgent } from '../../api/answers'
+import { useAction } from '../../api/action'
+import { afterPageLoads } from '../../api/answers'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -33,7 +33,7 @@ const street = ref('')
 const category = ref('')
 const name = ref('')
 const narrowing = ref(false)
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 const saved = ref<SavedFilter[]>([])
 
 const own = account.value?.community
@@ -60,7 +60,7 @@ const readSaved = async () => {
   if (found) saved.value = found.items.filter(({ list }) => list === props.list)
 }
 void readNames()
-void afterTheUrgent().then(readSaved)
+void afterPageLoads().then(readSaved)
 
 /** One choice for both: the views of the list, and one's own. */
 const shown = computed({
@@ -133,7 +133,7 @@ function clear() {
         <input v-model="name" class="input" :aria-label="t.saveAs" :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
         <button class="button">{{ t.saveAs }}</button>
       </form>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     </Sheet>
   </div>
 </template>

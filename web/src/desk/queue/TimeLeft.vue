@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { dueOf } from '../../case/queue/due'
 import { categories } from '../../session/session'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** How much time is left, until when, and why. */
@@ -22,7 +22,7 @@ const why = computed(() => {
 <template>
   <div v-if="left">
     <p class="left" :class="{ late: left.isLate }">{{ left.text }}</p>
-    <p>{{ t.dueAt(moment(due!)) }}</p>
+    <p>{{ t.dueAt(formatDateTime(due!)) }}</p>
     <p v-if="why" class="soft">{{ why }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </div>

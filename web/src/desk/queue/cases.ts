@@ -1,7 +1,7 @@
 import type { CasePage } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { caseTitle } from '../../district/title'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
 import type { Line } from './queue'
 
@@ -12,7 +12,7 @@ export function linesOf(page: CasePage | null, waits: (each: Case) => string = (
   return (page?.items ?? []).map(each => ({
     key: each.case_id,
     title: caseTitle(each.excerpt, each.category),
-    note: [named(page?.names, each.grid), since(Date.parse(each.reported_at))].join(' · '),
+    note: [named(page?.names, each.grid), formatRelative(Date.parse(each.reported_at))].join(' · '),
     due: dueOf(each.due_at),
     isDanger: each.danger,
     waits: waits(each),

@@ -5,7 +5,6 @@ const zh = {
   limit: (n: string, unit: string): string =>
     `本类案件限${n}${{ h: '小时', wh: '个工作小时', wd: '个工作日', d: '日' }[unit] ?? unit}办结`,
   dueAt: (when: string): string => `${when}到期`,
-  days: (first: string, last: string): string => `${first}至${last}`,
   provisional: '节假日安排公布后可能调整',
   count: (n: number, more: boolean): string => (more ? `前${n}件` : `${n}件`),
   lateCount: (n: number): string => `${n}件超期`,
@@ -46,7 +45,6 @@ const en: typeof zh = {
       '$1',
     ),
   dueAt: when => `Due ${when}`,
-  days: (first, last) => `${first} to ${last}`,
   provisional: 'May change once the holidays are published',
   count: (n, more) => (more ? `First ${n}` : n === 1 ? '1 item' : `${n} items`),
   lateCount: n => `${n} overdue`,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { DefinePlaceLimits } from '../../api/lengths'
@@ -24,12 +24,12 @@ const found = computed(() =>
 const chosen = ref('')
 const name = ref('')
 const done = ref('')
-const sending = attempt()
+const sending = useAction()
 
 function choose({ code, name_zh }: PlaceView) {
   chosen.value = code
   name.value = name_zh
-  sending.fault = done.value = ''
+  sending.error = done.value = ''
 }
 
 const send = (change: () => Promise<unknown>, said: string) =>
@@ -72,7 +72,7 @@ function remove(building: PlaceView) {
                 <label for="building">{{ t.fields.name_zh }}</label>
                 <input id="building" v-model.trim="name" class="input" v-bind="DefinePlaceLimits.name_zh" required>
               </div>
-              <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+              <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
               <div class="wrap">
                 <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
                 <button type="button" class="button" :disabled="sending.busy" @click="remove(each)">{{ t.remove }}</button>

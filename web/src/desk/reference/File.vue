@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, useId } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
 import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
 import { dayOf } from '../accounts/staff'
@@ -21,7 +21,7 @@ const on = ref(today())
 const coordinates = ref<keyof typeof t.coordinates>('wgs-84')
 const job = ref<ReferenceJobView>()
 const found = ref<ReferenceOutcome>()
-const sending = attempt()
+const sending = useAction()
 const done = ref('')
 /** What is imported is what was checked, even if the file is saved again meanwhile. */
 let checked: File
@@ -35,7 +35,7 @@ const cases = computed(() =>
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
   found.value = undefined
-  sending.fault = done.value = ''
+  sending.error = done.value = ''
 }
 
 /** A browser tells of no change when the same file is chosen again after it was corrected. */
@@ -53,10 +53,10 @@ const counts = computed(() => found.value && countsOf(found.value))
 
 async function send(isOnlyChecked: boolean) {
   done.value = ''
-  if (props.only && isMapFile(file.value!.name)) return void (sending.fault = t.mapFile)
+  if (props.only && isMapFile(file.value!.name)) return void (sending.error = t.mapFile)
   if (isOnlyChecked) {
     const bytes = await file.value!.arrayBuffer().catch(() => null)
-    if (!bytes) return void (sending.fault = t.changedFile)
+    if (!bytes) return void (sending.error = t.changedFile)
     checked = new File([bytes], file.value!.name)
   }
   const body = new FormData()
@@ -65,7 +65,7 @@ async function send(isOnlyChecked: boolean) {
   body.append('coordinates', coordinates.value)
   body.append('file', checked)
   const { outcome, refusal } = await runJob(body, told => !!(job.value = told) && isWatched)
-  if (!outcome) return void (sending.fault = refusal?.detail ?? t.failed)
+  if (!outcome) return void (sending.error = refusal?.detail ?? t.failed)
   if (isOnlyChecked) return void (found.value = outcome)
   const { places, others } = countsOf(outcome)
   done.value = places && !others ? t.added(places) : t.applied(outcome.changed, dayOf(on.value))
@@ -109,7 +109,7 @@ function submit() {
         <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
         <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="done" role="status">{{ done }}</p>
       <section v-if="found && counts" role="status">
         <template v-if="counts.places">

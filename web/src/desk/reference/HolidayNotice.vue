@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import type { CalendarView } from '../../api/types'
 import { uuid } from '../../lib/uuid'
@@ -11,7 +11,7 @@ const emit = defineEmits<{ saved: [] }>()
 const text = ref('')
 const read = shallowRef<{ file: Blob; found: CalendarView }>()
 const done = ref('')
-const sending = attempt()
+const sending = useAction()
 
 function send(file: Blob, isTrial: boolean): Promise<CalendarView> {
   const body = new FormData()
@@ -55,7 +55,7 @@ const publish = () =>
       <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="previewFile">
       <p id="year-file-how" class="soft">{{ t.yearFileHow }}</p>
     </div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <section v-if="read" class="stack" :aria-label="t.noticeChanges(read.found.year, read.found.changes?.length ?? 0)">
       <h3>{{ t.noticeChanges(read.found.year, read.found.changes?.length ?? 0) }}</h3>
       <p v-if="read.found.is_partial">{{ t.noticeIsPartial }}</p>

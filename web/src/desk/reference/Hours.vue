@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { uuid } from '../../lib/uuid'
 import { dayOf } from '../accounts/staff'
@@ -15,14 +15,14 @@ const emit = defineEmits<{ saved: []; edited: [] }>()
 
 const hours = ref(years.value[0]?.working_hours ?? '')
 const on = ref(today())
-const sending = attempt()
+const sending = useAction()
 const done = ref('')
 const own = computed(() => changes.value.filter(each => each.kind === 'working_hours'))
 
 async function save() {
   done.value = ''
   const plain = plainHours(hours.value)
-  if (!plain) return void (sending.fault = t.notHours)
+  if (!plain) return void (sending.error = t.notHours)
   await sending.run(async () => {
     await api.post('/reference/working-hours', {
       key: uuid(),
@@ -49,7 +49,7 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>

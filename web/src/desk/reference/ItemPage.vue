@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { nameOf } from '../../words/words'
 import { dayOf } from '../accounts/staff'
 import Changes from './Changes.vue'
@@ -17,14 +17,14 @@ const emit = defineEmits<{ saved: [code: string]; removed: [] }>()
 
 const fields = ref(fieldsOf(props.item))
 const on = ref(today())
-const sending = attempt()
+const sending = useAction()
 const done = ref('')
 const own = computed(() =>
   changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code),
 )
 
 async function save() {
-  sending.fault = done.value = ''
+  sending.error = done.value = ''
   const changed = differences(props.kind, props.item, fields.value)
   if (!Object.keys(changed).length) return void (done.value = t.unchanged)
   await sending.run(async () => {
@@ -49,7 +49,7 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import type { CategoryView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { changes, items, readReference, today, valuesOf } from './data'
@@ -25,7 +25,7 @@ const chosen = reactive(
   ),
 )
 const added = ref('')
-const sending = attempt()
+const sending = useAction()
 const limitOf = ({ limit }: Offer): string => limit.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit))
 
 const accept = ({ code, ...fields }: Offer) =>
@@ -43,7 +43,7 @@ const accept = ({ code, ...fields }: Offer) =>
       <p class="soft">{{ offered.length ? t.offersHow : t.noOffers }}</p>
     </header>
     <p v-if="added" role="status">{{ added }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <form v-for="each in offered" :key="each.code" class="offer" :aria-label="nameOf(each)" @submit.prevent="accept(each)">
       <p><strong>{{ nameOf(each) }}</strong> <span class="soft">{{ limitOf(each) }}</span></p>
       <select v-model="chosen[each.code]" class="input" :aria-label="t.fields.department" required>

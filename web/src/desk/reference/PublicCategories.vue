@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
 import type { PublicCategories } from '../../api/types'
 import { t } from '../../case/public/words'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { nameOf, words } from '../../words/words'
 import { itemOf } from './data'
 
 /** 公开类别: the categories whose cases anybody may see. */
 const list = ref<PublicCategories>()
 const chosen = ref<string[]>([])
-const sending = attempt()
+const sending = useAction()
 const isSaved = ref(false)
 
 const nameOfCategory = (code: string) => nameOf(itemOf('category', code)?.value) || code
@@ -53,13 +53,13 @@ const save = () =>
         <legend>{{ nameOfCategory(parent) }}</legend>
         <label v-for="code in codes" :key="code" class="tick"><input v-model="chosen" type="checkbox" :value="code">{{ nameOfCategory(code) }}</label>
       </fieldset>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <div class="wrap">
         <button v-if="list" type="submit" class="button main" :disabled="sending.busy">{{ t.save }}</button>
-        <button v-else-if="sending.fault" type="button" class="button" @click="sending.run(load)">{{ words.tryAgain }}</button>
+        <button v-else-if="sending.error" type="button" class="button" @click="sending.run(load)">{{ words.tryAgain }}</button>
         <a class="button plain" href="/nearby">{{ t.title }}</a>
       </div>
-      <p class="soft" role="status">{{ isSaved ? t.saved : list?.saved_at && t.savedAt(moment(list.saved_at)) }}</p>
+      <p class="soft" role="status">{{ isSaved ? t.saved : list?.saved_at && t.savedAt(formatDateTime(list.saved_at)) }}</p>
     </form>
   </article>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { t as nearby } from '../../case/public/words'
 import { useChoice } from '../../router/choice'
 import { nameOf, words } from '../../words/words'
@@ -39,7 +39,7 @@ const kindOf = (key: string) => (key.split('/')[0]! in t.kinds ? (key.split('/')
 const kind = ref<Kind | 'time'>(kindOf(chosen.value) ?? 'category')
 const search = ref('')
 const withClosed = ref(false)
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 
 const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => itemOf(kind.value, code.value))
@@ -133,13 +133,13 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <label class="soft"><input v-model="withClosed" type="checkbox"> {{ t.showClosed }}</label>
         </div>
       </div>
-      <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.error" class="aside"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!items" class="aside">{{ words.loading }}</p>
       <p v-else-if="!rows.length" class="aside" data-empty>{{ t.nothingFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
 
-    <p v-if="!items || !isKnown" class="aside">{{ items ? t.choose : loading.fault || words.loading }}</p>
+    <p v-if="!items || !isKnown" class="aside">{{ items ? t.choose : loading.error || words.loading }}</p>
     <FilePage v-else-if="chosen === FILE" @saved="load" />
     <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
     <article v-else-if="chosen === OUTLINES" class="page">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { uuid } from '../../lib/uuid'
@@ -12,7 +12,7 @@ const props = defineProps<{ code: string }>()
 const emit = defineEmits<{ removed: [] }>()
 
 const isAsked = ref(false)
-const sending = attempt()
+const sending = useAction()
 const name = computed(() => nameOfCode('place', props.code))
 const isUnused = computed(() => {
   const { cases, people } = touchedBy('place', props.code)
@@ -31,7 +31,7 @@ const remove = () =>
     <button v-if="!isAsked" type="button" class="button" @click="isAsked = true">{{ t.remove }}</button>
     <template v-else>
       <p role="status">{{ t.removeHow(name) }}</p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.removeNow }}</button>
       <button type="button" class="button plain" @click="isAsked = false">{{ t.keep }}</button>
     </template>

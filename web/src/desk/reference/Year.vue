@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
@@ -21,7 +21,7 @@ watch(
   () => props.year.version,
   () => (unusual.value = published()),
 )
-const sending = attempt()
+const sending = useAction()
 const done = ref('')
 const months = computed(() => monthsOf(props.year.year))
 
@@ -80,7 +80,7 @@ const publish = () =>
           </div>
         </section>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
     </form>

@@ -4,7 +4,7 @@ import type { PeriodReview, ReviewedGroup } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import { nameOfCode } from '../../district/names'
 import PrintOut from '../../print/PrintOut.vue'
-import { fullDate } from '../../time/times'
+import { formatFullDate } from '../../time/format'
 import { groupOf, groupsOf, LEAST_CASES, RATES, type Rate } from './changes'
 import { countsOf, nameOfDays, rateOf, type Reviews } from './review'
 import { t } from './words'
@@ -46,7 +46,7 @@ function cellOf(review: PeriodReview | null, department: ReviewedGroup, rate: Ra
         </table>
         <p v-if="reviews.before && reviews.lastYear" class="note">{{ t.comparedWith(nameOfDays(reviews.before), nameOfDays(reviews.lastYear)) }}</p>
         <p v-for="rate in RATES" :key="rate" class="note">{{ t.formulas[rate] }}</p>
-        <p class="note">{{ t.few(LEAST_CASES) }} {{ t.nobodyRanked }} {{ t.asOf(fullDate(reviews.shown.at)) }}</p>
+        <p class="note">{{ t.few(LEAST_CASES) }} {{ t.nobodyRanked }} {{ t.asOf(formatFullDate(reviews.shown.at)) }}</p>
       </section>
     </PrintOut>
   </div>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 
 /** The weekly report's address, which messages and bookmarks have. */
-go('/cockpit/review', 'replaceState')
+navigate('/cockpit/review', 'replaceState')
 </script>
 
 <template>

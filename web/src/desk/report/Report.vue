@@ -1,23 +1,21 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
-import { howLong } from '../../case/queue/due'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import { mounted } from '../../print/sheet'
 import { now } from '../../time/clock'
-import { moment } from '../../time/format'
+import { formatDuration, formatDateTime, formatDateRange } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
 import { tableAddress, type TableFilters } from '../cases/address'
 import Views from '../cockpit/Views.vue'
 import Frame from '../Frame.vue'
-import { daysOf } from '../queue/days'
 import Changes from './Changes.vue'
 import DepartmentSheets from './DepartmentSheets.vue'
 import Groups from './Groups.vue'
@@ -96,13 +94,14 @@ const longest = computed(() =>
 const allLate = computed(() => `${late.value?.length ?? 0}${late.value?.length === LISTED ? '+' : ''}`)
 const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
   inOneLanguage(each.excerpt ?? '') || nameOfCode(each.category)
-const lateBy = (due: string) => howLong((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
+const lateBy = (due: string) =>
+  formatDuration((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
 
 const lateElsewhere = computed(() =>
   (work.value?.departments ?? []).reduce((rest, each) => rest - each.late, district.value.late),
 )
 
-const exporting = attempt()
+const exporting = useAction()
 function exportAll() {
   const shown = [reviews.value!, [work.value!, workBefore.value!], isPast.value, t.titles[chosen.value.unit]] as const
   return exporting.run(async () => (await import('./exporting')).exportReview(...shown))
@@ -135,7 +134,7 @@ usePageClass('has-report')
           <button type="button" class="button main" @click="print">{{ t.print }}</button>
         </div>
       </header>
-      <p v-if="exporting.fault" class="fault" role="alert">{{ exporting.fault }}</p>
+      <p v-if="exporting.error" class="fault" role="alert">{{ exporting.error }}</p>
       <Listing v-if="failed[0]" :reading="failed[0]" :empty="false" nothing="" />
       <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
       <Listing :reading="found" :empty="false" nothing="">
@@ -171,12 +170,12 @@ usePageClass('has-report')
           <Review v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
-            <p class="soft">{{ t.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>
+            <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, plus(figures.until, -1))) }}</p>
             <dl class="numbers small">
               <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd><a :href="tableAddress({ figure: each.figure, since: figures.since, until: figures.until })">{{ each.percent }}</a></dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
             </dl>
           </section>
-          <p class="soft">{{ t.asOf(moment(work.at)) }}</p>
+          <p class="soft">{{ t.asOf(formatDateTime(work.at)) }}</p>
         </template>
       </Listing>
     </article>

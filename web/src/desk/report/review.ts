@@ -2,9 +2,9 @@ import { computed } from 'vue'
 import { read, type Reading } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
+import { formatFullDate, formatDateRange } from '../../time/format'
 import { percent } from '../../words/rate'
 import { tableAddress } from '../cases/address'
-import { dayOf, daysOf } from '../queue/days'
 import { plus, type Days } from './period'
 
 /** A period, and the two that it is compared with; those are null until they have come. */
@@ -36,7 +36,7 @@ export const readWorkload = (days: () => Days, { canWait = false } = {}) =>
   )
 
 export const nameOfDays = ({ since, until }: Days): string =>
-  plus(since, 1) === until ? dayOf(since) : daysOf(since, plus(until, -1))
+  plus(since, 1) === until ? formatFullDate(since) : formatDateRange(since, plus(until, -1))
 
 export const rateOf = (share: Share | null | undefined): string =>
   percent(share?.numerator ?? 0, share?.denominator ?? 0)

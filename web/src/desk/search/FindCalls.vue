@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import SearchField from '../../ui/SearchField.vue'
 import Found from '../calls/Found.vue'
 import { wholeNumber } from '../calls/number'
@@ -16,7 +16,7 @@ import { t } from './words'
 const search = useLastSearch()
 const questions = ref<InstanceType<typeof Questions>>()
 const historical = ref<InstanceType<typeof Historical>>()
-const number = computed(() => (may('hotline') ? wholeNumber(search.value) : ''))
+const number = computed(() => (hasRole('hotline') ? wholeNumber(search.value) : ''))
 const nothing = computed(() => {
   if (number.value || questions.value?.hasFound || historical.value?.hasFound) return ''
   return search.value ? t.notFound : t.noCalls
@@ -39,7 +39,7 @@ const nothing = computed(() => {
       </section>
       <Questions ref="questions" :search="search" />
       <div><Historical ref="historical" :search="search" /></div>
-      <div v-if="search && !number && may('hotline')"><AskCentre /></div>
+      <div v-if="search && !number && hasRole('hotline')"><AskCentre /></div>
     </article>
   </Frame>
 </template>

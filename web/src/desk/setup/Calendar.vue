@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { words } from '../../words/words'
 import { readReference, years } from '../reference/data'
 import Hours from '../reference/Hours.vue'
@@ -7,7 +7,7 @@ import { t } from './words'
 
 /** The working hours, and whether the holidays of this year and the next are known. */
 const isUnsaved = defineModel<boolean>('unsaved', { required: true })
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 const load = () => loading.run(() => readReference())
 void load()
 
@@ -24,7 +24,7 @@ function saved() {
       <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">{{ t.year(year, provisional) }} <a :href="`/reference#time/${year}`">{{ t.look }}</a></li>
     </ul>
   </template>
-  <p v-else class="aside">{{ loading.fault || words.loading }}</p>
+  <p v-else class="aside">{{ loading.error || words.loading }}</p>
 </template>
 
 <style scoped>

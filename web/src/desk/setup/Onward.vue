@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { uuid } from '../../lib/uuid'
 import { isTickable, type Progress, type Step, type Tickable } from './steps'
@@ -8,7 +8,7 @@ import { t } from './words'
 /** The foot of a step: its tick, if no figure shows that it is done, and the way to the next. */
 const props = defineProps<{ progress: Progress; next: Step | null; unsaved: boolean; ticked: () => Promise<unknown> }>()
 const emit = defineEmits<{ open: [step: string] }>()
-const sending = attempt()
+const sending = useAction()
 
 const tick = (step: Tickable, ticked: boolean) =>
   sending.run(async () => {
@@ -21,7 +21,7 @@ const tick = (step: Tickable, ticked: boolean) =>
 <template>
   <footer>
     <slot />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
     <div v-else class="buttons">
       <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>

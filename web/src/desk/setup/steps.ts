@@ -1,5 +1,5 @@
 import type { Setup } from '../../api/types'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { isLocal } from '../accounts/staff'
 import { t } from './words'
 
@@ -54,7 +54,7 @@ function figuresOf(step: Step, { setup, district, backedUpAt }: Facts): [shown: 
     case 'messages':
       return [channels.includes('sms') || channels.includes('webhook'), t.list(channels.map(each => t.channels[each]))]
     case 'backup':
-      return [!!backedUpAt, backedUpAt ? t.backedUp(moment(backedUpAt)) : '']
+      return [!!backedUpAt, backedUpAt ? t.backedUp(formatDateTime(backedUpAt)) : '']
     default:
       return [false, '']
   }

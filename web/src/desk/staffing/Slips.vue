@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { InvitationSlip } from '../../api/types'
 import { district, readDistrict } from '../../district/district'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf, words } from '../../words/words'
 import { t as accounts } from '../words'
@@ -37,7 +37,7 @@ const sheets = computed(() => {
             <p>{{ accounts.login }} <strong>{{ each.login }}</strong></p>
           </div>
           <img :src="each.qr" alt="" width="120" height="120">
-          <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(moment(each.expires_at)) }}</p>
+          <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(formatDateTime(each.expires_at)) }}</p>
           <p class="whole link">{{ each.link }}</p>
         </section>
       </div>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
+import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
-import { isFinal } from '../../outbox/delivery'
 import { isLocal, readPlaces, readStaff, slips, staff } from '../accounts/staff'
 import { t as accounts } from '../words'
 import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
@@ -23,8 +23,8 @@ const ending = ref<string[]>([])
 const isLoaded = ref(false)
 const wasPrinted = ref(false)
 const withMailed = ref(false)
-const sending = attempt()
-const reading = attempt()
+const sending = useAction()
+const reading = useAction()
 
 const count = (outcome: ListedPerson['outcome']) =>
   found.value?.people.filter(each => each.outcome === outcome).length ?? 0
@@ -53,7 +53,7 @@ async function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
   found.value = undefined
   ending.value = []
-  sending.fault = ''
+  sending.error = ''
   if (file.value) await sending.run(check)
 }
 
@@ -96,7 +96,7 @@ async function load() {
 function loadFailed(error: unknown) {
   if (isFinal(error)) return
   isUnsure = true
-  sending.fault = t.notSure
+  sending.error = t.notSure
 }
 
 async function issueAgain() {
@@ -125,7 +125,7 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
         <input id="staff-file" class="input" type="file" aria-describedby="staff-file-how" :disabled="sending.busy || issuing.busy" @click="forget" @change="choose">
         <p id="staff-file-how" class="soft">{{ t.fileHow }}</p>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-if="sending.busy && !found" role="status">{{ t.checking }}</p>
       <template v-if="found">
         <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
@@ -138,9 +138,9 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
       </template>
     </div>
 
-    <section v-if="slips.length || waiting.length || progress || issuing.fault || reading.fault">
+    <section v-if="slips.length || waiting.length || progress || issuing.error || reading.error">
       <h3>{{ t.slips }}</h3>
-      <p v-if="issuing.fault || reading.fault" class="fault" role="alert">{{ issuing.fault || reading.fault }}</p>
+      <p v-if="issuing.error || reading.error" class="fault" role="alert">{{ issuing.error || reading.error }}</p>
       <p v-if="progress" role="status">{{ progress }}</p>
       <template v-else>
         <template v-if="slips.length">

@@ -1,5 +1,5 @@
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { callerId, signedOut } from '../../api/call'
 import { api } from '../../api/client'
 import { account } from '../../session/session'
@@ -10,7 +10,7 @@ import { t } from './words'
 // The making of slips outlasts the page that began it, and ends with the session.
 
 export const TIMEOUT_S = 40
-export const issuing = attempt()
+export const issuing = useAction()
 export const progress = ref('')
 
 /** Make slips for these accounts, which voids their earlier ones. */

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { api } from '../../api/client'
-import { searching } from '../../api/search'
+import { useSearch } from '../../api/search'
 import type { HistoricalCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 
 /** The cases of a previous system that a search finds; nothing is shown without any, unless there is a `nothing` to say. */
 const props = defineProps<{ search: string; nothing?: string }>()
 const READERS = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'committee']
 const PAUSE_MS = 300
-const { answer: found, fault } = searching(
-  () => (READERS.some(may) ? props.search : ''),
+const { answer: found, fault } = useSearch(
+  () => (READERS.some(hasRole) ? props.search : ''),
   q => api.post('/history/search', { body: { q } }),
   PAUSE_MS,
 )

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { HistoryImport } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { uuid } from '../../lib/uuid'
-import { dateAndClock } from '../../time/times'
+import { formatFullDateTime } from '../../time/format'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import Historical from './Historical.vue'
@@ -16,7 +16,7 @@ import SheetImport from './SheetImport.vue'
 /** An operator brings in a previous system's closed cases, and takes a file out again that was read wrongly. */
 const imports = read(() => '/history/imports')
 const search = ref('')
-const removing = attempt()
+const removing = useAction()
 const remove = ({ import_id: id, cases }: HistoryImport) =>
   removing.run(async () => {
     if (!confirm(t.removeSure(cases))) return
@@ -37,12 +37,12 @@ const remove = ({ import_id: id, cases }: HistoryImport) =>
         <h3>{{ t.imports }}</h3>
         <ul>
           <li v-for="each in imports.answer.value.items" :key="each.import_id">
-            {{ t.oneImport(dateAndClock(each.at), each.cases) }}
-            <span v-if="each.removed_at" class="soft">{{ t.removed(dateAndClock(each.removed_at)) }}</span>
+            {{ t.oneImport(formatFullDateTime(each.at), each.cases) }}
+            <span v-if="each.removed_at" class="soft">{{ t.removed(formatFullDateTime(each.removed_at)) }}</span>
             <button v-else type="button" class="button plain" :disabled="removing.busy" @click="remove(each)">{{ t.remove }}</button>
           </li>
         </ul>
-        <p v-if="removing.fault" class="fault" role="alert">{{ removing.fault }}</p>
+        <p v-if="removing.error" class="fault" role="alert">{{ removing.error }}</p>
         <SearchField v-model="search" :label="t.findHistory" />
         <Historical :search="search" :nothing="t.notFound" />
       </section>

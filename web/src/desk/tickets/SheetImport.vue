@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
+import { isFinal } from '../../api/call'
 import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
-import { isFinal } from '../../outbox/delivery'
 import { offeredPlaces, placeOf } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
-import { dateAndClock } from '../../time/times'
+import { formatFullDateTime } from '../../time/format'
 import { nameOf } from '../../words/words'
 import { placedOtherwise, placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
@@ -17,7 +17,7 @@ const props = defineProps<{ kind: Kind }>()
 const emit = defineEmits<{ imported: [] }>()
 const MOST_SHOWN = 200
 const { file, report, isImported, chosen, begun, open, choose, importAll } = useSheet(props.kind)
-const working = attempt()
+const working = useAction()
 
 const places = computed(() =>
   offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
@@ -68,7 +68,7 @@ function pick(event: Event) {
 const map = (field: string, event: Event) => working.run(() => choose(field, (event.target as HTMLSelectElement).value))
 const take = () => working.run(() => importAll().finally(() => emit('imported')), failed)
 function failed(error: unknown) {
-  if (!isFinal(error) && !report.value?.left) working.fault = t.unanswered
+  if (!isFinal(error) && !report.value?.left) working.error = t.unanswered
 }
 const results = () => working.run(() => downloadResults(file.value!, report.value!.columns))
 </script>
@@ -100,7 +100,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
           </div>
         </div>
         <ul>
-          <li v-for="each in report.samples" :key="each.number" class="soft">{{ [each.number, each.excerpt, each.address, each.at && t.dueBy(dateAndClock(each.at))].filter(Boolean).join(' · ') }}</li>
+          <li v-for="each in report.samples" :key="each.number" class="soft">{{ [each.number, each.excerpt, each.address, each.at && t.dueBy(formatFullDateTime(each.at))].filter(Boolean).join(' · ') }}</li>
         </ul>
       </details>
       <template v-if="!report.missing.length">
@@ -146,7 +146,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
       </template>
     </template>
     <p v-if="working.busy" class="soft" role="status">{{ t.working }}</p>
-    <p v-if="working.fault" class="fault" role="alert">{{ working.fault }}</p>
+    <p v-if="working.error" class="fault" role="alert">{{ working.error }}</p>
   </section>
 </template>
 

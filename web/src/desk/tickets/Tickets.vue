@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import type { TicketCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { inOneLanguage } from '../../district/title'
-import { may } from '../../session/session'
-import { isPast, localDay } from '../../time/clock'
-import { moment } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { isPast } from '../../time/clock'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -24,15 +25,15 @@ const stateOf = ({ state, lead, danger }: TicketCase): string =>
     .filter(Boolean)
     .join(' · ')
 const day = ref(localDay())
-const downloading = attempt()
+const downloading = useAction()
 </script>
 
 <template>
   <Frame :title="t.title">
     <article class="page">
       <header><h2>{{ t.title }}</h2></header>
-      <SheetImport v-if="may('hotline')" kind="tickets" @imported="open.refresh" />
-      <details v-if="may('hotline')" class="open fold">
+      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="open.refresh" />
+      <details v-if="hasRole('hotline')" class="open fold">
         <summary>{{ t.withoutFile }}</summary>
         <form class="wrap" @submit.prevent="downloading.run(() => downloadResultsOf(day))">
           <div class="field">
@@ -41,7 +42,7 @@ const downloading = attempt()
           </div>
           <button class="button" :disabled="downloading.busy">{{ downloading.busy ? t.working : t.resultsOfDay }}</button>
         </form>
-        <p v-if="downloading.fault" class="fault" role="alert">{{ downloading.fault }}</p>
+        <p v-if="downloading.error" class="fault" role="alert">{{ downloading.error }}</p>
       </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>
@@ -49,7 +50,7 @@ const downloading = attempt()
           <ul>
             <li v-for="each in listed" :key="each.case_id">
               <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
-              <span :class="{ late: isPast(each.due_at) }">{{ each.due_at ? (isPast(each.due_at) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
+              <span :class="{ late: isPast(each.due_at) }">{{ each.due_at ? (isPast(each.due_at) ? t.wasDue : t.dueBy)(formatDateTime(each.due_at)) : '' }}</span>
               <span class="soft">{{ [each.ticket, each.urgency].filter(Boolean).join(' · ') }}</span>
               <span :class="each.danger ? 'late' : 'soft'">{{ stateOf(each) }}</span>
             </li>

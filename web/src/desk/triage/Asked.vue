@@ -3,7 +3,7 @@ import { defineAsyncComponent, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
 import { caseTitle } from '../../district/title'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
 import { t } from './words'
 
@@ -24,7 +24,7 @@ function done() {
     <summary>{{ t.asked(asked.items.length, !!asked.next_cursor) }}</summary>
     <button v-for="each in asked.items" :key="each.case_id" type="button" class="line" @click="chosen = each.case_id">
       <span>{{ caseTitle(each.excerpt, each.category) }}</span>
-      <small v-if="each.due_at" class="soft">{{ t.dueIn(moment(each.due_at)) }}</small>
+      <small v-if="each.due_at" class="soft">{{ t.dueIn(formatDateTime(each.due_at)) }}</small>
     </button>
   </details>
   <Sheet :model-value="!!chosen" :title="t.askedOne" @update:model-value="chosen = ''">

@@ -5,7 +5,7 @@ import { refusals } from '../../case/centre/triageDecisions'
 import { t as ofConfidential } from '../../case/confidential/words'
 import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
 import { t } from './words'
 
@@ -23,7 +23,7 @@ const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string, as
 const placeOf = ({ address, grid }: TriageItem): string => address || named(props.names, grid)
 const dueOf = (item: TriageItem): string => {
   if (!item.due_at) return ''
-  return (isPast(item.due_at) ? t.late : t.dueIn)(since(Date.parse(item.due_at)))
+  return (isPast(item.due_at) ? t.late : t.dueIn)(formatRelative(Date.parse(item.due_at)))
 }
 
 function showCurrent() {

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { TriageItem } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { dangersLeftOut, differences, likeliestMain } from '../../steps/merging'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import MergeDoubts from './MergeDoubts.vue'
 import { t } from './words'
 
@@ -32,7 +32,7 @@ const chosen = computed(() => others.value.filter(each => ticked.value.includes(
 const leftOut = computed(() => dangersLeftOut(main.value, chosen.value))
 const merged = computed(() => chosen.value.filter(each => !leftOut.value.includes(each)))
 const noteOf = ({ grid, address, reported_at: at }: TriageItem): string =>
-  [props.nameOf(grid), address, moment(at)].filter(Boolean).join(' · ')
+  [props.nameOf(grid), address, formatDateTime(at)].filter(Boolean).join(' · ')
 </script>
 
 <template>

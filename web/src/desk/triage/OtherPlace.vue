@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseView, PlaceView } from '../../api/types'
@@ -17,7 +17,7 @@ import { t } from '../../place/words'
 const props = defineProps<{ view: CaseView; text: string }>()
 const emit = defineEmits<{ done: [] }>()
 
-const sending = attempt()
+const sending = useAction()
 // The address of a case with a building names that building, and would hide what the text says.
 const named = useNamedPlaces(() => ({
   text: props.text,
@@ -46,5 +46,5 @@ const move = (place: PlaceView) =>
 
 <template>
   <NamedPlaces v-if="offered.length" :among="offered" @chosen="move" />
-  <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
 </template>

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { allows } from '../../api/steps'
 import type { TriageItem, TriagePage } from '../../api/types'
-import { since, moment } from '../../time/format'
+import { formatRelative, formatDateTime } from '../../time/format'
 import { named, words } from '../../words/words'
 import type { CaseDetails } from './details'
 import { t } from './words'
@@ -36,7 +36,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
   <article :data-case="item.case_id">
     <header class="soft">
       <a :href="`/cases/${item.case_id}`">{{ item.number }}</a>
-      <time :datetime="item.reported_at" :title="moment(item.reported_at)">{{ t.reported }} {{ since(Date.parse(item.reported_at)) }}</time>
+      <time :datetime="item.reported_at" :title="formatDateTime(item.reported_at)">{{ t.reported }} {{ formatRelative(Date.parse(item.reported_at)) }}</time>
       <template v-if="opened">
         <span class="channel">{{ t.channels[opened.view.channel] ?? opened.view.channel }}</span>
         <span v-if="opened.view.anonymous">{{ opened.view.confidential ? t.anonymous : t.noContact }}</span>

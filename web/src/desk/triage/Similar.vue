@@ -2,7 +2,7 @@
 import type { SimilarCase } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { stateInList } from '../../steps/caseState'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import { words } from '../../words/words'
 import type { CaseDetails } from './details'
@@ -31,7 +31,7 @@ const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
           <span class="soft">{{ each.number }}</span>
           <span class="soft">
             {{ each.distance_m === null ? '' : t.away(words.metres(each.distance_m)) }}
-            <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ stateInList(opened.get(each.case_id)!.view) }}</template>
+            <template v-if="opened.get(each.case_id)">{{ formatDateTime(opened.get(each.case_id)!.view.reported_at) }} · {{ stateInList(opened.get(each.case_id)!.view) }}</template>
           </span>
         </button>
         <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <KeyCap v-if="selected < 2" of="m" /></button>

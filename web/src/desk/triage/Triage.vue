@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -21,7 +21,7 @@ import {
 import { t as ofConfidential } from '../../case/confidential/words'
 import Colleague from '../../case/queue/Colleague.vue'
 import { readNames } from '../../district/names'
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 import { categories } from '../../session/session'
 import { ActionForm } from '../../steps/lazyForm'
 import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../../steps/merging'
@@ -171,7 +171,7 @@ watch(page, found => {
     // Once the danger is dismissed, the reason holds no more.
     if (problem.code === 'danger_would_be_lost' && !left.get(id)?.danger) refusals.delete(id)
     if (left.has(id)) continue
-    notice.value = t.wasFaster(decision.number, explain(problem))
+    notice.value = t.wasFaster(decision.number, errorMessage(problem))
     refusals.delete(id)
   }
 })
@@ -312,9 +312,9 @@ useKeys([
   { keys: ['*'], name: () => t.selectAll, does: toggleAll },
   { keys: ['l'], name: () => t.chooseLead, does: ask('lead') },
   { keys: ['q'], name: () => t.filter, does: () => field.value?.focus() },
-  { keys: ['t'], name: () => t.inTable, does: () => go(tableAddress(filters.value)) },
+  { keys: ['t'], name: () => t.inTable, does: () => navigate(tableAddress(filters.value)) },
   { keys: ['escape'], name: () => t.clear, does: () => selected.clear() },
-  { keys: ['o'], name: () => t.openCase, does: () => current.value && go(`/cases/${current.value.case_id}`) },
+  { keys: ['o'], name: () => t.openCase, does: () => current.value && navigate(`/cases/${current.value.case_id}`) },
 ])
 </script>
 
@@ -356,7 +356,7 @@ useKeys([
 
       <section class="detail" :aria-label="current?.number">
         <div v-if="current" class="open" :class="{ compared: similar.length }">
-          <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.returned }}</strong> {{ explain(refusal.problem) }}</p>
+          <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.returned }}</strong> {{ errorMessage(refusal.problem) }}</p>
           <p v-if="isGone" class="notice" role="status">{{ t.gone(current.number) }}</p>
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
           <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />

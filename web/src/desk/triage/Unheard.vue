@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseSummary } from '../../api/types'
 import { t } from '../../case/voice/words'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
 import { named } from '../../words/words'
 
@@ -23,7 +23,7 @@ const placeOf = ({ address, grid }: CaseSummary): string => address || named(pag
       <li v-for="each in items" :key="each.case_id">
         <button type="button" :data-unheard="each.case_id" @click="chosen = each">
           <span>{{ each.excerpt || placeOf(each) }}</span>
-          <small>{{ since(Date.parse(each.reported_at)) }}</small>
+          <small>{{ formatRelative(Date.parse(each.reported_at)) }}</small>
         </button>
       </li>
     </ul>

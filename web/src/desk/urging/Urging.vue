@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read, readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { named, words } from '../../words/words'
 import { useQueue, type Line } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
@@ -16,7 +16,7 @@ import Urged from './Urged.vue'
 import { t } from './words'
 
 /** 催办督办: the orders that are overdue, and the cases under supervision. An inspector begins with the latter. */
-const view = ref<keyof typeof t.views>(may('dispatcher') ? 'behind' : 'supervised')
+const view = ref<keyof typeof t.views>(hasRole('dispatcher') ? 'behind' : 'supervised')
 const FILTERS = {
   behind: OVERDUE,
   offered: { state: 'offered', order: 'due' },
@@ -90,7 +90,7 @@ const queue = useQueue(() => lines.value)
 const { chosen } = queue
 queue.follow(() => view.value)
 
-const exporting = attempt()
+const exporting = useAction()
 const exportAll = () => exporting.run(async () => (await import('./exporting')).exportSupervised())
 </script>
 
@@ -101,7 +101,7 @@ const exportAll = () => exporting.run(async () => (await import('./exporting')).
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
       </select>
       <button v-if="view === 'supervised' && lines.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
-      <p v-if="exporting.fault" class="fault" role="alert">{{ exporting.fault }}</p>
+      <p v-if="exporting.error" class="fault" role="alert">{{ exporting.error }}</p>
     </template>
     <Urged v-if="chosen" :id="chosen" :key="chosen" />
   </Queue>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { take } from '../../api/command'
@@ -23,7 +23,7 @@ const view = computed(() => work.value?.view)
 const person = ref<PersonRevealed | null>(null)
 const channel = ref<RecordSatisfied['channel']>('phone')
 const step = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const steps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
 
@@ -78,7 +78,7 @@ defineExpose({ reveal, press })
         <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
         <p class="soft how">{{ t.callHow }}</p>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <template v-if="steps.has('record_satisfied') && !step">
         <fieldset class="ways">
           <legend class="soft">{{ t.channel }}</legend>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
 import { FindAnswersLimits } from '../../api/lengths'
-import { searching } from '../../api/search'
-import { fullDate } from '../../time/times'
+import { useSearch } from '../../api/search'
+import { formatFullDate } from '../../time/format'
 import { t } from './words'
 
 /** The district's answers that fit what is being typed. */
 const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [answer: string] }>()
 const PAUSE_MS = 400
-const { answer: found } = searching(
+const { answer: found } = useSearch(
   () => props.text.trim().slice(0, FindAnswersLimits.text.maxlength),
   text => api.post('/answers/search', { body: { text } }),
   PAUSE_MS,
@@ -21,7 +21,7 @@ const { answer: found } = searching(
     <h3>{{ t.answers }}</h3>
     <ul>
       <li v-for="each in found.items" :key="each.answer">
-        <p class="soft">{{ each.at ? [each.question, fullDate(each.at)].join(' · ') : t.readyText }}</p>
+        <p class="soft">{{ each.at ? [each.question, formatFullDate(each.at)].join(' · ') : t.readyText }}</p>
         <p>{{ each.answer }}</p>
         <button type="button" class="button" @click="emit('chosen', each.answer)">{{ t.useAnswer }}</button>
       </li>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { t as ofRound } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import { t } from './words'
 
@@ -27,7 +27,7 @@ const open = computed(
         :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"
         :title="each.confidential ? ofRound.confidential : each.about"
         note=""
-        :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
+        :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : formatFullDate(each.due_on)"
       />
     </ul>
   </section>

@@ -5,8 +5,8 @@ import { district } from '../../district/district'
 import { Letterhead } from '../../district/lazyLetterhead'
 import PrintOut from '../../print/PrintOut.vue'
 import { account } from '../../session/session'
-import { dateAndClock } from '../../time/times'
-import { inWords } from '../../words/words'
+import { formatFullDateTime } from '../../time/format'
+import { localized } from '../../words/words'
 import type { Taken } from './matter'
 import { t } from './words'
 
@@ -24,8 +24,8 @@ const offices = code ? read(() => url('/offices/{code}', { code }), { isPushed: 
       <table>
         <tbody>
           <tr v-if="taken.case"><th scope="row">{{ t.number }}</th><td><strong>{{ taken.case.number }}</strong></td></tr>
-          <tr><th scope="row">{{ t.takenAt }}</th><td>{{ dateAndClock(taken.at) }}</td></tr>
-          <tr v-if="offices"><th scope="row">{{ t.window }}</th><td>{{ inWords(offices.centre.name) }} {{ offices.centre.number }}</td></tr>
+          <tr><th scope="row">{{ t.takenAt }}</th><td>{{ formatFullDateTime(taken.at) }}</td></tr>
+          <tr v-if="offices"><th scope="row">{{ t.window }}</th><td>{{ localized(offices.centre.name) }} {{ offices.centre.number }}</td></tr>
           <tr><th scope="row">{{ t.kind }}</th><td>{{ t.kinds[taken.kind] }}</td></tr>
           <tr v-if="taken.where && !taken.isSecret"><th scope="row">{{ t.where }}</th><td>{{ taken.where }}</td></tr>
         </tbody>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
+import { isFinal } from '../../api/call'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
 import type { PlaceView } from '../../api/types'
 import Person from '../../care/Person.vue'
@@ -9,11 +10,10 @@ import { t as ofCalls } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { draft } from '../../forms/draft'
-import { isFinal } from '../../outbox/delivery'
 import { storedHomes } from '../../place/offlineLedger'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { categories, isOffered, may } from '../../session/session'
+import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { t as ofForms } from '../../steps/words'
 import { likelyCategories } from '../../words/likely'
@@ -36,13 +36,13 @@ import {
 import { t } from './words'
 
 /** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
-const isClerk = may('clerk')
+const isClerk = hasRole('clerk')
 const form = draft(isClerk ? 'window' : 'call', blank(), [])
 const { fields } = form
 const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
 const codes = read(() => '/sessions/code-delivery', { canWait: true })
 const holder = ref<Holder>(null)
-const sending = attempt()
+const sending = useAction()
 const questions = ref<InstanceType<typeof Questions>>()
 const faultLine = ref<HTMLElement>()
 const sendButton = ref<HTMLButtonElement>()
@@ -104,14 +104,14 @@ const known = ref('')
 function lookUp() {
   const { phone } = caller.value
   holder.value = null
-  known.value = sending.fault = ''
+  known.value = sending.error = ''
   if (!phone.trim()) return
   lookingUp = holderOf(phone).then(
     found => {
       if (phone === caller.value.phone) [holder.value, known.value] = [found, phone]
     },
     error => {
-      if (phone === caller.value.phone) sending.fault = explain(error)
+      if (phone === caller.value.phone) sending.error = errorMessage(error)
     },
   )
 }
@@ -153,8 +153,8 @@ const submit = () =>
       taken.value = null
       await lookingUp
       if (isCase.value && !fields.value.place.grid) await findNamed()
-      sending.fault = lacking()
-      if (sending.fault) return void nextTick(() => faultLine.value?.scrollIntoView({ block: 'nearest' }))
+      sending.error = lacking()
+      if (sending.error) return void nextTick(() => faultLine.value?.scrollIntoView({ block: 'nearest' }))
       const { channel } = fields.value
       taken.value = await takeMatter(fields.value, { typed: caller.value, idOf }, grid.value)
       form.clear()
@@ -248,7 +248,7 @@ const submit = () =>
         </template>
         <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
         <div><button ref="sendButton" class="button main" :disabled="sending.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
-        <p v-if="sending.fault" ref="faultLine" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" ref="faultLine" class="fault" role="alert">{{ sending.error }}</p>
       </form>
       <aside class="beside">
         <Answers :text="fields.text" @chosen="useAnswer" />

@@ -3,13 +3,14 @@ import { api } from '../../api/client'
 import type { CaseReceipt, ReportCase } from '../../api/types'
 import { uuid } from '../../lib/uuid'
 import { fieldsOf, nowhere, placeOf } from '../../place/place'
-import { goWith } from '../../place/prefill'
-import { account, may } from '../../session/session'
-import { localDay, now } from '../../time/clock'
+import { navigateWithPrefill } from '../../place/prefill'
+import { account, hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { now } from '../../time/clock'
 import { nameOf } from '../../words/words'
 
 export const blank = () => ({
-  channel: (may('clerk') ? 'counter' : 'hotline') as ReportCase['channel'],
+  channel: (hasRole('clerk') ? 'counter' : 'hotline') as ReportCase['channel'],
   household: null as string | null,
   person: null as string | null,
   kind: 'report',
@@ -87,7 +88,7 @@ export async function takeMatter(matter: Matter, who: Somebody, grid: string | n
   taken.isSecret ||= !!taken.case?.confidential
   if (matter.channel === 'counter') await api.post('/window/contacts', { key: count, body: { settled } })
   pending = null
-  if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
+  if (kind === 'errand' && !settled) navigateWithPrefill('/errands/new', { household, person, about: text })
   return taken
 }
 

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, nextTick, onScopeDispose, ref, shallowReactive, watch } from 'vue'
 import { bytesOf } from '../../storage/store'
-import type { Shot } from '../../storage/store'
+import type { MediaFile } from '../../storage/store'
 import { canRecord, prepareSound, useMicrophone } from './recording'
 import { t } from './words'
 
 /** Speaking instead of typing: hold the button, or tap it to begin and again to finish. */
-const sounds = defineModel<Shot[]>({ required: true })
+const sounds = defineModel<MediaFile[]>({ required: true })
 
 const MOST = 3
 const TAP_MS = 600
 const isPossible = canRecord()
 const whole = ref<HTMLElement>()
-const add = (shot: Shot) => (sounds.value = [...sounds.value, shot])
+const add = (shot: MediaFile) => (sounds.value = [...sounds.value, shot])
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
 const { state, leftS, fault, start, stop } = useMicrophone(add)
 

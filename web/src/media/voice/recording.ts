@@ -1,7 +1,7 @@
 import { onScopeDispose, ref, watch, type Ref } from 'vue'
 import { uuid } from '../../lib/uuid'
-import { type Shot } from '../../storage/store'
-import { unready } from '../photo'
+import { type MediaFile } from '../../storage/store'
+import { filesInProgress } from '../photo'
 import { t } from './words'
 
 const LONGEST_S = 60
@@ -16,7 +16,7 @@ const PATIENCE_MS = 3000
 /** A browser records only over TLS, or on the machine itself. */
 export const canRecord = (): boolean => !!navigator.mediaDevices?.getUserMedia && 'MediaRecorder' in window
 
-const shotOf = async (sound: Blob): Promise<Shot> => ({
+const shotOf = async (sound: Blob): Promise<MediaFile> => ({
   key: uuid(),
   // Some browsers call any WebM or 3GP a video, which would be sent only after its report.
   type: sound.type.replace(/^video/, 'audio') || 'audio/mp4',
@@ -26,15 +26,15 @@ const shotOf = async (sound: Blob): Promise<Shot> => ({
 })
 
 /** Make a sound file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
-export async function prepareSound(file: File): Promise<Shot | string> {
-  unready.value++
+export async function prepareSound(file: File): Promise<MediaFile | string> {
+  filesInProgress.value++
   try {
     const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer()))
     if (!TAKEN.test(head)) return t.noSound(file.name)
     if (file.size > LARGEST_FILE || (await secondsOf(file)) > LONGEST_FILE_S) return t.tooLong(file.name)
     return await shotOf(file)
   } finally {
-    unready.value--
+    filesInProgress.value--
   }
 }
 
@@ -59,7 +59,7 @@ export interface Microphone {
 }
 
 /** Record up to a minute at a time. The microphone is open only meanwhile, and the form is not sent meanwhile. */
-export function useMicrophone(onRecorded: (shot: Shot) => void): Microphone {
+export function useMicrophone(onRecorded: (shot: MediaFile) => void): Microphone {
   const state: Microphone['state'] = ref('idle')
   const [leftS, fault] = [ref(LONGEST_S), ref('')]
   let recorder: MediaRecorder | undefined
@@ -91,7 +91,7 @@ export function useMicrophone(onRecorded: (shot: Shot) => void): Microphone {
     const ticking = setInterval(() => {
       leftS.value = Math.max(0, Math.ceil(LONGEST_S - (performance.now() - began) / 1000))
     }, 200)
-    unready.value++
+    filesInProgress.value++
     try {
       await new Promise(resolve => (running.onstop = resolve))
       const sound = new Blob(pieces, { type: pieces[0]?.type ?? '' })
@@ -99,7 +99,7 @@ export function useMicrophone(onRecorded: (shot: Shot) => void): Microphone {
       else onRecorded(await shotOf(sound))
     } finally {
       clearInterval(ticking)
-      unready.value--
+      filesInProgress.value--
     }
   }
 

@@ -5,9 +5,9 @@ import Person from '../../care/Person.vue'
 import { t as ofRound } from '../../care/round/words'
 import { t } from '../../care/words'
 import { draft } from '../../forms/draft'
-import { keep } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
 import { readHomes } from '../../place/offlineLedger'
-import { go } from '../../router/router'
+import { navigate } from '../../router/router'
 import Frame from '../Frame.vue'
 
 /** 守望结对: somebody, two neighbours, the days and the hour. */
@@ -30,8 +30,8 @@ async function agree() {
     neighbours,
     ...(kin.trim() && { kin_phone: kin }),
   }
-  await keep({ kind: 'watch', path: '/watches', title: t.agree, body, draft: form })
-  go('/today')
+  await enqueue({ kind: 'watch', path: '/watches', title: t.agree, body, draft: form })
+  navigate('/today')
 }
 </script>
 

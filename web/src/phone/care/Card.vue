@@ -5,11 +5,11 @@ import { url } from '../../api/routes'
 import { t } from '../../care/words'
 import Offices from '../../district/offices/Offices.vue'
 import { chooseNeighbourhood, neighbourhood } from '../../place/chosen'
-import { goWith } from '../../place/prefill'
+import { navigateWithPrefill } from '../../place/prefill'
 import { id } from '../../router/router'
 import { account } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
-import { inWords, words } from '../../words/words'
+import { localized, words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
 
@@ -20,14 +20,14 @@ const card = reading.answer
 // Whoever is on no register most likely lives at the first doorway that they scan.
 watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.building))
 sessionStorage.doorway = location.pathname
-const reportAt = (scanned: { grid: string; address: string }) => goWith('/report', { ...scanned, scanned })
+const reportAt = (scanned: { grid: string; address: string }) => navigateWithPrefill('/report', { ...scanned, scanned })
 </script>
 
 <template>
   <Frame>
     <Listing :reading="reading" :empty="false" nothing="">
       <div v-if="card" class="stack">
-        <h1>{{ inWords(card.doorway) }}</h1>
+        <h1>{{ localized(card.doorway) }}</h1>
         <Announced :place="card.building" />
         <button type="button" class="button main" @click="reportAt({ grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
         <a class="button" :href="account ? '/records' : '/follow'">{{ account ? t.ownReports : words.byLookupCode }}</a>

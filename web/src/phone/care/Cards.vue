@@ -4,11 +4,11 @@ import { read } from '../../api/answers'
 import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { isAddress } from '../../place/address'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import SearchField from '../../ui/SearchField.vue'
-import { inWords, words } from '../../words/words'
+import { localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
 
 /** 服务卡, to be printed and cut out. */
@@ -16,14 +16,14 @@ const reading = read(() => '/round/cards')
 const wanted = ref('')
 const cards = computed(() =>
   (reading.answer.value?.items ?? []).filter(
-    ({ doorway }) => !wanted.value || isAddress(inWords(doorway), wanted.value),
+    ({ doorway }) => !wanted.value || isAddress(localized(doorway), wanted.value),
   ),
 )
 const print = () => window.print()
 </script>
 
 <template>
-  <Frame :back="may('grid_worker') ? '/today' : '/desk/window'">
+  <Frame :back="hasRole('grid_worker') ? '/today' : '/desk/window'">
     <header class="stack unprinted">
       <h1>{{ t.cards }}</h1>
       <p class="soft">{{ t.cardsHow }}</p>
@@ -33,7 +33,7 @@ const print = () => window.print()
     <Listing :reading="reading" :empty="!cards.length" :nothing="wanted ? words.nothingFound : t.noCards">
       <ul>
         <li v-for="each in cards" :key="each.code" class="card">
-          <a class="label" :href="`/card/${each.code}`">{{ inWords(each.doorway) }}</a>
+          <a class="label" :href="`/card/${each.code}`">{{ localized(each.doorway) }}</a>
           <QrCode :to="`/card/${each.code}`" />
           <p>{{ t.scan }}</p>
           <Letterhead on-paper />

@@ -5,8 +5,8 @@ import type { Listing as Entry, Point } from '../../api/types'
 import { described } from '../../care/listings'
 import { t } from '../../care/words'
 import OnMap from '../../map/OnMap.vue'
-import { offset, wayTo, whereAmI } from '../../place/geolocation'
-import { goWith } from '../../place/prefill'
+import { offset, wayTo, currentPosition } from '../../place/geolocation'
+import { navigateWithPrefill } from '../../place/prefill'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
@@ -15,7 +15,7 @@ const HOUSEHOLD_SERVICES = '1106'
 const reading = read(() => '/directory')
 const kind = ref('shop')
 const here = ref<Point | null>(null)
-void whereAmI({ roughly: true }).then(found => (here.value = found))
+void currentPosition({ roughly: true }).then(found => (here.value = found))
 
 const kinds = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
 const kindOf = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
@@ -47,7 +47,7 @@ const shown = computed(() =>
             </div>
             <div v-if="each.provider" class="wrap">
               <a class="button" :href="`tel:${each.provider.phone}`">{{ each.provider.phone }}</a>
-              <button type="button" class="button plain" @click="goWith('/report', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
+              <button type="button" class="button plain" @click="navigateWithPrefill('/report', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
             </div>
           </li>
         </ul>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { OfferTaskLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
@@ -8,14 +8,14 @@ import type { HelpView, TeamView } from '../../api/types'
 import { nameOfDweller } from '../../care/dwellers'
 import End from '../../care/round/End.vue'
 import { t } from '../../care/words'
-import { may } from '../../session/session'
-import { dayOf } from '../../time/format'
-import { inWords } from '../../words/words'
+import { hasRole } from '../../session/session'
+import { formatFullDate } from '../../time/format'
+import { localized } from '../../words/words'
 
 /** A request or a task with its next step. Staff sign up the `person` who has asked them to. */
 const { shown, person } = defineProps<{ shown: HelpView; teams: TeamView[]; person: string | null }>()
 const emit = defineEmits<{ changed: [] }>()
-const isCarer = may('grid_worker') || may('clerk')
+const isCarer = hasRole('grid_worker') || hasRole('clerk')
 const offer = ref({ team_id: '', task: '' })
 const hours = ref<Record<string, number | ''>>({})
 const isIn = computed(() => (isCarer ? shown.volunteers.some(each => each.person_id === person) : shown.joined))
@@ -25,7 +25,7 @@ const unaccepted = computed(() =>
     .map(nameOfDweller)
     .join(' / '),
 )
-const sending = attempt()
+const sending = useAction()
 const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
   sending.run(() => take<T>(path, body).then(() => emit('changed')))
 const given = computed(() =>
@@ -39,7 +39,7 @@ const given = computed(() =>
   <li class="card">
     <div>
       <p class="label">{{ shown.about }}</p>
-      <p class="soft">{{ [t.taskStates[shown.state], dayOf(shown.on), inWords(shown.address)].filter(Boolean).join(' · ') }}</p>
+      <p class="soft">{{ [t.taskStates[shown.state], formatFullDate(shown.on), localized(shown.address)].filter(Boolean).join(' · ') }}</p>
       <p v-if="shown.joined && !shown.address" role="status">{{ t.addressLater }}</p>
       <p v-if="unaccepted && shown.state === 'offered'" class="soft">{{ t.unaccepted(unaccepted) }}</p>
     </div>
@@ -56,7 +56,7 @@ const given = computed(() =>
         <button class="button" :disabled="!given.length">{{ t.save }}</button>
       </form>
     </details>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <End v-if="isCarer && ['open', 'offered'].includes(shown.state)" :id="shown.commitment_id" :title="shown.about" />
   </li>
 </template>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
 import type { MemberView, TeamView } from '../../api/types'
 import { nameOfDweller } from '../../care/dwellers'
 import { t } from '../../care/words'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 
 /** A team. Its leader and clerks accept members; staff sign up the `person` who has asked them to. */
 const { team, person } = defineProps<{ team: TeamView; person: string | null }>()
 const emit = defineEmits<{ changed: [] }>()
-const isCarer = may('grid_worker') || may('clerk')
+const isCarer = hasRole('grid_worker') || hasRole('clerk')
 const waiting = computed(() => team.roster?.filter(each => !each.accepted) ?? [])
 const accepted = computed(() => team.roster?.filter(each => each.accepted) ?? [])
 const leader = computed(() =>
@@ -19,9 +19,9 @@ const leader = computed(() =>
     ? t.youLead
     : team.leader
       ? t.ledBy(nameOfDweller(team.leader))
-      : (team.joined || may('clerk')) && t.noLeader,
+      : (team.joined || hasRole('clerk')) && t.noLeader,
 )
-const sending = attempt()
+const sending = useAction()
 
 const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
   sending.run(() => take<T>(path, body).then(() => emit('changed')))
@@ -55,12 +55,12 @@ const remove = (member: MemberView) =>
         <p class="name">{{ nameOfDweller(each.person) }}</p>
         <p v-if="each.person.person_id === team.leader?.person_id" class="soft">{{ t.leader }}</p>
         <template v-else>
-          <button v-if="may('clerk')" type="button" class="button plain" @click="step(url('/volunteers/teams/{team_id}/leader', team), { person_id: each.person.person_id })">{{ t.makeLeader }}</button>
+          <button v-if="hasRole('clerk')" type="button" class="button plain" @click="step(url('/volunteers/teams/{team_id}/leader', team), { person_id: each.person.person_id })">{{ t.makeLeader }}</button>
           <button type="button" class="button plain" @click="remove(each)">{{ t.remove }}</button>
         </template>
       </div>
     </details>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </li>
 </template>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
@@ -8,15 +8,15 @@ import type { Body, Target } from '../../api/routes'
 import Person from '../../care/Person.vue'
 import { t } from '../../care/words'
 import { draft } from '../../forms/draft'
-import { account, may } from '../../session/session'
-import { localDay } from '../../time/clock'
+import { account, hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Task from './Task.vue'
 import Team from './Team.vue'
 
 /** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
-const isCarer = may('grid_worker') || may('clerk')
+const isCarer = hasRole('grid_worker') || hasRole('clerk')
 const reading = read(() => '/volunteers')
 const found = reading.answer
 const form = draft('help', { about: '', on: localDay(1) }, [])
@@ -25,7 +25,7 @@ const household = ref<string | null>(null)
 const person = ref<string | null>(null)
 const name = ref('')
 const told = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, receipt: string, then: () => void) =>
   sending.run(async () => {
@@ -49,7 +49,7 @@ const ask = () =>
     <div class="stack">
       <h1>{{ t.volunteers }}</h1>
       <Person v-if="isCarer" v-model="person" v-model:household="household" :label="t.forWhom" />
-      <details v-if="!may('clerk') || household" class="fold">
+      <details v-if="!hasRole('clerk') || household" class="fold">
         <summary>{{ t.ask }}</summary>
         <form class="card" @submit.prevent="ask">
           <label class="field">{{ t.askWhat }}<textarea v-model="wish.about" class="input" v-bind="AskForHelpLimits.about" required /><span class="soft">{{ t.askHow }}</span></label>
@@ -57,7 +57,7 @@ const ask = () =>
           <button class="button main">{{ t.save }}</button>
         </form>
       </details>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p v-else-if="told" role="status">{{ told }}</p>
       <h2>{{ t.tasks }}</h2>
       <Listing :reading="reading" :empty="!found?.tasks.length" :nothing="t.noTasks">
@@ -67,12 +67,12 @@ const ask = () =>
         <h2>{{ t.teams }}</h2>
         <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
       </template>
-      <form v-if="may('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, t.founded, () => (name = ''))">
+      <form v-if="hasRole('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, t.founded, () => (name = ''))">
         <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="t.newTeam" :placeholder="t.newTeam">
         <button class="button">{{ t.found }}</button>
       </form>
-      <a v-if="!isCarer || (may('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
-      <a v-if="may('resident')" class="button" href="/party">{{ t.party }}</a>
+      <a v-if="!isCarer || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
+      <a v-if="hasRole('resident')" class="button" href="/party">{{ t.party }}</a>
     </div>
   </Frame>
 </template>

@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import Answer from '../../decisions/courtyard/Answer.vue'
 import Summary from '../../decisions/courtyard/Summary.vue'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 
 const Door = defineAsyncComponent(() => import('../../decisions/courtyard/Door.vue'))
@@ -19,8 +19,8 @@ const consultation = found.answer
   <Listing :reading="found" :empty="false" nothing="">
     <Summary v-if="consultation" :matter="consultation">
       <template v-if="consultation.state === 'open'">
-        <Answer v-if="may('resident')" :consultation="consultation" @answered="found.refresh" />
-        <Door v-else-if="['grid_worker', 'clerk', 'committee'].some(may)" :consultation="consultation" @entered="found.refresh" />
+        <Answer v-if="hasRole('resident')" :consultation="consultation" @answered="found.refresh" />
+        <Door v-else-if="['grid_worker', 'clerk', 'committee'].some(hasRole)" :consultation="consultation" @entered="found.refresh" />
       </template>
     </Summary>
   </Listing>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api, download } from '../../api/client'
 import type { OwnData } from '../../api/types'
-import { dayOf, moment } from '../../time/format'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import { inChinese, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Requests from './Requests.vue'
@@ -11,7 +11,7 @@ import { t } from './words'
 
 /** What the system knows of me, and who has looked at it. It is never stored on the phone, which others may use. */
 const data = ref<OwnData>()
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 const state = ref<'' | 'saving' | 'saved'>('')
 
 const UNKNOWN_BIRTHDAY = '0001-01-01'
@@ -20,7 +20,7 @@ const known = computed(() =>
   FIELDS.flatMap(field => {
     const value = data.value?.record.person?.[field]
     return value && value !== UNKNOWN_BIRTHDAY
-      ? [{ field, value: field === 'birthday' || field === 'died_on' ? dayOf(value) : value }]
+      ? [{ field, value: field === 'birthday' || field === 'died_on' ? formatFullDate(value) : value }]
       : []
   }),
 )
@@ -32,7 +32,7 @@ const places = computed(() =>
 const answers = computed(() => data.value?.statements.filter(({ kind }) => kind.endsWith('answer')) ?? [])
 
 const period = ({ since, until }: { since: string; until: string | null }) =>
-  until ? t.between(dayOf(since), dayOf(until)) : t.since(dayOf(since))
+  until ? t.between(formatFullDate(since), formatFullDate(until)) : t.since(formatFullDate(since))
 const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 const read = () => sending.run(async () => (data.value = await api.get('/me/data')))
@@ -53,9 +53,9 @@ void read()
 <template>
   <Frame back="/me">
     <h1>{{ words.ownData }}</h1>
-    <p v-if="!data && !sending.fault" class="soft" role="status">{{ words.loading }}</p>
-    <div v-if="sending.fault" class="refused" role="alert">
-      <p>{{ sending.fault }}</p>
+    <p v-if="!data && !sending.error" class="soft" role="status">{{ words.loading }}</p>
+    <div v-if="sending.error" class="refused" role="alert">
+      <p>{{ sending.error }}</p>
       <button v-if="!data" type="button" class="button" @click="read">{{ words.tryAgain }}</button>
     </div>
     <template v-if="data">
@@ -66,7 +66,7 @@ void read()
         <ul v-if="data.record.seen_by?.length">
           <li v-for="each in data.record.seen_by" :key="each.at">
             <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>
-            <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
+            <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
           </li>
         </ul>
         <p v-else class="nothing">{{ t.unseen }}</p>
@@ -88,7 +88,7 @@ void read()
         <h2>{{ t.fields.home_notes }}</h2>
         <p class="soft">{{ t.notesHow }}</p>
         <ul>
-          <li v-for="(each, at) in data.record.notes" :key="at"><p>{{ each.text }}</p><p class="soft">{{ moment(each.at) }}</p></li>
+          <li v-for="(each, at) in data.record.notes" :key="at"><p>{{ each.text }}</p><p class="soft">{{ formatDateTime(each.at) }}</p></li>
         </ul>
       </section>
       <Requests :requests="data.record.requests ?? []" @asked="read" />
@@ -103,7 +103,7 @@ void read()
       <section v-if="answers.length">
         <h2>{{ t.answers }}</h2>
         <ul>
-          <li v-for="each in answers" :key="each.about + each.at"><a :href="`/courtyard/${each.about}`">{{ each.title }}</a><p>{{ each.text }}</p><p class="soft">{{ moment(each.at) }}<template v-if="each.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
+          <li v-for="each in answers" :key="each.about + each.at"><a :href="`/courtyard/${each.about}`">{{ each.title }}</a><p>{{ each.text }}</p><p class="soft">{{ formatDateTime(each.at) }}<template v-if="each.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
         </ul>
       </section>
       <section>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { AskAboutOwnDataLimits } from '../../api/lengths'
 import type { DataRequestView, DataWish } from '../../api/types'
 import { uuid } from '../../lib/uuid'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 /** What I have asked about my data, and what became of it. I can ask for a correction, or for the deletion. */
@@ -14,7 +14,7 @@ const emit = defineEmits<{ asked: [] }>()
 
 const kind = ref<DataWish>()
 const text = ref('')
-const sending = attempt()
+const sending = useAction()
 let key = ''
 
 const waits = (wish: DataWish) =>
@@ -23,7 +23,7 @@ const offered = computed(() => (['correction', 'deletion'] as const).filter(wish
 
 function begin(wish?: DataWish) {
   kind.value = wish
-  text.value = sending.fault = ''
+  text.value = sending.error = ''
   key = uuid()
 }
 
@@ -44,7 +44,7 @@ async function ask() {
         <p><b>{{ t.kinds[each.kind] }}</b> <span class="state" :class="each.state">{{ t.states[each.state] }}</span></p>
         <p v-if="each.text">{{ each.text }}</p>
         <p v-if="each.answer" class="answer">{{ t.answer(each.answer) }}</p>
-        <p class="soft">{{ moment(each.asked_at) }}</p>
+        <p class="soft">{{ formatDateTime(each.asked_at) }}</p>
       </li>
     </ul>
     <form v-if="kind" @submit.prevent="ask">
@@ -56,7 +56,7 @@ async function ask() {
         <label for="asked">{{ kind === 'correction' ? t.whatIsWrong : t.remark }}</label>
         <textarea id="asked" v-model="text" class="input" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="kind === 'correction'" />
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.send[kind] }}</button>
       <button type="button" class="button plain" @click="begin()">{{ t.cancel }}</button>
     </form>

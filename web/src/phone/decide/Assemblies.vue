@@ -2,8 +2,8 @@
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { t } from '../../decisions/assembly/words'
-import { account, may } from '../../session/session'
-import { moment } from '../../time/format'
+import { account, hasRole } from '../../session/session'
+import { formatDateTime } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import AssemblyObjection from './AssemblyObjection.vue'
 
@@ -16,8 +16,8 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
     <h2>{{ t.kind }}</h2>
     <ul>
       <template v-for="each in assemblies.items" :key="each.assembly_id">
-        <LinkCard :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${moment(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
-        <li v-if="each.state === 'published' && may('resident')"><AssemblyObjection :assembly-id="each.assembly_id" /></li>
+        <LinkCard :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${formatDateTime(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
+        <li v-if="each.state === 'published' && hasRole('resident')"><AssemblyObjection :assembly-id="each.assembly_id" /></li>
       </template>
     </ul>
   </section>

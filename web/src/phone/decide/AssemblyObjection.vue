@@ -27,7 +27,7 @@ async function submit() {
     <form @submit.prevent="submit">
       <label :for="assemblyId">{{ ofAssemblies.objectHow }}</label>
       <textarea :id="assemblyId" v-model="fields.text" class="input" :readonly="sending.busy" required />
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
     </form>
   </details>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import Turnout from '../../decisions/result/Turnout.vue'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
-import { moment, since } from '../../time/format'
+import { formatDateTime, formatRelative } from '../../time/format'
 import { cast, NotKept, type StoredBallot } from './ballots'
 
 /** One question: read and choose, look at it once more, cast it. */
@@ -15,24 +15,24 @@ const emit = defineEmits<{ cast: [kept: StoredBallot]; refused: [] }>()
 
 const chosen = ref<string[]>([])
 const isSure = ref(false)
-const sending = attempt()
+const sending = useAction()
 const heading = ref<HTMLElement>()
 const nameOf = (option: string): string =>
   props.vote.candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
 const options = computed(() => props.vote.options.map(option => ({ option, name: nameOf(option) })))
 
 function choose(option: string) {
-  sending.fault = ''
+  sending.error = ''
   if (props.vote.seats === 1) chosen.value = [option]
   else if (chosen.value.includes(option)) chosen.value = chosen.value.filter(each => each !== option)
   else chosen.value.push(option)
 }
 
 function turn(confirming: boolean) {
-  sending.fault = ''
-  if (confirming && !chosen.value.length) sending.fault = t.chooseOne
-  else if (chosen.value.length > props.vote.seats) sending.fault = t.tooMany(props.vote.seats)
-  if (sending.fault) return
+  sending.error = ''
+  if (confirming && !chosen.value.length) sending.error = t.chooseOne
+  else if (chosen.value.length > props.vote.seats) sending.error = t.tooMany(props.vote.seats)
+  if (sending.error) return
   isSure.value = confirming
   scrollTo(0, 0)
   void nextTick(() => heading.value?.focus())
@@ -46,8 +46,8 @@ async function send() {
     error => {
       const { co_owner: other } = props.entitlement
       const isSettled = other && error instanceof Problem && error.code === 'participated'
-      if (error instanceof NotKept) sending.fault = t.notKept
-      else if (isSettled) sending.fault = t.refusedBy[other]
+      if (error instanceof NotKept) sending.error = t.notKept
+      else if (isSettled) sending.error = t.refusedBy[other]
       emit('refused')
     },
   )
@@ -62,7 +62,7 @@ async function send() {
       <strong v-for="option in chosen" :key="option">{{ nameOf(option) }}</strong>
     </div>
     <p v-if="!entitlement.co_owner">{{ t.final }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ t.cast }}</button>
     <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ t.chooseAgain }}</button>
   </section>
@@ -72,19 +72,19 @@ async function send() {
     <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     <dl>
       <div><dt>{{ t.who }}</dt><dd>{{ t.electors[vote.roll_kind] }}</dd></div>
-      <div v-if="vote.closes_at"><dt>{{ t.untilWhen }}</dt><dd>{{ moment(vote.closes_at) }} <strong class="left">{{ since(Date.parse(vote.closes_at)) }}</strong></dd></div>
+      <div v-if="vote.closes_at"><dt>{{ t.untilWhen }}</dt><dd>{{ formatDateTime(vote.closes_at) }} <strong class="left">{{ formatRelative(Date.parse(vote.closes_at)) }}</strong></dd></div>
       <div><dt>{{ t.modes[vote.mode] }}</dt><dd>{{ t.protects[vote.mode] }}<span>{{ t.doesNot[vote.mode] }}</span></dd></div>
     </dl>
     <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
-    <fieldset :aria-describedby="sending.fault ? 'fault' : undefined">
+    <fieldset :aria-describedby="sending.error ? 'fault' : undefined">
       <legend>{{ t.choice }}<small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small></legend>
       <label v-for="{ option, name } in options" :key="option">
         <input :checked="chosen.includes(option)" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
         <span>{{ name }}</span>
       </label>
     </fieldset>
-    <p v-if="sending.fault" id="fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" id="fault" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main">{{ t.goOn }}</button>
     <Turnout class="soft" :vote="vote" />
   </form>

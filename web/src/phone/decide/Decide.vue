@@ -7,8 +7,8 @@ import { t as courtyard } from '../../decisions/courtyard/words'
 import { t as meetings } from '../../decisions/topics/words'
 import { t } from '../../decisions/vote/words'
 import { entries } from '../../outbox/outbox'
-import { account, may } from '../../session/session'
-import { moment, since } from '../../time/format'
+import { account, hasRole } from '../../session/session'
+import { formatDateTime, formatRelative } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { words } from '../../words/words'
@@ -37,8 +37,10 @@ watch(
 )
 
 const timeOf = (vote: VoteSummary): string => {
-  if (vote.state === 'noticed' && vote.opens_at) return t.opens(moment(vote.opens_at))
-  return isOpen(vote) && vote.closes_at ? t.until(moment(vote.closes_at), since(Date.parse(vote.closes_at))) : ''
+  if (vote.state === 'noticed' && vote.opens_at) return t.opens(formatDateTime(vote.opens_at))
+  return isOpen(vote) && vote.closes_at
+    ? t.until(formatDateTime(vote.closes_at), formatRelative(Date.parse(vote.closes_at)))
+    : ''
 }
 const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>
   state === 'admitted' && needsOne && !hearing ? meetings.hearingNext : meetings.topicStates[state]
@@ -71,7 +73,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
             :key="each.hearing_id"
             :href="`/hearings/${each.hearing_id}`"
             :title="each.title"
-            :note="each.held_at ? moment(each.opened_at ?? each.held_at) : ''"
+            :note="each.held_at ? formatDateTime(each.opened_at ?? each.held_at) : ''"
             :state="meetings.hearingStates[each.state]"
             :waits="each.state === 'registration'"
           />
@@ -93,7 +95,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
       </section>
     </Listing>
     <Assemblies />
-    <a v-if="may('resident')" class="button" href="/topics/new">{{ meetings.propose }}</a>
+    <a v-if="hasRole('resident')" class="button" href="/topics/new">{{ meetings.propose }}</a>
   </Frame>
 </template>
 

@@ -25,7 +25,7 @@ const retract = (giver: string) =>
       <p><strong>{{ t.mandate(giver_name, holder_name) }}</strong></p>
       <button type="button" class="button" :disabled="sending.busy" @click="retract(giver)">{{ t.retractMandate }}</button>
     </template>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>

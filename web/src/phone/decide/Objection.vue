@@ -7,7 +7,7 @@ import type { VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
 import { draft } from '../../forms/draft'
 import { useSteps } from '../../forms/steps'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
 const props = defineProps<{ vote: VoteView }>()
@@ -34,7 +34,7 @@ async function submit() {
     <h2>{{ t.objections }}</h2>
     <div v-for="each in own" :key="each.objection_id">
       <p class="text">{{ each.text }}</p>
-      <p v-if="each.upheld === null" class="soft">{{ each.due_at ? t.answerBy(moment(each.due_at)) : t.unanswered }}</p>
+      <p v-if="each.upheld === null" class="soft">{{ each.due_at ? t.answerBy(formatDateTime(each.due_at)) : t.unanswered }}</p>
       <p v-else class="answer"><strong>{{ each.upheld ? t.upheld : t.dismissed }}</strong> {{ each.reason }}</p>
     </div>
     <details v-if="mayObject">
@@ -42,7 +42,7 @@ async function submit() {
       <form @submit.prevent="submit">
         <label for="objection">{{ t.objectHow[about] }}</label>
         <textarea id="objection" v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="ObjectToVoteLimits.text" />
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
       </form>
     </details>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import type { Answer } from '../../decisions/vote/check'
 import { t } from '../../decisions/vote/words'
 import type { StoredBallot } from './ballots'
@@ -11,7 +11,7 @@ defineEmits<{ agree: [] }>()
 /** Whoever has agreed with a co-owner has no ballot of their own to look for. */
 const isCheckable = computed(() => props.published && props.kept.state !== 'agreed')
 const answer = ref<Answer | null>(null)
-const checking = attempt()
+const checking = useAction()
 
 const check = () =>
   checking.run(

@@ -10,11 +10,11 @@ import { countOf } from '../../decisions/result/wording'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
 import { id } from '../../router/router'
-import { account, may, renewing } from '../../session/session'
+import { account, hasRole, renewing } from '../../session/session'
 import Unconfirmed from '../../signin/window/Unconfirmed.vue'
 import WindowLimits from '../../signin/window/WindowLimits.vue'
 import { isPast } from '../../time/clock'
-import { dayOf, moment } from '../../time/format'
+import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Ballot from './Ballot.vue'
@@ -100,8 +100,8 @@ onScopeDispose(() => clearInterval(timer))
           <header>
             <p class="state">{{ t.states[vote.state] ?? vote.state }}</p>
             <h1>{{ vote.title }}</h1>
-            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(moment(vote.opens_at)) }}</p>
-            <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
+            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(formatDateTime(vote.opens_at)) }}</p>
+            <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
           </header>
           <WindowLimits v-if="account?.by_window_code" class="card" />
           <Unconfirmed v-if="isPaperOnly && (unused || contradictable) && (isOpen || vote.state === 'noticed')" in-vote />
@@ -127,10 +127,10 @@ onScopeDispose(() => clearInterval(timer))
             <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
             <p>{{ mine.answer.value.items.length ? t.used : vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
           </section>
-          <section v-else-if="vote.state === 'roll_published' && may('resident') && !account?.by_window_code && mine.answer.value" class="card">
+          <section v-else-if="vote.state === 'roll_published' && hasRole('resident') && !account?.by_window_code && mine.answer.value" class="card">
             <h2>{{ mine.answer.value.items.length ? t.onRoll : t.notOnRoll }}</h2>
             <p v-if="!mine.answer.value.items.length">{{ vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
-            <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">{{ t.objectUntil(moment(vote.roll_objections_until)) }}</p>
+            <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">{{ t.objectUntil(formatDateTime(vote.roll_objections_until)) }}</p>
           </section>
           <section v-for="each in mine.answer.value?.items.filter(({ read_as }) => read_as)" :key="each.entitlement_id" class="card">
             <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>
@@ -142,7 +142,7 @@ onScopeDispose(() => clearInterval(timer))
           <Concerns :vote="vote" />
           <Turnout :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
-          <Objection v-if="may('resident')" :vote="vote" />
+          <Objection v-if="hasRole('resident')" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>
         </template>
         <Mandates v-if="showsMandates" :vote="vote" :own="ownMandates" @changed="mine.refresh" />

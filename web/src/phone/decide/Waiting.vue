@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import type { VoteSummary } from '../../api/types'
 import { t } from '../../decisions/vote/words'
-import { moment, since } from '../../time/format'
+import { formatDateTime, formatRelative } from '../../time/format'
 import { votesOfMine } from './open'
 
 /** On the first page: what one can vote on now. */
 const { waiting } = votesOfMine()
-const until = ({ closes_at: end }: VoteSummary): string => (end ? t.until(moment(end), since(Date.parse(end))) : '')
+const until = ({ closes_at: end }: VoteSummary): string =>
+  end ? t.until(formatDateTime(end), formatRelative(Date.parse(end))) : ''
 </script>
 
 <template>

@@ -1,12 +1,11 @@
-import { callerId } from '../../api/call'
+import { callerId, isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { EntitlementView, Standing, VoteView } from '../../api/types'
 import { hex, leafHash } from '../../decisions/recount/hashes'
 import { uuid } from '../../lib/uuid'
-import { isFinal } from '../../outbox/delivery'
 import { claim } from '../../storage/database'
-import { fact, factsOf, learn } from '../../storage/store'
+import { loadLocal, localKeys, saveLocal } from '../../storage/store'
 
 /** What is stored of a ballot and later published; an open one also names the entitlement and its area. */
 type Leaf = { ballot_id: string; choice: string[]; nonce: string; entitlement_id?: string; area_hundredths_m2?: number }
@@ -30,8 +29,8 @@ const nameOf = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'
 
 /** Return what this device keeps of the caller's ballots, of one vote or of all. */
 export async function keptBallots(vote = ''): Promise<StoredBallot[]> {
-  const names = await factsOf(`ballot ${callerId()} ${vote}`)
-  const found = await Promise.all(names.map(name => fact<StoredBallot>(name)))
+  const names = await localKeys(`ballot ${callerId()} ${vote}`)
+  const found = await Promise.all(names.map(name => loadLocal<StoredBallot>(name)))
   return found.filter(each => !!each)
 }
 
@@ -93,16 +92,16 @@ async function send(kept: StoredBallot, isNew: boolean, isSecond: boolean): Prom
     if (!isFinal(error) || (!isNew && ['proof_needed', 'phone_unconfirmed'].includes(error.code))) throw error
     // It may have arrived before, without an answer.
     if (!isNew || (error.code === 'participated' && !isSecond)) return settle(kept, 'unsure')
-    await learn(nameOf(kept), undefined)
+    await saveLocal(nameOf(kept), undefined)
     throw error
   }
 }
 
 async function settle(kept: StoredBallot, state: StoredBallot['state']): Promise<StoredBallot> {
   // Another tab may know more.
-  const known = state === 'unsure' && (await fact<StoredBallot>(nameOf(kept)))
+  const known = state === 'unsure' && (await loadLocal<StoredBallot>(nameOf(kept)))
   if (known && known.state !== 'sending') return known
   const settled = { ...kept, state, leaf: null }
-  await learn(nameOf(kept), settled)
+  await saveLocal(nameOf(kept), settled)
   return settled
 }

@@ -3,7 +3,7 @@ import { readList, type List } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Entitlements, VotePage, VoteSummary } from '../../api/types'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { keptBallots, sendKept } from './ballots'
 
 export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].includes(state)
@@ -11,7 +11,7 @@ export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].
 /** The votes of one's own community and of the rolls that one is on, and those in which somebody can still cast a ballot. */
 export function votesOfMine(): { votes: List<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
   const community = account.value?.community
-  const votes = readList(may('resident') ? '/me/votes' : url('/votes', { community }))
+  const votes = readList(hasRole('resident') ? '/me/votes' : url('/votes', { community }))
   const entitled = shallowRef(new Set<string>())
   void sendKept()
   watch(votes.answer, async page => {

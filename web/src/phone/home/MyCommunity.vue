@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
 import { neighbourhood } from '../../place/chosen'
-import { goWith } from '../../place/prefill'
+import { navigateWithPrefill } from '../../place/prefill'
 import { account, categories, isOffered, places } from '../../session/session'
 import { words } from '../../words/words'
 import Announced from '../Announced.vue'
@@ -45,7 +45,7 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
       <section class="services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
-        <button v-if="hasErrands" type="button" class="button" @click="goWith('/report', { category: ERRAND })">{{ t.errand }}</button>
+        <button v-if="hasErrands" type="button" class="button" @click="navigateWithPrefill('/report', { category: ERRAND })">{{ t.errand }}</button>
         <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>
         <a class="button" href="/public/">{{ t.site }}</a>
       </section>

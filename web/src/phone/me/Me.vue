@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import { waiting } from '../../outbox/outbox'
-import { account, may, signOut } from '../../session/session'
+import { account, hasRole, signOut } from '../../session/session'
 import { isElder, setElder } from '../../ui/elder'
 import Switch from '../../ui/Switch.vue'
-import { inChinese, speak, words } from '../../words/words'
+import { inChinese, setLanguage, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Sessions from './Sessions.vue'
 import { t } from './words'
@@ -15,7 +15,7 @@ const GuestDeletion = defineAsyncComponent(() => import('../../signin/guest/Dele
 const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/Standing.vue'))
 
 const safe = ref(false)
-const isStaff = !may('resident')
+const isStaff = !hasRole('resident')
 const isLimited = !!account.value?.by_window_code
 const startsOffline = 'serviceWorker' in navigator
 void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
@@ -40,7 +40,7 @@ function end() {
       </li>
       <li>
         <p class="label">{{ t.language }}</p>
-        <button type="button" class="button" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+        <button type="button" class="button" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
       </li>
       <li>
         <div><p class="label">{{ t.storage }}</p><p class="soft">{{ safe ? t.storageSafe : t.storageAtRisk }}</p><p v-if="!startsOffline" class="soft">{{ t.noOfflineStart }}</p></div>
@@ -48,10 +48,10 @@ function end() {
       <li v-if="!isLimited && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ t.notificationsHow }}</p></div></li>
       <li v-if="!isStaff && !isLimited && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ t.ownDataHow }}</p></div></li>
       <li v-if="isStaff"><a href="/security">{{ t.security }}</a></li>
-      <li v-if="may('operator')"><a href="/accounts">{{ t.staffAccounts }}</a></li>
-      <li v-if="may('operator')"><a href="/reference">{{ t.referenceData }}</a></li>
-      <li v-if="may('hotline') || may('clerk')"><a href="/desk/window">{{ t.calls }}</a></li>
-      <li v-if="may('clerk') || may('committee')"><a href="/people">{{ t.residents }}</a><a href="/people#file">{{ t.importFile }}</a></li>
+      <li v-if="hasRole('operator')"><a href="/accounts">{{ t.staffAccounts }}</a></li>
+      <li v-if="hasRole('operator')"><a href="/reference">{{ t.referenceData }}</a></li>
+      <li v-if="hasRole('hotline') || hasRole('clerk')"><a href="/desk/window">{{ t.calls }}</a></li>
+      <li v-if="hasRole('clerk') || hasRole('committee')"><a href="/people">{{ t.residents }}</a><a href="/people#file">{{ t.importFile }}</a></li>
     </ul>
     <Sessions v-if="!isLimited" />
     <p v-if="waiting.length" class="soft">{{ t.signOutWaits(waiting.length) }}</p>

@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -20,7 +20,7 @@ async function end(id = '') {
     <h2>{{ t.devices }}</h2>
     <ul>
       <li v-for="session in sessions.answer.value.items" :key="session.session_id">
-        <div><p>{{ session.device ?? t.unnamedDevice }}</p><p class="soft">{{ session.current ? t.thisDevice : t.lastUsed(since(Date.parse(session.used_at))) }}</p></div>
+        <div><p>{{ session.device ?? t.unnamedDevice }}</p><p class="soft">{{ session.current ? t.thisDevice : t.lastUsed(formatRelative(Date.parse(session.used_at))) }}</p></div>
         <button v-if="!session.current" type="button" class="button" :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)" @click="end(session.session_id)">{{ words.signOut }}</button>
       </li>
     </ul>

@@ -4,10 +4,10 @@ import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
 import { href, url } from '../../api/routes'
 import { t } from '../../case/public/words'
-import { account, may } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import WithoutPhone from '../../signin/guest/WithoutPhone.vue'
 import SignIn from '../../signin/SignIn.vue'
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -29,11 +29,11 @@ const facts = computed(() => {
   const { community, reported_at, lead, due_at, closed_at, urged_at } = matter.value!
   return [
     [t.where, `${named(names.value, community)} · ${spotName(matter.value!, names.value)}`],
-    [t.reportedAt, `${moment(reported_at)} · ${words.supporters(matter.value!.reports)}`],
+    [t.reportedAt, `${formatDateTime(reported_at)} · ${words.supporters(matter.value!.reports)}`],
     [t.department, named(names.value, lead)],
-    [t.due, due_at && moment(due_at)],
-    [t.urgedAt, urged_at && moment(urged_at)],
-    [t.closedAt, closed_at && moment(closed_at)],
+    [t.due, due_at && formatDateTime(due_at)],
+    [t.urgedAt, urged_at && formatDateTime(urged_at)],
+    [t.closedAt, closed_at && formatDateTime(closed_at)],
   ].filter(([, value]) => value)
 })
 </script>
@@ -63,7 +63,7 @@ const facts = computed(() => {
               <div v-for="[name, value] in facts" :key="name!"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></div>
             </dl>
           </div>
-          <Part v-if="!account || may('resident') || may('grid_worker')" :key="matter.case_id" :matter="matter" @sign-in="isSigningIn = true" />
+          <Part v-if="!account || hasRole('resident') || hasRole('grid_worker')" :key="matter.case_id" :matter="matter" @sign-in="isSigningIn = true" />
         </template>
       </Listing>
     </div>

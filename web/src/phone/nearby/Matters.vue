@@ -8,7 +8,7 @@ import { t } from '../../case/public/words'
 import { neighbourhood } from '../../place/chosen'
 import { hasDesk } from '../../router/router'
 import { account } from '../../session/session'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { named, nameOf, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -107,7 +107,7 @@ const spots = computed(() =>
             <a :href="`/nearby/${each.case_id}`" class="card">
               <div>
                 <h2>{{ named(names, each.category) }}</h2>
-                <p class="soft">{{ [isHere(each) && t.here, spotName(each, names), since(Date.parse(each.reported_at)), words.supporters(each.reports)].filter(Boolean).join(' · ') }}</p>
+                <p class="soft">{{ [isHere(each) && t.here, spotName(each, names), formatRelative(Date.parse(each.reported_at)), words.supporters(each.reports)].filter(Boolean).join(' · ') }}</p>
                 <Standing :matter="each" />
               </div>
               <img v-if="each.preview" :src="each.preview" alt="" width="64" height="64">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { take } from '../../api/command'
 import { url } from '../../api/routes'
@@ -20,8 +20,8 @@ const reading = account.value && read(() => url('/nearby/{case_id}/following', o
 const own = computed(() => reading?.answer.value)
 const isKnown = computed(() => !reading || !!own.value)
 const isOpen = computed(() => !props.matter.closed_at)
-const sending = attempt()
-const fault = computed(() => sending.fault || (reading?.problem.value && explain(reading.problem.value)))
+const sending = useAction()
+const fault = computed(() => sending.error || (reading?.problem.value && errorMessage(reading.problem.value)))
 
 const follow = () => take(url('/nearby/{case_id}/following', of), {})
 const STEPS: Record<Wish | 'unfollow', () => Promise<unknown>> = {

@@ -1,6 +1,6 @@
 import { reactive } from 'vue'
 import type { PublicMatter, PublicMatters } from '../../api/types'
-import { inWords, named } from '../../words/words'
+import { localized, named } from '../../words/words'
 
 export type Progress = 'waiting' | 'working' | 'overdue' | 'done'
 
@@ -20,7 +20,7 @@ export const spotOf = ({ building, grid }: PublicMatter): string => building?.co
 
 /** Return the name of a matter's building, or else of its grid. */
 export const spotName = ({ building, grid }: PublicMatter, names: PublicMatters['names']): string =>
-  inWords(building?.name) || named(names, grid)
+  localized(building?.name) || named(names, grid)
 
 export const listAddress = (place: string | null): string =>
   place ? `/nearby?place=${encodeURIComponent(place)}` : '/nearby'

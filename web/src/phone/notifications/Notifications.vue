@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt, explain } from '../../api/action'
+import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -9,7 +9,7 @@ import { uuid } from '../../lib/uuid'
 import { adviceFor } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 import { id } from '../../router/router'
-import { may } from '../../session/session'
+import { hasRole } from '../../session/session'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -20,7 +20,7 @@ type Channel = NotificationSettings['channels'][number]
 const settings = read(() => '/me/notifications')
 const contacts = read(() => '/me/contacts')
 const now = computed(() => settings.answer.value)
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 const problem = computed(() => settings.problem.value ?? contacts.problem.value)
 const isSaved = ref(false)
 const mustFollow = ref(false)
@@ -45,8 +45,8 @@ const toLink = computed(
   () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
-const advice = computed(() => contacts.answer.value && adviceFor(may('resident'), contacts.answer.value))
-const own = computed(() => (may('resident') ? t : t.staff))
+const advice = computed(() => contacts.answer.value && adviceFor(hasRole('resident'), contacts.answer.value))
+const own = computed(() => (hasRole('resident') ? t : t.staff))
 
 const update = (action: () => Promise<void>) =>
   sending.run(async () => {
@@ -58,12 +58,12 @@ const update = (action: () => Promise<void>) =>
 async function change(changed: Partial<NotificationSettings>) {
   const before = now.value!
   const { channels, optional, daily } = { ...before, ...changed }
-  settings.take({ ...before, ...changed })
+  settings.set({ ...before, ...changed })
   await update(async () => {
     try {
-      settings.take(await api.post('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
+      settings.set(await api.post('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
     } catch (error) {
-      settings.take(before)
+      settings.set(before)
       throw error
     }
   })
@@ -77,7 +77,7 @@ const toFront = (channel: Channel) => change({ channels: [channel, ...without(ch
 const link = (channel: Channel) =>
   update(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
 const unlink = (channel: Channel) =>
-  update(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
+  update(async () => contacts.set(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
 /** WeChat has led back here with a code. */
 async function comeBack() {
@@ -88,7 +88,7 @@ async function comeBack() {
   history.replaceState(null, '', '/notifications')
   await update(async () => {
     const linked = await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })
-    contacts.take(linked)
+    contacts.set(linked)
     mustFollow.value = !!linked.must_follow
   })
 }
@@ -100,7 +100,7 @@ void comeBack()
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
-    <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? explain(problem) : words.loading }}</p>
+    <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
     <template v-else>
       <p v-if="mustFollow" class="fault" role="alert">{{ t.mustFollow }}</p>
       <section>
@@ -138,7 +138,7 @@ void comeBack()
         <p class="soft">{{ own.always }}</p>
         <p class="soft">{{ t.night }}</p>
       </section>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <p class="soft" role="status">{{ isSaved ? t.saved : '' }}</p>
     </template>
   </Frame>

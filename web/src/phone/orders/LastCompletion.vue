@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { OrderView } from '../../api/types'
 import { entries } from '../../outbox/outbox'
-import { since } from '../../time/format'
+import { formatRelative } from '../../time/format'
 import ListRow from '../../ui/ListRow.vue'
 import { t } from './words'
 
@@ -23,7 +23,7 @@ const hasComeBack = computed(() =>
 
 <template>
   <ul v-if="last && !hasComeBack">
-    <ListRow :href="pageOf(last.path)" :title="last.title" :note="`${t.arrived} · ${since(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
+    <ListRow :href="pageOf(last.path)" :title="last.title" :note="`${t.arrived} · ${formatRelative(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
   </ul>
 </template>
 

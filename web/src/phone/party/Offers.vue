@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { take } from '../../api/command'
 import { MakeOfferLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import { nameOfCode, readNames } from '../../district/names'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { t } from './words'
@@ -16,7 +16,7 @@ const reading = read(() => '/party/offers', { isPrivate: true })
 const found = reading.answer
 const blank = () => ({ offer: '', reach: '', home: '', certificate: '', as_volunteer: false })
 const terms = ref(blank())
-const sending = attempt()
+const sending = useAction()
 void readNames()
 
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
@@ -41,7 +41,7 @@ const offer = () =>
         <template v-if="found">
           <section v-for="each in found.items" :key="each.offer_id" class="card">
             <div><h2>{{ each.offer }}</h2><p class="soft">{{ [t.states[each.state], nameOfCode(each.community), nameOfCode(each.home)].filter(Boolean).join(' · ') }}</p></div>
-            <p v-for="(done, index) in each.services" :key="index">{{ dayOf(done.day) }} · {{ done.what }} · {{ t.minutes(done.minutes) }}</p>
+            <p v-for="(done, index) in each.services" :key="index">{{ formatFullDate(done.day) }} · {{ done.what }} · {{ t.minutes(done.minutes) }}</p>
             <button v-if="each.state !== 'ended'" type="button" class="button" @click="send(url('/party/offers/{offer_id}/end', each), {})">{{ t.end }}</button>
           </section>
           <details class="fold" :open="!found.items.length">
@@ -57,7 +57,7 @@ const offer = () =>
           </details>
         </template>
       </Listing>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     </div>
   </Frame>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { t } from '../../care/round/words'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
 import { linesOf, type Terms } from './errand'
 
@@ -17,7 +17,7 @@ const BLANK = '＿＿＿＿'
     <p>{{ t.authorise(agent || BLANK, terms.deputy || BLANK) }}</p>
     <p>{{ t.matter }}{{ words.colon }}{{ terms.about || BLANK }}</p>
     <p>{{ t.scope }}{{ words.colon }}{{ terms.scope || BLANK }}</p>
-    <p>{{ t.until }}{{ words.colon }}{{ terms.until ? dayOf(terms.until) : BLANK }}</p>
+    <p>{{ t.until }}{{ words.colon }}{{ terms.until ? formatFullDate(terms.until) : BLANK }}</p>
     <p v-for="each in linesOf(terms.originals)" :key="each">{{ t.originals }}{{ words.colon }}{{ each }}</p>
     <p>{{ t.principal }}{{ words.colon }}{{ address || BLANK }}</p>
     <p class="sign">{{ t.signature }}＿＿＿＿＿＿　{{ t.signedOn }}＿＿＿＿＿＿</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { CorrectEntryLimits } from '../../api/lengths'
 import { isOffline } from '../../api/network'
@@ -9,7 +9,7 @@ import type { DiaryEntryView } from '../../api/types'
 import Household from '../../care/round/Household.vue'
 import { MET, t } from '../../care/round/words'
 import { draft } from '../../forms/draft'
-import { localDay } from '../../time/clock'
+import { localDay } from '../../time/calendar'
 import Choices from './Choices.vue'
 import Speaker from './Speaker.vue'
 
@@ -29,7 +29,7 @@ const written = {
 const form = draft(`diary-correction ${entry.entry_id} ${entry.corrected_at ?? ''}`, written, [])
 const { fields } = form
 const isOpen = ref(false)
-const sending = attempt()
+const sending = useAction()
 // One that was left unfinished shows itself.
 watch(fields, now => JSON.stringify(now) !== JSON.stringify(written) && (isOpen.value = true))
 
@@ -90,7 +90,7 @@ const save = () =>
       <Speaker v-if="fields.household" v-model="fields.person_id" :household="fields.household" :named="fields.household === entry.household ? entry.speaker : null" :confidential="fields.confidential" />
       <label class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
       <p class="soft">{{ t.earlierStays }}</p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <div class="choice">
         <button class="button" :disabled="sending.busy">{{ t.save }}</button>
         <button type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { readList } from '../../api/answers'
 import { Unreachable } from '../../api/call'
 import { download } from '../../api/client'
@@ -10,7 +10,7 @@ import Entries from '../../care/round/Entries.vue'
 import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
 import { storedDiary, storedEntries } from '../../place/offlineLedger'
-import { localDay } from '../../time/clock'
+import { localDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
@@ -18,7 +18,7 @@ import Correction from './Correction.vue'
 import Withdrawal from './Withdrawal.vue'
 
 const diary = readList('/diary', undefined, { stored: storedDiary })
-const sending = attempt()
+const sending = useAction()
 /** What the device has, if the diary has not been read since the page was opened. */
 const atHand = shallowRef<DiaryEntryView[] | null>(null)
 const openedAt = Date.now()
@@ -33,7 +33,7 @@ watch(diary.problem, async () => {
   <Frame back="/today">
     <h1>{{ t.diary }}</h1>
     <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
     <template v-if="atHand">
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>

@@ -11,11 +11,11 @@ import { reportOf } from '../../care/round/report'
 import { MET, t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
 import { draft } from '../../forms/draft'
-import { entries, keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
+import { entries, enqueue, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { lastEntries, readHomes, storedDiary } from '../../place/offlineLedger'
-import { go, id } from '../../router/router'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { navigate, id } from '../../router/router'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -75,7 +75,7 @@ const movedTo = ref('')
 function corrected(to: string | null, entry: DiaryEntryView) {
   readAgain()
   if (to === entry.household) return
-  if (promised && entry.promise) go('/today')
+  if (promised && entry.promise) navigate('/today')
   else movedTo.value = nameOf(homes.answer.value?.items.find(({ code }) => code === to)) || t.noHome
 }
 
@@ -113,9 +113,9 @@ async function submit(reports: boolean) {
   }
   if (reports) {
     const next = [{ ...entry, path: pendingCaseUrl('diary') }]
-    await keep({ ...reportOf(heard.trim(), home.value, confidential), draft: form, next })
-  } else await keep({ ...entry, path: '/diary', draft: form })
-  go('/today')
+    await enqueue({ ...reportOf(heard.trim(), home.value, confidential), draft: form, next })
+  } else await enqueue({ ...entry, path: '/diary', draft: form })
+  navigate('/today')
 }
 
 usePageClass('has-sticky-buttons')
@@ -127,7 +127,7 @@ usePageClass('has-sticky-buttons')
       <header>
         <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="home?.visits_about" class="soft">{{ home.visits_about }}</p>
-        <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, dayOf(home.visits_due_on)) }}</p>
+        <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, formatFullDate(home.visits_due_on)) }}</p>
         <p v-if="unsent.length"><a href="/diary">{{ t.unsentHere(unsent.length) }}</a></p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>

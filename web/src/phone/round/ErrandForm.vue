@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { TakeErrandLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -8,13 +8,13 @@ import type { ErrandView } from '../../api/types'
 import Person from '../../care/Person.vue'
 import { t } from '../../care/round/words'
 import { draft } from '../../forms/draft'
-import { keep } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
 import { readHomes } from '../../place/offlineLedger'
 import { prefilled } from '../../place/prefill'
-import { go, id } from '../../router/router'
+import { navigate, id } from '../../router/router'
 import { account } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { inWords, nameOf } from '../../words/words'
+import { localDay } from '../../time/calendar'
+import { localized, nameOf } from '../../words/words'
 import Authorisation from './Authorisation.vue'
 import { bodyOf, faultsIn, termsOf, type Terms } from './errand'
 
@@ -37,12 +37,12 @@ const form = draft(
 const { fields } = form
 Object.assign(fields.value, begun)
 const faults = ref<string[]>([])
-const sending = attempt()
+const sending = useAction()
 
 const homes = readHomes()
 const address = computed(
   () =>
-    nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household)) || inWords(taken?.address),
+    nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household)) || localized(taken?.address),
 )
 /** Naming who has signed changes nothing on the paper. */
 const needsSignature = computed(() => !taken || JSON.stringify(bodyOf(fields.value)) !== JSON.stringify(bodyOf(before)))
@@ -65,8 +65,8 @@ async function save() {
   const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
   if (taken) return sending.run(() => take(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
   const title = [address.value, body.about].join(' · ')
-  await keep({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() }, draft: form })
-  go('/today')
+  await enqueue({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() }, draft: form })
+  navigate('/today')
 }
 const print = () => window.print()
 </script>
@@ -105,7 +105,7 @@ const print = () => window.print()
     <label v-if="needsSignature" class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ taken ? t.isSignedAgain : t.isSigned }}</span></label>
     <p v-if="taken" class="soft">{{ t.earlierStays }}</p>
     <div v-if="faults.length" class="fault" role="alert"><p v-for="each in faults" :key="each">{{ each }}</p></div>
-    <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     <button v-if="taken" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
   </form>

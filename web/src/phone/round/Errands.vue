@@ -7,7 +7,7 @@ import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
 import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
-import { inWords } from '../../words/words'
+import { localized } from '../../words/words'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import { stateOf } from './errand'
@@ -30,7 +30,7 @@ const errands = readList(() => url('/round/errands', { household: household.valu
           :key="each.commitment_id"
           :href="`/errands/${each.commitment_id}`"
           :title="each.about"
-          :note="inWords(each.address)"
+          :note="localized(each.address)"
           :state="stateOf(each)"
           :waits="!each.ended_at"
         />

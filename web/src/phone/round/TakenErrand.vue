@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { explain } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { HandInErrandLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
@@ -8,10 +8,10 @@ import { url } from '../../api/routes'
 import End from '../../care/round/End.vue'
 import { t } from '../../care/round/words'
 import { draft } from '../../forms/draft'
-import { keep, waiting } from '../../outbox/outbox'
-import { go } from '../../router/router'
-import { moment } from '../../time/format'
-import { inWords, words } from '../../words/words'
+import { enqueue, waiting } from '../../outbox/outbox'
+import { navigate } from '../../router/router'
+import { formatDateTime } from '../../time/format'
+import { localized, words } from '../../words/words'
 import Authorisation from './Authorisation.vue'
 import { stateOf, termsOf, unsentStep, type Known } from './errand'
 import ErrandForm from './ErrandForm.vue'
@@ -33,21 +33,21 @@ const unsent = computed(() => unsentStep(id, waiting.value))
 async function handIn() {
   const path = url('/round/{commitment_id}/submission', { commitment_id: id })
   const office = fields.value.office.trim()
-  await keep({ kind: 'errand', path, title: `${t.withOffice(office)} · ${errand.value!.about}`, body: { office } })
-  go('/today')
+  await enqueue({ kind: 'errand', path, title: `${t.withOffice(office)} · ${errand.value!.about}`, body: { office } })
+  navigate('/today')
 }
 
 async function finish() {
   const path = url('/round/{commitment_id}/completion', { commitment_id: id })
   const times = { done_at: Date.now() }
-  await keep({
+  await enqueue({
     kind: 'errand',
     path,
     title: `${t.errandFinished} · ${errand.value!.about}`,
     body: { signed: true },
     times,
   })
-  go('/today')
+  navigate('/today')
 }
 
 async function corrected() {
@@ -64,8 +64,8 @@ const print = () => window.print()
     <article class="unprinted">
       <header>
         <h1>{{ errand.about }}</h1>
-        <p class="soft">{{ inWords(errand.address) }}</p>
-        <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, moment(errand.taken_at)) }}</p>
+        <p class="soft">{{ localized(errand.address) }}</p>
+        <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, formatDateTime(errand.taken_at)) }}</p>
         <p class="label">{{ [unsent?.state ?? stateOf(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
       </header>
       <ErrandTerms :of="errand" />
@@ -91,15 +91,15 @@ const print = () => window.print()
       <details v-if="errand.earlier?.length" class="fold">
         <summary>{{ t.versions(errand.earlier.length) }}</summary>
         <div v-for="(version, at) in errand.earlier" :key="at" class="stack">
-          <p>{{ version.about }} · {{ inWords(version.address) }}</p>
+          <p>{{ version.about }} · {{ localized(version.address) }}</p>
           <ErrandTerms :of="version" />
-          <p class="soft">{{ t.correctedBy(version.corrected_by, moment(version.corrected_at)) }}</p>
+          <p class="soft">{{ t.correctedBy(version.corrected_by, formatDateTime(version.corrected_at)) }}</p>
         </div>
       </details>
     </article>
-    <Authorisation :terms="termsOf(errand)" :agent="errand.agent ?? ''" :address="inWords(errand.address)" />
+    <Authorisation :terms="termsOf(errand)" :agent="errand.agent ?? ''" :address="localized(errand.address)" />
   </template>
-  <p v-else role="status">{{ whole.problem.value ? explain(whole.problem.value) : words.loading }}</p>
+  <p v-else role="status">{{ whole.problem.value ? errorMessage(whole.problem.value) : words.loading }}</p>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
 import { read, readList } from '../../api/answers'
-import { copyOf } from '../../api/copies'
+import { loadCopy } from '../../api/copies'
 import { url } from '../../api/routes'
 import type { CommitmentView, Doorsteps } from '../../api/types'
 import { t } from '../../care/round/words'
@@ -11,13 +11,13 @@ import { t as courtyard } from '../../decisions/courtyard/words'
 import { entries, waiting } from '../../outbox/outbox'
 import { wide } from '../../router/router'
 import Restored from '../../session/restore/Restored.vue'
-import { may } from '../../session/session'
-import { localDay } from '../../time/clock'
-import { dayOf } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import ListRow from '../../ui/ListRow.vue'
-import { inWords, nameOf, words } from '../../words/words'
+import { localized, nameOf, words } from '../../words/words'
 import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
 import { keepCases, keepHouseholds } from '../day'
@@ -26,7 +26,7 @@ import Kept from '../Kept.vue'
 import { stateOf, unsentStep } from './errand'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
-const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
+const checks = hasRole('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
 const dangers = checks && readList(url('/cases', { live_danger: true }))
 const round = read(() => '/round')
 const help = read(() => '/volunteers').answer
@@ -56,7 +56,7 @@ const items = computed(() => round.answer.value?.items.filter(each => !isWritten
 const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])))
 const homes = shallowRef<Doorsteps['items']>([])
-void copyOf<Doorsteps>('/round/homes').then(copy => (homes.value = copy?.answer.items ?? []))
+void loadCopy<Doorsteps>('/round/homes').then(copy => (homes.value = copy?.answer.items ?? []))
 const nameOfHome = (household: unknown) => nameOf(homes.value.find(({ code }) => code === household))
 /** The promises of entries that the system does not have yet. */
 const promised = computed(() =>
@@ -75,22 +75,23 @@ const taken = computed(() =>
       key,
       about: String(about),
       note: [nameOfHome(household), t.errandWaits].filter(Boolean).join(' · '),
-      until: t.untilDay(dayOf(String(until))),
+      until: t.untilDay(formatFullDate(String(until))),
     })),
 )
 
 const DAYS = [t.today, t.tomorrow, t.dayAfter]
 const daysUntil = ({ due_on: day }: CommitmentView) =>
   (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
-const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? t.late : (DAYS[daysUntil(each)] ?? dayOf(each.due_on)))
-const dayNamed = (day: string) => DAYS.find((_, ahead) => localDay(ahead) === day) ?? dayOf(day)
+const whenOf = (each: CommitmentView) =>
+  daysUntil(each) < 0 ? t.late : (DAYS[daysUntil(each)] ?? formatFullDate(each.due_on))
+const dayNamed = (day: string) => DAYS.find((_, ahead) => localDay(ahead) === day) ?? formatFullDate(day)
 const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView, address: string) =>
   kind === 'visit'
     ? seen
-      ? t.seen(dayOf(seen))
+      ? t.seen(formatFullDate(seen))
       : t.neverSeen
     : [t.promised, household && !confidential && address].filter(Boolean).join(' · ')
-const named = ({ address }: CommitmentView) => inWords(address)
+const named = ({ address }: CommitmentView) => localized(address)
 const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
   `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
 </script>

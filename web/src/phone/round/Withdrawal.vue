@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { take } from '../../api/command'
 import { WithdrawEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
@@ -15,7 +15,7 @@ const { entry } = defineProps<{ entry: DiaryEntryView }>()
 const emit = defineEmits<{ withdrawn: [] }>()
 const form = draft(`diary-withdrawal ${entry.entry_id}`, { reason: null as string | null }, [])
 const { fields } = form
-const sending = attempt()
+const sending = useAction()
 const fault = ref('')
 
 async function withdraw() {
@@ -43,7 +43,7 @@ async function withdraw() {
     <p v-if="entry.promise_state === 'open'" class="soft">{{ t.promiseEnds }}</p>
     <p v-if="entry.keeps" class="soft">{{ t.promiseReopens }}</p>
     <p v-if="entry.case_id" class="soft">{{ t.caseGoesOn }}</p>
-    <p v-if="fault || sending.fault" class="fault" role="alert">{{ fault || sending.fault }}</p>
+    <p v-if="fault || sending.error" class="fault" role="alert">{{ fault || sending.error }}</p>
     <div class="choice">
       <button class="button" :disabled="sending.busy">{{ t.reallyWithdraw }}</button>
       <button type="button" class="button plain" @click="form.clear">{{ t.leaveAsItIs }}</button>

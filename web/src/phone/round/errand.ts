@@ -3,8 +3,8 @@ import { isTooShort } from '../../api/limits'
 import type { ErrandView } from '../../api/types'
 import { t } from '../../care/round/words'
 import type { Entry } from '../../storage/store'
-import { localDay } from '../../time/clock'
-import { dayOf, moment } from '../../time/format'
+import { localDay } from '../../time/calendar'
+import { formatFullDate, formatDateTime } from '../../time/format'
 
 /** An authorisation as it is typed; papers stand one to a line. */
 export interface Terms {
@@ -82,9 +82,9 @@ export function faultsIn(terms: Terms, agreed?: string): string[] {
 
 /** Say where an errand stands. */
 export function stateOf({ state, ended_at: ended, lapsed, errand, due_on: until }: Known): string {
-  if (ended) return state === 'kept' ? t.finishedAt(moment(ended)) : t.endedAt(moment(ended))
+  if (ended) return state === 'kept' ? t.finishedAt(formatDateTime(ended)) : t.endedAt(formatDateTime(ended))
   if (lapsed) return t.lapsed
-  return errand.office ? t.withOffice(errand.office) : t.untilDay(dayOf(until))
+  return errand.office ? t.withOffice(errand.office) : t.untilDay(formatFullDate(until))
 }
 
 /** Return where an errand stands by its last step among those that wait on this phone, if there is one. */

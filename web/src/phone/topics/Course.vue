@@ -3,7 +3,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Proceeding, WorkView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
-import { dayOf } from '../../time/format'
+import { formatFullDate } from '../../time/format'
 
 /** What has become of a topic: where it was discussed and decided, and how far its work has come. */
 const { topic } = defineProps<{ topic: string }>()
@@ -13,7 +13,7 @@ const PAGES: Record<string, string> = { hearing: 'hearings', assembly: 'public/a
 const outcomeOf = ({ cancelled, adopted }: Proceeding): string =>
   cancelled ? t.calledOff : adopted === null ? '' : adopted ? t.adopted : t.notAdopted
 const progressOf = ({ case_state: state, due_on: due }: WorkView): string =>
-  t.workEnds[state ?? ''] ?? (due ? t.workDue(dayOf(due)) : t.workOpen)
+  t.workEnds[state ?? ''] ?? (due ? t.workDue(formatFullDate(due)) : t.workOpen)
 </script>
 
 <template>

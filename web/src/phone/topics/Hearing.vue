@@ -6,8 +6,8 @@ import { url, type Url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 import { id } from '../../router/router'
-import { may } from '../../session/session'
-import { moment } from '../../time/format'
+import { hasRole } from '../../session/session'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Opinions from './Opinions.vue'
@@ -36,13 +36,13 @@ const own = computed(() => people.answer.value?.items[0] ?? null)
           <h1>{{ hearing.title }}</h1>
         </header>
         <dl>
-          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ moment(hearing.opened_at ?? hearing.held_at) }}</dd></div>
+          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }}</dd></div>
           <div><dt>{{ t.where }}</dt><dd>{{ hearing.venue }}</dd></div>
           <div v-if="hearing.registration_until && ['noticed', 'registration'].includes(hearing.state)">
-            <dt>{{ t.registerBy }}</dt><dd>{{ moment(hearing.registration_until) }}</dd>
+            <dt>{{ t.registerBy }}</dt><dd>{{ formatDateTime(hearing.registration_until) }}</dd>
           </div>
         </dl>
-        <Part v-if="may('resident') && people.answer.value" :hearing="hearing" :own="own" :minutes="people.answer.value" @acted="found.refresh" />
+        <Part v-if="hasRole('resident') && people.answer.value" :hearing="hearing" :own="own" :minutes="people.answer.value" @acted="found.refresh" />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="own?.seat ?? null" />
         <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
         <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="text">{{ hearing.report }}</p></section>

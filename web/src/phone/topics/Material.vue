@@ -4,9 +4,9 @@ import { url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 import { draft } from '../../forms/draft'
-import { unready } from '../../media/photo'
+import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
-import { entries, keep } from '../../outbox/outbox'
+import { entries, enqueue } from '../../outbox/outbox'
 import { words } from '../../words/words'
 
 /** 提交材料: photos of a written statement or of documents. They are kept and sent like those of a report. */
@@ -17,12 +17,12 @@ const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (f
 const sent = computed(() => entries.value.filter(entry => entry.path === path))
 
 const send = () =>
-  keep({ kind: 'statement', path, title: props.hearing.title, body: {}, shots: form.shots.value, draft: form })
+  enqueue({ kind: 'statement', path, title: props.hearing.title, body: {}, shots: form.shots.value, draft: form })
 </script>
 
 <template>
   <p class="soft">{{ t.materialHow }}</p>
   <Photos v-model="shots" :label="t.material" compact />
-  <button v-if="shots.length" type="button" class="button" :disabled="unready > 0" @click="send">{{ t.hand }}</button>
+  <button v-if="shots.length" type="button" class="button" :disabled="filesInProgress > 0" @click="send">{{ t.hand }}</button>
   <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : words.entryStates[entry.state] }}</p>
 </template>

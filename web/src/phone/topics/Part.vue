@@ -50,7 +50,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
         <label v-for="(name, code) in t.sides" :key="code"><input v-model="side" class="unseen" type="radio" name="side" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
   </form>
   <section v-else-if="own" class="card" aria-live="polite">
@@ -76,7 +76,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
         <button class="button" :disabled="sending.busy">{{ t.hand }}</button>
       </form>
     </template>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </section>
 </template>
 

@@ -5,8 +5,8 @@ import { isTooShort } from '../../api/limits'
 import type { SubjectView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 import { draft } from '../../forms/draft'
-import { keep } from '../../outbox/outbox'
-import { go } from '../../router/router'
+import { enqueue } from '../../outbox/outbox'
+import { navigate } from '../../router/router'
 import { nameOf } from '../../words/words'
 
 /** A resident proposes what the community should decide. It is kept and sent like a report. */
@@ -20,8 +20,8 @@ async function submit() {
   const [title, text] = [fields.value.title.trim(), fields.value.text.trim()]
   fault.value = subject && !isTooShort(title, RaiseTopicLimits.title) && text ? '' : t.needsAll
   if (fault.value) return
-  await keep({ kind: 'topic', path: '/topics', title, body: { subject, title, text }, draft: form })
-  go('/decide')
+  await enqueue({ kind: 'topic', path: '/topics', title, body: { subject, title, text }, draft: form })
+  navigate('/decide')
 }
 </script>
 

@@ -7,8 +7,8 @@ import type { TopicView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 import { useSteps } from '../../forms/steps'
 import { id } from '../../router/router'
-import { account, may } from '../../session/session'
-import { moment } from '../../time/format'
+import { account, hasRole } from '../../session/session'
+import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -36,7 +36,7 @@ const { act, sending } = useSteps(() => void found?.refresh())
 
 async function support() {
   const refusal = await act(url('/topics/{topic_id}/support', { topic_id: of }), {})
-  if (refusal === 'supported_before') sending.fault = ''
+  if (refusal === 'supported_before') sending.error = ''
   if (!refusal || refusal === 'supported_before') supports.value = true
 }
 
@@ -58,7 +58,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
         <header>
           <p class="state">{{ stateOf(topic) }}</p>
           <h1>{{ topic.title }}</h1>
-          <p class="soft">{{ nameOf(subjects.answer.value?.items.find(({ code }) => code === topic!.subject)) }} · {{ moment(topic.raised_at) }}</p>
+          <p class="soft">{{ nameOf(subjects.answer.value?.items.find(({ code }) => code === topic!.subject)) }} · {{ formatDateTime(topic.raised_at) }}</p>
         </header>
         <p class="text">{{ topic.text }}</p>
         <section v-if="topic.reason" class="card">
@@ -66,7 +66,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
           <p>{{ topic.reason }}</p>
         </section>
         <Course :topic="topic.topic_id" />
-        <section v-if="may('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
+        <section v-if="hasRole('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
           <p><strong>{{ t.supporters(topic.supporters) }}</strong></p>
           <template v-if="supports">
             <p>{{ t.supported }}</p>
@@ -74,8 +74,8 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
           </template>
           <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ t.support }}</button>
         </section>
-        <Withdraw v-if="topic.state === 'raised' && (may('resident') || may('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="withdraw" />
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <Withdraw v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="withdraw" />
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       </article>
     </Listing>
   </Frame>

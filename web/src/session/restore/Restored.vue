@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { moment } from '../../time/format'
+import { formatDateTime } from '../../time/format'
 import { acknowledge, unreadRestore } from './restore'
 import { t } from './words'
 </script>
 
 <template>
   <div v-if="unreadRestore" class="restored unprinted" role="status">
-    <p><strong>{{ t.restored(moment(unreadRestore.restored_at)) }}</strong>{{ unreadRestore.known_until ? t.lostSince(moment(unreadRestore.known_until)) : t.lost }}</p>
+    <p><strong>{{ t.restored(formatDateTime(unreadRestore.restored_at)) }}</strong>{{ unreadRestore.known_until ? t.lostSince(formatDateTime(unreadRestore.known_until)) : t.lost }}</p>
     <button type="button" class="button" @click="acknowledge">{{ t.understood }}</button>
   </div>
 </template>

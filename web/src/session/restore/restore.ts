@@ -1,5 +1,5 @@
 import { computed, shallowRef, watch } from 'vue'
-import { afterTheUrgent } from '../../api/answers'
+import { afterPageLoads } from '../../api/answers'
 import { signedOut } from '../../api/call'
 import { api } from '../../api/client'
 import type { RestoreView } from '../../api/types'
@@ -20,7 +20,7 @@ export function acknowledge(): void {
 }
 
 async function refresh(): Promise<void> {
-  await afterTheUrgent()
+  await afterPageLoads()
   const found = await api.get('/restores').catch(() => null)
   acknowledged.value = localStorage[storageKey()]
   if (found) latest.value = found.items[0]

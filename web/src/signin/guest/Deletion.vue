@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { DeleteGuestLimits } from '../../api/lengths'
 import { signOut } from '../../session/session'
@@ -8,7 +8,7 @@ import { t } from './words'
 
 /** A guest deletes their own data. */
 const name = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const remove = () =>
   sending.run(async () => {
@@ -26,7 +26,7 @@ const remove = () =>
         <label for="deleted-name">{{ t.deletedName }}</label>
         <input id="deleted-name" v-model="name" class="input" v-bind="DeleteGuestLimits.name" autocomplete="off">
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.deleteForGood }}</button>
     </div>
   </details>

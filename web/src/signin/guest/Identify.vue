@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import Emergency from '../../ui/Emergency.vue'
 import { words } from '../../words/words'
@@ -16,7 +16,7 @@ const props = defineProps<{ anonymous: boolean; send: () => Promise<void> }>()
 const phoneForm = ref<{ proceed(): Promise<boolean> }>()
 const isSent = ref(false)
 const asksForPhone = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 const asGuest = () => enterAsGuest().then(props.send)
 const withoutPhone = () => sending.run(asGuest)
@@ -38,10 +38,10 @@ void begin()
       <p>{{ t.whyPhone }}</p>
       <PhoneSignIn ref="phoneForm" v-model:sent="isSent" focused />
     </template>
-    <p v-else-if="!sending.fault" role="status">{{ words.sending }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="!sending.error" role="status">{{ words.sending }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button v-if="asksForPhone" class="button main" :disabled="sending.busy">{{ isSent ? t.confirm : words.sendCode }}</button>
-    <button v-if="asksForPhone || sending.fault" type="button" class="button" :disabled="sending.busy" @click="asksForPhone ? withoutPhone() : begin()">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
-    <Emergency v-if="sending.fault" calm :reason="words.dangerUnsent" />
+    <button v-if="asksForPhone || sending.error" type="button" class="button" :disabled="sending.busy" @click="asksForPhone ? withoutPhone() : begin()">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
+    <Emergency v-if="sending.error" calm :reason="words.dangerUnsent" />
   </form>
 </template>

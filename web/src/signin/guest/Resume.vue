@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { callerId, Problem } from '../../api/call'
 import { lookupCodes } from '../../session/erasure'
 import { beginAnew, enterByLookupCode } from './session'
@@ -9,7 +9,7 @@ import { t } from './words'
 /** Lets a guest without a phone number go on when their session has ended, even if a restore has lost their reports. */
 const code = lookupCodes()[callerId()]?.code
 const isLost = ref(!code)
-const sending = attempt()
+const sending = useAction()
 
 const resume = () =>
   sending.run(
@@ -17,7 +17,7 @@ const resume = () =>
     error => {
       if (!(error instanceof Problem && error.code === 'wrong_lookup_code')) return
       isLost.value = true
-      sending.fault = t.recordsLost
+      sending.error = t.recordsLost
     },
   )
 if (code) void resume()
@@ -25,7 +25,7 @@ if (code) void resume()
 
 <template>
   <div class="stack">
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button type="button" class="button main" :disabled="sending.busy" @click="resume">{{ isLost ? t.beginAnew : t.resume }}</button>
   </div>
 </template>

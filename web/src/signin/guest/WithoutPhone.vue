@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { attempt } from '../../api/action'
+import { useAction } from '../../api/action'
 import { enterAsGuest } from './session'
 import { t } from './words'
 
 /** Lets somebody who is asked to sign in go on as a guest with a lookup code. */
-const sending = attempt()
+const sending = useAction()
 </script>
 
 <template>
   <div class="stack">
     <button type="button" class="button" :disabled="sending.busy" @click="sending.run(enterAsGuest)">{{ t.resume }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
   </div>
 </template>

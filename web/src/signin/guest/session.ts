@@ -3,15 +3,15 @@ import { api } from '../../api/client'
 import type { Account } from '../../api/types'
 import { deviceName } from '../../session/device'
 import { eraseCopies, lookupCodes } from '../../session/erasure'
-import { account, enter, leaveAccount, renewing, type SentCode } from '../../session/session'
-import { allEntries, amend } from '../../storage/store'
+import { account, startSession, leaveAccount, renewing, type SentCode } from '../../session/session'
+import { allEntries, updateEntry } from '../../storage/store'
 import { now } from '../../time/clock'
 
 /** Begin as a guest who leaves no phone number. */
 export async function enterAsGuest(): Promise<void> {
   const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
   remember(opened.account, opened.lookup_code)
-  await enter(opened.account)
+  await startSession(opened.account)
 }
 
 let hasRenewed = false
@@ -28,7 +28,7 @@ export async function beginAnew(): Promise<void> {
   const own = (await allEntries()).filter(({ owner }) => owner === lost)
   const reports = own.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
   for (const { key } of own.filter(each => reports.includes(each.after ?? each.key)))
-    await amend(key, ({ attachments }) => ({
+    await updateEntry(key, ({ attachments }) => ({
       owner: opened.account.account_id,
       attachments: attachments.map(each => ({ ...each, mediaId: null })),
       sent: null,
@@ -72,5 +72,5 @@ function remember({ account_id }: Account, code: string): void {
 async function changeTo(guest: Account): Promise<void> {
   const former = account.value?.account_id
   if (former && former !== guest.account_id && !lookupCodes()[former]) await eraseCopies(former)
-  await enter(guest)
+  await startSession(guest)
 }

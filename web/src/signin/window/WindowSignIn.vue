@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { api } from '../../api/client'
 import { WindowCodeSignInLimits } from '../../api/lengths'
 import { deviceName } from '../../session/device'
-import { enter } from '../../session/session'
+import { startSession } from '../../session/session'
 import { t } from './words'
 
 /** The fields of the sign-in page for a code that was handed out at the window. */
@@ -13,7 +13,7 @@ const code = ref('')
 
 async function signIn(): Promise<void> {
   const body = { code: code.value.normalize('NFKC').replace(/[\s-]/g, ''), device: deviceName() }
-  await enter((await api.post('/sessions/window', { body })).account)
+  await startSession((await api.post('/sessions/window', { body })).account)
 }
 defineExpose({ signIn })
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { isPast } from '../../../time/clock'
-import { moment } from '../../../time/format'
+import { formatDateTime } from '../../../time/format'
 import { t } from './words'
 
 /** Who must bring a referred problem to a decision, and by when. */
@@ -10,5 +10,5 @@ const isLate = computed(() => isPast(props.at))
 </script>
 
 <template>
-  <p :class="{ fault: isLate }">{{ t.due(moment(at)) }}<template v-if="isLate"> · {{ t.late }}</template></p>
+  <p :class="{ fault: isLate }">{{ t.due(formatDateTime(at)) }}<template v-if="isLate"> · {{ t.late }}</template></p>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
@@ -8,11 +8,11 @@ import type { ProblemReceipt } from '../../../api/types'
 import { inOneLanguage } from '../../../district/title'
 import { PlaceMap } from '../../../map/placeMap'
 import type { Mark } from '../../../map/source'
-import { go } from '../../../router/router'
-import { may } from '../../../session/session'
-import { moment } from '../../../time/format'
+import { navigate } from '../../../router/router'
+import { hasRole } from '../../../session/session'
+import { formatDateTime } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
-import { inWords, words } from '../../../words/words'
+import { localized, words } from '../../../words/words'
 import Work from '../../queue/Work.vue'
 import Due from './Due.vue'
 import { byMonth } from './months'
@@ -27,11 +27,11 @@ const AT_ONCE = 50
 const address = { problem_id: props.id }
 const found = read(() => url('/recurring-problems/{problem_id}', address), { isPrivate: true })
 const problem = found.answer
-const sending = attempt()
+const sending = useAction()
 const form = ref<'' | 'split' | 'topic'>('')
 const ticked = ref<string[]>([])
 const most = ref(AT_ONCE)
-const decides = may('dispatcher') || may('inspector')
+const decides = hasRole('dispatcher') || hasRole('inspector')
 
 const status = computed(() => problem.value?.summary.status)
 const months = computed(() =>
@@ -77,9 +77,9 @@ const rejoin = () =>
         <Due v-if="problem.summary.due_at" :at="problem.summary.due_at" />
         <template v-if="problem.effect">
           <p role="status">{{ problem.effect.stopped ? t.stopped : problem.effect.after ? t.goesOn : t.tooEarly }}</p>
-          <p class="soft">{{ moment(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>
+          <p class="soft">{{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>
         </template>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
         <RaiseTopic v-if="form === 'topic'" :problem="problem.summary" @done="finish" />
         <template v-else-if="form === 'split'">
           <p>{{ t.splitHow }}</p>
@@ -94,7 +94,7 @@ const rejoin = () =>
           <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
         </template>
         <button v-if="form" type="button" class="button plain" @click="form = ''">{{ t.cancel }}</button>
-        <button v-else-if="may('committee')" type="button" class="button" :class="{ main: !status }" @click="form = 'topic'">{{ t.raise }}</button>
+        <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !status }" @click="form = 'topic'">{{ t.raise }}</button>
         <p v-else class="soft">{{ t.whoRaises }}</p>
       </template>
       <template v-if="form !== 'split'">
@@ -106,9 +106,9 @@ const rejoin = () =>
             </li>
           </ol>
         </section>
-        <PlaceMap v-if="marks.length" :marks="marks" @chosen="go(`/cases/${$event}`)" />
+        <PlaceMap v-if="marks.length" :marks="marks" @chosen="navigate(`/cases/${$event}`)" />
         <PlaceMap v-else :grid="problem.summary.grid" />
-        <p v-if="!marks.length && !may('dispatcher')" class="soft">{{ t.gridOnly }}</p>
+        <p v-if="!marks.length && !hasRole('dispatcher')" class="soft">{{ t.gridOnly }}</p>
       </template>
       <section v-if="problem.decisions.length">
         <h3>{{ t.record }}</h3>
@@ -116,7 +116,7 @@ const rejoin = () =>
           <li v-for="(each, index) in problem.decisions" :key="index" class="entry">
             <a v-if="each.result_id" :href="`/${each.step === 'topic' ? 'topics' : 'cases'}/${each.result_id}`">{{ t.steps[each.step] }}</a>
             <span v-else>{{ t.steps[each.step] }}</span>
-            <span class="soft">{{ [moment(each.at), each.by_name].filter(Boolean).join(' · ') }}</span>
+            <span class="soft">{{ [formatDateTime(each.at), each.by_name].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>
       </section>
@@ -126,7 +126,7 @@ const rejoin = () =>
           <li v-for="each in problem.cases.slice(0, most)" :key="each.case_id" class="entry">
             <label v-if="form === 'split'"><input v-model="ticked" type="checkbox" :value="each.case_id" /> {{ inOneLanguage(each.excerpt) }}</label>
             <a v-else :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt) || each.number }}</a>
-            <span class="soft">{{ [moment(each.reported_at), each.building && inWords(each.building.name), each.closed_at && t.closed(moment(each.closed_at))].filter(Boolean).join(' · ') }}</span>
+            <span class="soft">{{ [formatDateTime(each.reported_at), each.building && localized(each.building.name), each.closed_at && t.closed(formatDateTime(each.closed_at))].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>
         <button v-if="problem.cases.length > most" type="button" class="button" @click="most += AT_ONCE">{{ words.showMore }}</button>

@@ -4,7 +4,7 @@ import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import { readNames } from '../../../district/names'
 import { useChoice } from '../../../router/choice'
-import { may } from '../../../session/session'
+import { hasRole } from '../../../session/session'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
@@ -45,7 +45,7 @@ function changed(id: string) {
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="head">
-        <Views v-if="!may('committee')" />
+        <Views v-if="!hasRole('committee')" />
         <select v-model="view" class="input" :aria-label="t.show" @change="offset = 0">
           <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
         </select>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { take } from '../../../api/command'
 import { RaiseProblemTopicLimits } from '../../../api/lengths'
@@ -25,7 +25,7 @@ const topicDraft = draft(
   [],
 )
 const { fields } = topicDraft
-const sending = attempt()
+const sending = useAction()
 
 const raise = () =>
   sending.run(async () => {
@@ -45,7 +45,7 @@ const raise = () =>
     </div>
     <div class="field"><label for="topic-title">{{ t.topicTitle }}</label><input id="topic-title" v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseProblemTopicLimits.title" /></div>
     <div class="field"><label for="topic-text">{{ t.topicText }}</label><textarea id="topic-text" v-model="fields.text" class="input" :readonly="sending.busy" rows="4" required v-bind="RaiseProblemTopicLimits.text" /></div>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button type="submit" class="button main" :disabled="sending.busy">{{ t.raise }}</button>
   </form>
 </template>

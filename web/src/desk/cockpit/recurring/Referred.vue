@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { CertifiedReceipt, ProblemSummary } from '../../../api/types'
@@ -15,7 +15,7 @@ const emit = defineEmits<{ changed: [] }>()
 const open = ref('')
 /** The case of a resolution that is not yet linked to the open problem. */
 const result = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const link = () =>
   sending.run(async () => {
@@ -48,8 +48,8 @@ function certified(receipt: unknown) {
         </template>
       </li>
     </ul>
-    <template v-if="sending.fault">
-      <p class="fault" role="alert">{{ sending.fault }}</p>
+    <template v-if="sending.error">
+      <p class="fault" role="alert">{{ sending.error }}</p>
       <button type="button" class="button" @click="link">{{ t.linkAgain }}</button>
     </template>
   </section>

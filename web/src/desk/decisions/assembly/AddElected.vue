@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { t } from '../../../decisions/assembly/words'
 import RowLink from '../RowLink.vue'
@@ -11,14 +11,14 @@ const props = defineProps<{ voteId: string; isCommittee: boolean }>()
 const register = readRegister()
 const members = computed(() => register.answer.value?.members ?? [])
 const isAdded = computed(() => members.value.some(({ vote_id }) => vote_id === props.voteId))
-const sending = attempt()
+const sending = useAction()
 
 const add = () =>
-  sending.run(async () => register.take(await take('/representatives/elected', { vote_id: props.voteId })))
+  sending.run(async () => register.set(await take('/representatives/elected', { vote_id: props.voteId })))
 </script>
 
 <template>
   <p v-if="isAdded" role="status">{{ isCommittee ? t.officersAdded : t.electedAdded(countsOf(members)?.reps ?? 0) }} <RowLink to="representatives">{{ t.openRegister }}</RowLink></p>
   <div v-else><button type="button" class="button main" :disabled="sending.busy" @click="add">{{ isCommittee ? t.addOfficers : t.addElected }}</button></div>
-  <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
 </template>

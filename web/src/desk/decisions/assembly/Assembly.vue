@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt, explain } from '../../../api/action'
+import { useAction, errorMessage } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import { uuid } from '../../../lib/uuid'
-import { may } from '../../../session/session'
-import { moment } from '../../../time/format'
-import { ticking } from '../../../time/ticking'
+import { hasRole } from '../../../session/session'
+import { useNow } from '../../../time/clock'
+import { formatDateTime } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import '../decisions.css'
 import ActionForm from '../../../steps/ActionForm.vue'
@@ -38,7 +38,7 @@ const names = useNames(() => [
   ...(record.value?.members.map(each => each.person_id) ?? []),
   ...(record.value?.signed_in ?? []),
 ])
-const sending = attempt()
+const sending = useAction()
 /** A head count, which takes the place of the sign-ins. */
 const typed = ref<number | ''>('')
 /** An assembly that is entered from paper, hours or days later, keeps the time of its notice. */
@@ -63,7 +63,7 @@ const upheld = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
   return assembly.value?.objections.find(each => each.upheld && !corrected?.includes(each.objection_id))?.objection_id
 })
-const clock = ticking()
+const clock = useNow()
 const isOnDisplay = computed(() => clock.value < Date.parse(assembly.value!.certifiable_from ?? ''))
 const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => passed !== null))
 const others = computed(() => {
@@ -73,7 +73,7 @@ const others = computed(() => {
     adjourned: ['assembly.reconvene', 'assembly.cancel'],
     published: upheld.value ? ['assembly.cancel'] : [],
   }
-  return may('committee') ? (steps[assembly.value!.state] ?? []) : []
+  return hasRole('committee') ? (steps[assembly.value!.state] ?? []) : []
 })
 
 const reread = () => Promise.all([found.refresh(), kept.refresh()])
@@ -109,7 +109,7 @@ const publish = () =>
     <header>
       <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
       <h2>{{ assembly.title }}</h2>
-      <p>{{ moment(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
+      <p>{{ formatDateTime(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
       <p>{{ attendance(assembly) }}</p>
       <p class="soft">{{ origin(assembly) }}</p>
       <p v-if="assembly.reason">{{ assembly.reason }}</p>
@@ -117,7 +117,7 @@ const publish = () =>
     </header>
     <div class="now whole">
       <Prints v-if="record" :assembly="assembly" :record="record" :names="names" />
-      <p v-else-if="kept.problem.value" class="fault" role="alert">{{ explain(kept.problem.value) }}</p>
+      <p v-else-if="kept.problem.value" class="fault" role="alert">{{ errorMessage(kept.problem.value) }}</p>
       <section v-if="isGathering && (hasRegister || assembly.state === 'convened')" class="next">
         <p class="quorum" role="status"><strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong> {{ missing > 0 ? t.missing(missing, assembly.entitled?.electorate) : t.enough }}</p>
         <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
@@ -126,7 +126,7 @@ const publish = () =>
         </details>
         <form v-if="assembly.state === 'convened'" class="stack" @submit.prevent="begin">
           <div class="field"><label for="present">{{ hasRegister ? t.presentOnPaper : t.present }}</label><input id="present" v-model.number="typed" class="input" type="number" :min="assembly.signed_in" :max="entitled(assembly.counts)"></div>
-          <label v-if="clock > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(moment(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
+          <label v-if="clock > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(formatDateTime(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
           <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
         </form>
       </section>
@@ -135,14 +135,14 @@ const publish = () =>
         <button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publish }}</button>
       </section>
       <section v-else-if="assembly.state === 'published'" class="next">
-        <p>{{ upheld ? t.correctFirst : t.publishedUntil(moment(assembly.certifiable_from!)) }}</p>
+        <p>{{ upheld ? t.correctFirst : t.publishedUntil(formatDateTime(assembly.certifiable_from!)) }}</p>
         <button v-if="!upheld" type="button" class="button main" :disabled="sending.busy || isOnDisplay" @click="run(() => move('certify'))">{{ t.certify }}</button>
         <details v-if="isOnDisplay">
           <summary>{{ t.inPerson }}</summary>
           <TakeObjection :id="assemblyId" to="assembly" @taken="reread" />
         </details>
       </section>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <section>
         <h3>{{ t.agenda }}</h3>
         <ol><Point v-for="each in assembly.agenda" :key="each.point_id" :assembly="assembly" :point="each" :upheld="upheld" @changed="refresh" /></ol>
@@ -157,7 +157,7 @@ const publish = () =>
           <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps[ANSWER] }}</button>
         </div>
       </section>
-      <CorrectEntitled v-if="record && assembly.state === 'convened' && may('committee')" :assembly="assembly" :members="record.members" @changed="refresh" />
+      <CorrectEntitled v-if="record && assembly.state === 'convened' && hasRole('committee')" :assembly="assembly" :members="record.members" @changed="refresh" />
       <template v-for="step in others" :key="step">
         <ActionForm v-if="open === step" :view="{ ...ids, given: { venue: assembly.venue } }" :step="step" @done="refresh" @cancel="open = ''" />
         <button v-else type="button" class="button" @click="open = step">{{ ofForms.steps[step] }}</button>

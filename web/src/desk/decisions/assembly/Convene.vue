@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
-import { attempt, explain } from '../../../api/action'
+import { useAction, errorMessage } from '../../../api/action'
 import { read } from '../../../api/answers'
+import { isFinal } from '../../../api/call'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import { t } from '../../../decisions/assembly/words'
 import { draft } from '../../../forms/draft'
 import { uuid } from '../../../lib/uuid'
-import { isFinal } from '../../../outbox/delivery'
 import { account } from '../../../session/session'
-import { minuteOf, thisMinute } from '../../../steps/form'
+import { toLocalMinute, toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
 import { withBackground } from '../start/matter'
 import SubjectWarning from '../start/SubjectWarning.vue'
@@ -29,7 +29,7 @@ const form = draft(
   {
     who: 'representatives' as Who,
     title: props.matter?.title ?? '',
-    heldAt: `${minuteOf(now() + (RESIDENTS_NOTICE_DAYS + 1) * DAY_MS).slice(0, 10)}T09:00`,
+    heldAt: `${toLocalMinute(now() + (RESIDENTS_NOTICE_DAYS + 1) * DAY_MS).slice(0, 10)}T09:00`,
     venue: '',
     typed: NOTHING_TYPED,
     agenda: [
@@ -41,7 +41,7 @@ const form = draft(
 const fields = form.fields
 const topics = read(() => url('/topics', { community: account.value?.community, limit: 100 })).answer
 const decidable = computed(() => topics.value?.items.filter(each => each.may_be_decided) ?? [])
-const sending = attempt()
+const sending = useAction()
 let nextKey = ''
 
 const { registered, problem } = useRegistered(() => fields.value.who)
@@ -81,10 +81,10 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
       </select>
     </div>
     <div class="field"><label :for="`${id}title`">{{ t.title }}</label><input :id="`${id}title`" v-model="fields.title" class="input" :readonly="sending.busy" required></div>
-    <div class="field"><label :for="`${id}at`">{{ t.heldAt }}</label><input :id="`${id}at`" v-model="fields.heldAt" class="input" type="datetime-local" :min="thisMinute()" required></div>
+    <div class="field"><label :for="`${id}at`">{{ t.heldAt }}</label><input :id="`${id}at`" v-model="fields.heldAt" class="input" type="datetime-local" :min="toLocalMinute()" required></div>
     <div class="field"><label :for="`${id}venue`">{{ t.venue }}</label><input :id="`${id}venue`" v-model="fields.venue" class="input" :readonly="sending.busy" required></div>
     <EntitledFields v-if="registered !== undefined" v-model="fields.typed" :who="fields.who" :registered="registered" />
-    <p v-else-if="problem" class="fault" role="alert">{{ explain(problem) }}</p>
+    <p v-else-if="problem" class="fault" role="alert">{{ errorMessage(problem) }}</p>
     <details v-if="fields.who === 'representatives'" @toggle="isRegisterOpen = true">
       <summary>{{ t.keepRegister }}</summary>
       <Register v-if="isRegisterOpen" />
@@ -101,7 +101,7 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
       <button v-if="at" type="button" class="button plain" @click="fields.agenda.splice(at, 1)">{{ t.removePoint }}</button>
     </div>
     <button type="button" class="button" @click="fields.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy || registered === undefined || isUnfit(fields.who, fields.typed, registered)">{{ t.giveNotice }}</button>
   </form>
 </template>

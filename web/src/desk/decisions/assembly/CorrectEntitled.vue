@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { AssemblyMember, AssemblyView } from '../../../api/types'
@@ -20,7 +20,7 @@ const { registered } = useRegistered(() => who.value)
 const register = readRegister().answer
 const typed = ref({ ...NOTHING_TYPED })
 const isOpen = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 const seats = (members: AssemblyMember[]): string =>
   members
@@ -50,7 +50,7 @@ const correct = () =>
     <h3>{{ t.correctEntitled }}</h3>
     <Register v-if="who === 'representatives'" />
     <EntitledFields v-model="typed" :who="who" :registered="registered" />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div class="buttons">
       <button class="button main" :disabled="sending.busy || isUnfit(who, typed, registered)">{{ t.correctEntitled }}</button>
       <button type="button" class="button plain" @click="isOpen = false">{{ t.close }}</button>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { WriteAssemblyMinutesLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { AssemblyMinutes } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
 import { draft } from '../../../forms/draft'
-import { moment } from '../../../time/format'
+import { formatDateTime } from '../../../time/format'
 
 /** 会议记录: what was said. Attendance and results are added on paper by themselves. */
 const props = defineProps<{ assemblyId: string; versions: AssemblyMinutes[]; refresh: () => Promise<unknown> }>()
@@ -15,7 +15,7 @@ const id = useId()
 const { fields, clear } = draft(`assembly-minutes ${props.assemblyId}`, { text: '' }, [])
 const latest = computed(() => props.versions[props.versions.length - 1])
 const isEditing = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 function edit() {
   fields.value.text ||= latest.value!.text
@@ -38,7 +38,7 @@ const save = () =>
       <div class="field"><label :for="id">{{ t.minutesText }}</label><textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="6" required v-bind="limits.text" /></div>
       <p class="soft">{{ t.minutesHow }}</p>
       <p v-if="fields.text && fields.text !== latest?.text"><strong>{{ t.minutesUnsaved }}</strong></p>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <div class="buttons">
         <button class="button" :disabled="sending.busy">{{ t.saveMinutes }}</button>
         <button v-if="latest" type="button" class="button plain" @click="isEditing = false">{{ t.close }}</button>
@@ -50,7 +50,7 @@ const save = () =>
     </template>
     <details v-if="versions.length > 1">
       <summary>{{ t.earlierMinutes }}</summary>
-      <p v-for="(each, at) in versions.slice(0, -1)" :key="at" class="text"><strong>{{ moment(each.written_at) }}</strong> {{ each.text }}</p>
+      <p v-for="(each, at) in versions.slice(0, -1)" :key="at" class="text"><strong>{{ formatDateTime(each.written_at) }}</strong> {{ each.text }}</p>
     </details>
   </section>
 </template>

@@ -6,7 +6,7 @@ import ActionForm from '../../../steps/ActionForm.vue'
 import type { View } from '../../../steps/form'
 import { t as ofForms } from '../../../steps/words'
 import { useProposal } from '../../../steps/work'
-import { dayOf } from '../../queue/days'
+import { formatFullDate } from '../../../time/format'
 import RowLink from '../RowLink.vue'
 import WorkLine from '../WorkLine.vue'
 import { percent } from './quorum'
@@ -54,7 +54,7 @@ function finish() {
     <template v-if="point.passed !== null">
       <p><strong>{{ t.result(point.yes!, percent(point.yes!, assembly.present!), point.passed) }}</strong> {{ t.others(point.no!, point.abstain!) }}</p>
       <progress :value="point.yes!" :max="assembly.present!" aria-hidden="true" />
-      <p v-if="point.passed">{{ point.resolution }} {{ t.owner(point.owner!, dayOf(point.due_on!)) }}</p>
+      <p v-if="point.passed">{{ point.resolution }} {{ t.owner(point.owner!, formatFullDate(point.due_on!)) }}</p>
       <p v-for="(each, at) in point.earlier" :key="at" class="soft">{{ t.earlier(each.yes, each.no, each.abstain, each.present, each.reason) }}</p>
     </template>
     <p v-for="each in work" :key="each.case_id">{{ t.handedOn }} · <WorkLine :work="each" /></p>

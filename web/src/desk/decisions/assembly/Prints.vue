@@ -6,7 +6,7 @@ import Letterhead from '../../../district/Letterhead.vue'
 import Closing from '../../../print/Closing.vue'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
-import { clock } from '../../../time/times'
+import { formatTime } from '../../../time/format'
 import type { Names } from './names'
 import { attendance, origin, outcome } from './sentences'
 
@@ -15,7 +15,7 @@ const props = defineProps<{ assembly: AssemblyView; record: AssemblyRecord; name
 /** Lines for those who are not listed; they fill one page. */
 const BLANK_LINES = 16
 
-const when = (at: string): string => `${t.day(at)} ${clock(at)}`
+const when = (at: string): string => `${t.day(at)} ${formatTime(at)}`
 const where = computed(() =>
   t.whenWhere(when(props.assembly.opened_at ?? props.assembly.held_at), props.assembly.venue),
 )

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { refreshAll } from '../../../api/answers'
 import { take } from '../../../api/command'
 import type { RegisterEntry, RepresentativeRegister } from '../../../api/types'
-import { date } from '../../../time/times'
+import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
@@ -21,11 +21,11 @@ const showsFormer = ref(false)
 const former = computed(() => (showsFormer.value ? [...(register.value?.former ?? [])].reverse() : []))
 const names = useNames(() => [...(register.value?.members ?? []), ...former.value].map(each => each.person_id))
 const seatOf = ({ seat, on_committee: isBoth }: RegisterEntry): string => (isBoth ? t.bothSeats : t.seats[seat])
-const sending = attempt()
+const sending = useAction()
 
 /** Forms beside the register show its numbers. */
 function show(changed: RepresentativeRegister) {
-  found.take(changed)
+  found.set(changed)
   refreshAll()
 }
 const add = async (person_id: string) =>
@@ -41,7 +41,7 @@ const remove = (person_id: string) =>
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
     <label class="tick"><input v-model="isOfficer" type="checkbox"> {{ t.addOfficer }}</label>
     <PersonField :label="t.addByName" :pick="({ account }) => add(account)" />
-    <p v-if="sending.fault || names.fault()" class="fault" role="alert">{{ sending.fault || names.fault() }}</p>
+    <p v-if="sending.error || names.fault()" class="fault" role="alert">{{ sending.error || names.fault() }}</p>
     <ol class="attendees">
       <li v-for="each in register.members" :key="each.person_id">
         <span><strong>{{ names.name(each.person_id) }}</strong><small class="soft">{{ seatOf(each) }} · {{ names.home(each.person_id) }}</small></span>
@@ -50,7 +50,7 @@ const remove = (person_id: string) =>
     </ol>
     <details v-if="register.former.length" @toggle="showsFormer = true">
       <summary>{{ t.former }}</summary>
-      <p v-for="(each, at) in former" :key="at">{{ t.served(names.name(each.person_id), seatOf(each), date(each.added_at), date(each.removed_at!)) }}</p>
+      <p v-for="(each, at) in former" :key="at">{{ t.served(names.name(each.person_id), seatOf(each), formatDate(each.added_at), formatDate(each.removed_at!)) }}</p>
     </details>
   </section>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref, useId } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { AssemblyRecord, AssemblyView } from '../../../api/types'
@@ -21,7 +21,7 @@ const id = useId()
 const wanted = ref('')
 /** The ticks that are on their way. */
 const pending = reactive(new Map<string, boolean>())
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 
 const here = computed(() => new Set(props.record.signed_in))
 const matching = (ids: string[]) => ids.filter(each => props.names.name(each).includes(wanted.value.trim()))
@@ -45,7 +45,7 @@ async function tick(personId: string, present: boolean) {
       <label :for="id">{{ record.members.length ? t.findMember : t.findArrival }}</label>
       <input :id="id" v-model="wanted" class="input" type="search" autocomplete="off">
     </div>
-    <p v-if="sending.fault || names.fault()" class="fault" role="alert">{{ sending.fault || names.fault() }}</p>
+    <p v-if="sending.error || names.fault()" class="fault" role="alert">{{ sending.error || names.fault() }}</p>
     <ol v-if="record.members.length" class="attendees ticks">
       <li v-for="each in members" :key="each">
         <label class="tick">

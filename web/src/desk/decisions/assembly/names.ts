@@ -1,5 +1,5 @@
 import { shallowReactive, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import type { NamedPerson } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
@@ -19,7 +19,7 @@ export interface Names {
 /** Keep the names of some persons at hand while a page is open. They are never stored on the device. */
 export function useNames(ids: () => string[]): Names {
   const known = shallowReactive(new Map<string, NamedPerson | null>())
-  const loading = attempt({ concurrent: true })
+  const loading = useAction({ concurrent: true })
 
   async function load(): Promise<void> {
     const missing = [...new Set(ids())].filter(id => !known.has(id))
@@ -39,6 +39,6 @@ export function useNames(ids: () => string[]): Names {
       return found?.home_zh ? nameOf({ name_zh: found.home_zh, name_en: found.home_en }) : t.hasLeft
     },
     load,
-    fault: () => loading.fault,
+    fault: () => loading.error,
   }
 }

@@ -1,6 +1,6 @@
 import type { AssemblyView, PointView } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
-import { dayOf } from '../../queue/days'
+import { formatFullDate } from '../../../time/format'
 import { entitled, percent, quorum } from './quorum'
 
 /** Return who is entitled and how many must come, or, once it has opened, how many came. */
@@ -25,7 +25,7 @@ export function outcome({ present }: AssemblyView, point: PointView): string[] {
   if (point.passed === null) return []
   return [
     `${t.result(point.yes!, percent(point.yes!, present!), point.passed)} ${t.others(point.no!, point.abstain!)}`,
-    ...(point.passed ? [`${point.resolution} ${t.owner(point.owner!, dayOf(point.due_on!))}`] : []),
+    ...(point.passed ? [`${point.resolution} ${t.owner(point.owner!, formatFullDate(point.due_on!))}`] : []),
     ...(point.earlier ?? []).map(each => t.earlier(each.yes, each.no, each.abstain, each.present, each.reason)),
   ]
 }

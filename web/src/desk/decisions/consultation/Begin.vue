@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { AnnounceSmallHearingLimits as limits } from '../../../api/lengths'
 import { t as shared } from '../../../decisions/courtyard/words'
-import { daysAhead, momentOf } from './days'
+import { toTimestamp } from '../../../time/calendar'
+import { daysAhead } from './days'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
@@ -24,12 +25,12 @@ const form = reactive({
   venue: '',
 })
 const LEAST_OPTIONS = 2
-const sending = attempt()
+const sending = useAction()
 
 async function send() {
   if (!form.places.length) throw new Error(t.needsPlaces)
   const about = { title: form.title, text: form.text, places: form.places, topic_id: props.matter?.topic_id ?? null }
-  const [at, options] = [momentOf(form.at), form.options.split('\n').filter(each => each.trim())]
+  const [at, options] = [toTimestamp(form.at), form.options.split('\n').filter(each => each.trim())]
   if (!props.isHearing && options.length < LEAST_OPTIONS) throw new Error(t.needsOptions)
   if (props.isHearing)
     emit('done', (await take('/small-hearings', { ...about, held_at: at, venue: form.venue })).small_hearing_id)
@@ -48,7 +49,7 @@ async function send() {
     <label v-else class="field"><span class="label">{{ t.options }}</span><textarea v-model="form.options" class="input" rows="4" required /></label>
     <label class="field"><span class="label">{{ isHearing ? t.when : t.until }}</span><input v-model="form.at" class="input" type="datetime-local" required></label>
     <NumberWarning :texts="[form.title, form.text]" />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { CorrectSmallHearingLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../../api/types'
 import { isConsultation } from '../../../decisions/courtyard/matters'
-import { minuteOf, thisMinute } from '../../../steps/form'
-import { momentOf } from './days'
+import { toLocalMinute, toTimestamp } from '../../../time/calendar'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
@@ -19,14 +18,14 @@ const { matter, step } = defineProps<{
 }>()
 const emit = defineEmits<{ done: [] }>()
 const form = reactive({ title: matter.title, text: matter.text, reason: '', erase_earlier: false })
-const at = ref(minuteOf(Date.parse(isConsultation(matter) ? matter.closes_at : matter.held_at)))
+const at = ref(toLocalMinute(Date.parse(isConsultation(matter) ? matter.closes_at : matter.held_at)))
 const venue = ref(!isConsultation(matter) ? matter.venue : '')
 const invited = matter.places.map(({ code }) => code)
 const places = ref(invited)
-const sending = attempt()
+const sending = useAction()
 
 async function change(): Promise<unknown> {
-  const [why, moment] = [{ reason: form.reason }, momentOf(step === 'end' ? thisMinute() : at.value)]
+  const [why, moment] = [{ reason: form.reason }, toTimestamp(step === 'end' ? toLocalMinute() : at.value)]
   if (isConsultation(matter))
     return step === 'cancel'
       ? take(url('/consultations/{consultation_id}/cancellation', matter), why)
@@ -56,7 +55,7 @@ async function change(): Promise<unknown> {
     <label class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <label v-if="step === 'correct'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.title, form.text, venue, form.reason]" />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

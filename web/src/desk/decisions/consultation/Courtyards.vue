@@ -3,7 +3,7 @@ import { computed, watchEffect } from 'vue'
 import { readMatters } from '../../../decisions/courtyard/matters'
 import { t as shared } from '../../../decisions/courtyard/words'
 import { useChoice } from '../../../router/choice'
-import { date } from '../../../time/times'
+import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
@@ -18,7 +18,7 @@ const rows = computed(() =>
   matters.value.map(({ id, at, kind, view }) => ({
     key: id,
     name: view.title,
-    hint: `${kind} · ${date(at)}`,
+    hint: `${kind} · ${formatDate(at)}`,
     state: shared.states[view.state],
     waits: view.state === 'announced',
   })),

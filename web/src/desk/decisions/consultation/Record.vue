@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { RecordSmallHearingLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
@@ -18,7 +18,7 @@ const emit = defineEmits<{ done: [] }>()
 const { heard, agreement, attended, small_hearing_id: id, state } = props.hearing
 const blank = { heard, agreement, attended, actions: [] as WorkItem[], reason: '', erase_earlier: false }
 const { fields: form, clear } = draft(`small-hearing ${id} ${state}`, blank, [])
-const sending = attempt()
+const sending = useAction()
 
 async function send() {
   const lack = lackOfWork(form.value.actions)
@@ -40,7 +40,7 @@ async function send() {
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" :readonly="sending.busy" required v-bind="limits.reason"></label>
     <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.heard, form.agreement, form.reason]" />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

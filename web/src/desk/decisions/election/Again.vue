@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import type { VoteView } from '../../../api/types'
 import { repeatTitle, withEnding } from '../vote/titles'
 import { begin, dayIn, MOST_DAYS } from './begin'
@@ -11,7 +11,7 @@ const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ begun: [] }>()
 const SOONEST_DAYS = props.vote.rule_data!.roll_days + 1
 const day = ref(dayIn(SOONEST_DAYS))
-const sending = attempt()
+const sending = useAction()
 
 const submit = () =>
   sending.run(async () => {
@@ -36,10 +36,10 @@ const submit = () =>
 </script>
 
 <template>
-  <form v-if="!vote.followed_by || sending.busy || sending.fault" class="election" @submit.prevent="submit">
+  <form v-if="!vote.followed_by || sending.busy || sending.error" class="election" @submit.prevent="submit">
     <p>{{ vote.run_off ? t.seatsLeft(vote.run_off.seats) : t.decidedNothing }}</p>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(SOONEST_DAYS)" :max="dayIn(MOST_DAYS)" required></label>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div><button class="button main" :disabled="sending.busy">{{ vote.run_off ? t.beginRunOff : t.beginAgain }}</button></div>
   </form>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
@@ -16,7 +16,7 @@ const form = reactive({ title: props.vote.title, text: props.vote.text, seats: p
 const day = ref(props.vote.roll?.as_of ?? dayIn(USUAL_DAYS))
 const rules = read(() => '/decision-rules' as const).answer
 const rollDays = computed(() => rules.value?.items.find(({ rule }) => rule.code === ELECTION_RULE)?.rule.roll_days)
-const sending = attempt()
+const sending = useAction()
 
 const submit = () =>
   sending.run(async () => {
@@ -33,7 +33,7 @@ const submit = () =>
     <label class="asked">{{ t.text }}<textarea v-model.trim="form.text" class="input" v-bind="DraftVoteLimits.text" required /></label>
     <label class="asked">{{ t.seats }}<input v-model.number="form.seats" class="input" type="number" min="1" :max="MOST_SEATS[vote.office ?? 'committee']" required></label>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(rollDays + 1)" :max="dayIn(MOST_DAYS)" required></label>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div class="wrap">
       <button class="button main" :disabled="sending.busy">{{ t.correctAndPublish }}</button>
       <button type="button" class="button plain" @click="emit('done')">{{ t.leaveAsItIs }}</button>

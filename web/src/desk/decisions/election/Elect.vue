@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
 import { account, isOffered, places } from '../../../session/session'
-import { date } from '../../../time/times'
+import { formatDate } from '../../../time/format'
 import { nameOf } from '../../../words/words'
 import RowLink from '../RowLink.vue'
 import Concerned from '../start/Concerned.vue'
@@ -46,7 +46,7 @@ const seats = ref(vacated || usualSeats())
 watch([office, post], () => (seats.value = usualSeats()))
 const kind = ref<'adults' | 'households'>(earlier?.roll_kind === 'households' ? 'households' : 'adults')
 const day = ref(sharedDay() ?? dayIn(USUAL_DAYS))
-const sending = attempt()
+const sending = useAction()
 
 /** Return the day of the other post's election, if there is still time to publish a roll. */
 function sharedDay(): string | undefined {
@@ -125,9 +125,9 @@ const submit = () =>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn((rule?.roll_days ?? 0) + 1)" :max="dayIn(MOST_DAYS)" required></label>
     <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
     <ol class="people" :aria-label="t.timetable">
-      <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ date(at) }}</strong></div></li>
+      <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
     </ol>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div><button class="button main" :disabled="sending.busy">{{ t.begin }}</button></div>
   </form>
 </template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt, explain } from '../../../api/action'
+import { useAction, errorMessage } from '../../../api/action'
 import { url } from '../../../api/routes'
 import type { CandidateView, DecisionAction, VoteView } from '../../../api/types'
-import { may } from '../../../session/session'
+import { hasRole } from '../../../session/session'
 import Again from './Again.vue'
 import Correct from './Correct.vue'
 import './election.css'
@@ -26,10 +26,11 @@ const goesOn = computed(() =>
   isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall',
 )
 const isCorrectable = computed(
-  () => may('committee') && props.vote.subject === 'election' && ['draft', ...BEFORE_NOTICE].includes(props.vote.state),
+  () =>
+    hasRole('committee') && props.vote.subject === 'election' && ['draft', ...BEFORE_NOTICE].includes(props.vote.state),
 )
 const committee =
-  props.vote.office === 'committee' && may('committee')
+  props.vote.office === 'committee' && hasRole('committee')
     ? readElections(props.vote.community, Date.parse(props.vote.drafted_at))
     : null
 /** This page has the latest state of its own election. */
@@ -42,7 +43,7 @@ const others = computed(() => elections.value?.filter(each => each.vote_id !== p
 const objected = computed(() => props.vote.state === 'roll_published' && withLaterObjection(props.vote, others.value))
 const correctsDraft = ref(false)
 const isCorrecting = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 function named() {
   isCorrecting.value = false
@@ -69,9 +70,9 @@ const withdraw = ({ code, name }: CandidateView) =>
       <div v-else><button type="button" class="button" @click="correctsDraft = true">{{ t.correctElection }}</button></div>
     </template>
     <Members v-if="isFinal" :vote="vote" />
-    <Again v-if="goesOn && may('committee')" :vote="vote" @begun="emit('changed')" />
+    <Again v-if="goesOn && hasRole('committee')" :vote="vote" @begun="emit('changed')" />
     <Posts v-if="elections && postOf(vote) !== 'all'" :vote="vote" :elections="elections" @begun="emit('changed')" />
-    <p v-else-if="committee?.problem.value" class="fault">{{ explain(committee.problem.value) }}</p>
+    <p v-else-if="committee?.problem.value" class="fault">{{ errorMessage(committee.problem.value) }}</p>
     <section v-if="vote.candidates.length && !isFinal" class="election" :aria-label="t.candidates">
       <h3>{{ t.candidatesFor(vote.seats) }}</h3>
       <ol class="people">
@@ -82,7 +83,7 @@ const withdraw = ({ code, name }: CandidateView) =>
           </div>
         </li>
       </ol>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <div v-if="offers('name_candidates') && !isCorrecting && vote.subject === 'election'"><button type="button" class="button" @click="isCorrecting = true">{{ t.correct }}</button></div>
     </section>
     <details v-if="offers('give_mandate') || (vote.opens_at && offers('revoke_mandate'))">

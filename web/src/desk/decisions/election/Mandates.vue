@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
@@ -23,7 +23,7 @@ const found = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.
 const mayGive = computed(() => takesMandates(props.vote))
 const picked = reactive<Record<(typeof SIDES)[number], Elector | null>>({ giver: null, holder: null })
 const scan = ref<HTMLInputElement>()
-const sending = attempt()
+const sending = useAction()
 
 async function changed() {
   await found.refresh()
@@ -32,7 +32,7 @@ async function changed() {
 
 function give() {
   const { giver, holder } = picked
-  if (!giver || !holder) return void (sending.fault = t.pickBoth)
+  if (!giver || !holder) return void (sending.error = t.pickBoth)
   void sending.run(async () => {
     const file = scan.value!.files?.[0]
     await take(url('/votes/{vote_id}/mandates', props.vote), {
@@ -87,7 +87,7 @@ const revoke = ({ account, name }: Elector) =>
         </PrintOut>
       </div>
     </form>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
   </section>
 </template>

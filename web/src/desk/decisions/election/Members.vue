@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { may } from '../../../session/session'
+import { hasRole } from '../../../session/session'
 import { t } from './words'
 
 const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue'))
@@ -12,7 +12,7 @@ const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue
 /** 当选名单: those whom an election has elected, after those of the rounds before it. */
 const props = defineProps<{ vote: VoteView }>()
 const members = ref<{ name: string; ballots: number; withdrawn: boolean }[]>([])
-const loading = attempt()
+const loading = useAction()
 
 const electedIn = ({ elected, candidates, totals }: VoteView) =>
   (elected?.elected ?? []).map(code => {
@@ -29,7 +29,7 @@ void loading.run(async () => {
 </script>
 
 <template>
-  <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+  <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
   <section v-else-if="members.length" class="election" :aria-label="t.members">
     <h3>{{ t.members }}</h3>
     <ol class="people">
@@ -37,6 +37,6 @@ void loading.run(async () => {
         <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
       </li>
     </ol>
-    <AddElected v-if="vote.office && may('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />
+    <AddElected v-if="vote.office && hasRole('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />
   </section>
 </template>

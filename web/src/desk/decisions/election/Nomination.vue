@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { Problem } from '../../../api/call'
 import { take } from '../../../api/command'
@@ -32,7 +32,7 @@ const FEWEST_NOMINATORS = 10
 const { fields } = draft<{ nominees: Nominee[] }>(`candidates ${props.vote.vote_id}`, { nominees: [] }, [])
 const nominees = computed(() => fields.value.nominees)
 const isRunOff = props.vote.subject === 'run_off'
-const sending = attempt()
+const sending = useAction()
 const twice = ref('')
 const { repeats } = props.vote
 const before = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
@@ -53,7 +53,7 @@ const labelOf = (one: Nominee): string =>
   hasNamesake(one) && markFor(one).trim() ? t.namesake(one.name, markFor(one).trim()) : one.name
 watch(
   () => nominees.value.length,
-  () => (sending.fault = ''),
+  () => (sending.error = ''),
 )
 const candidates = () =>
   nominees.value.map((each, place) => ({
@@ -82,13 +82,13 @@ const keep = () =>
     },
     error => {
       const about = error instanceof Problem && stoodBefore.value.find(({ code }) => code === error.faults.candidate)
-      if (about) sending.fault = t.about(about.name, error.message)
+      if (about) sending.error = t.about(about.name, error.message)
     },
   )
 
 function submit() {
-  sending.fault = isRunOff ? '' : lack()
-  if (sending.fault) return
+  sending.error = isRunOff ? '' : lack()
+  if (sending.error) return
   void sending.run(
     async () => {
       await take(url('/votes/{vote_id}/candidates', props.vote), { candidates: candidates() })
@@ -96,7 +96,7 @@ function submit() {
     },
     error => {
       const about = error instanceof Problem && candidates().find(({ code }) => code === error.faults.candidate)
-      if (about) sending.fault = t.about(about.name, error.message)
+      if (about) sending.error = t.about(about.name, error.message)
     },
   )
 }
@@ -137,7 +137,7 @@ function submit() {
       <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="add(nominees, { ...$event, nominators: [] })" />
       <p v-if="twice" role="status">{{ twice }}</p>
     </template>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <div><button class="button main" :disabled="sending.busy">{{ t.publishCandidates }}</button></div>
   </form>
 </template>

@@ -1,7 +1,7 @@
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { minuteOf } from '../../../steps/form'
+import { toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
 import { backToDraft } from '../vote/announcing'
 
@@ -23,7 +23,7 @@ export const [USUAL_DAYS, MOST_DAYS] = [30, 90]
 export const DAY_MS = 86_400_000
 const DATE = 10
 
-export const dayIn = (days: number): string => minuteOf(now() + days * DAY_MS).slice(0, DATE)
+export const dayIn = (days: number): string => toLocalMinute(now() + days * DAY_MS).slice(0, DATE)
 
 /**
  * Draft an election, bind its rule, ask for its roll as of the day of voting, and return its id. Once there is a draft,

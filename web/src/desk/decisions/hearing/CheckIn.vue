@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { HearingView } from '../../../api/types'
@@ -12,7 +12,7 @@ import { t } from './words'
 const props = defineProps<{ hearing: HearingView; panel: Participant[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const search = ref('')
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 const expected = computed(() => props.panel.filter(({ present }) => !present || props.hearing.state !== 'open'))
 const shown = computed(() => expected.value.filter(({ name }) => name.includes(search.value.trim())))
 
@@ -28,7 +28,7 @@ const toggle = ({ registration_id, present }: Participant) =>
   <section v-if="expected.length" class="participants" :aria-label="t.checkIn">
     <h3>{{ hearing.state === 'open' ? t.late : t.present(hearing.present, hearing.panel) }}</h3>
     <SearchField v-model="search" :label="t.findName" is-local />
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-if="!shown.length" role="status">{{ t.notOnPanel }}</p>
     <ul>
       <li v-for="each in shown" :key="each.registration_id">

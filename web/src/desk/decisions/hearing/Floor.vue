@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { MoveHearing, SpeechView } from '../../../api/types'
@@ -15,7 +15,7 @@ const props = defineProps<{ hearingId: string; panel: Participant[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const { reading, floor, left } = followHearing(() => props.hearingId)
 const seat = ref('')
-const sending = attempt()
+const sending = useAction()
 
 const ids = computed(() => ({ hearing_id: props.hearingId }))
 const speaking = computed(() => floor.value.speaking)
@@ -68,7 +68,7 @@ watch(
           <button type="button" class="button" :disabled="sending.busy" @click="step('end_speech')">{{ t.end }}</button>
         </template>
       </div>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     </div>
     <div>
       <h3>{{ t.waiting }}</h3>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { AnnounceHearingLimits as limits } from '../../../api/lengths'
 import type { HearingReceipt, TopicView } from '../../../api/types'
 import { draft } from '../../../forms/draft'
-import { formOf, minuteOf, thisMinute } from '../../../steps/form'
+import { formOf } from '../../../steps/form'
+import { toLocalMinute, toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
 import { givenForHearing } from '../defaults'
 import { dayAndTime, t } from './words'
@@ -40,7 +41,7 @@ const dates = computed(() => {
   return held && until ? { held_at: zoned(held), registration_until: zoned(until) } : null
 })
 
-const sending = attempt()
+const sending = useAction()
 const submit = () =>
   sending.run(async () => {
     const receipt = await take('/hearings/announcements', {
@@ -57,8 +58,8 @@ const submit = () =>
   <form class="stack" :aria-label="t.announce" @submit.prevent="submit">
     <label class="field"><span class="label">{{ t.title }}</span><input v-model="fields.title" class="input" required v-bind="limits.title"></label>
     <label class="field"><span class="label">{{ t.venue }}</span><input v-model="fields.venue" class="input" required v-bind="limits.venue"></label>
-    <label class="field"><span class="label">{{ t.heldAt }}</span><input v-model="fields.held_at" class="input" type="datetime-local" required :min="minuteOf(earliest)"></label>
-    <label class="field"><span class="label">{{ t.until }}</span><input v-model="fields.registration_until" class="input" type="datetime-local" required :min="thisMinute()" :max="fields.held_at"></label>
+    <label class="field"><span class="label">{{ t.heldAt }}</span><input v-model="fields.held_at" class="input" type="datetime-local" required :min="toLocalMinute(earliest)"></label>
+    <label class="field"><span class="label">{{ t.until }}</span><input v-model="fields.registration_until" class="input" type="datetime-local" required :min="toLocalMinute()" :max="fields.held_at"></label>
     <label class="field"><span class="label">{{ t.seats }}</span><input v-model="fields.seats" class="input" type="number" required v-bind="rangeOf('seats')"></label>
     <label class="field"><span class="label">{{ t.speechMinutes }}</span><input v-model="fields.speech_minutes" class="input" type="number" required v-bind="rangeOf('speech_minutes')"></label>
     <label class="field"><span class="label">{{ t.source }}</span><input v-model="fields.draw_source" class="input" required v-bind="limits.draw_source"></label>
@@ -67,7 +68,7 @@ const submit = () =>
       <p>{{ t.closes(dayAndTime(dates.registration_until)) }} {{ t.seating(fields.seats) }}</p>
       <p>{{ t.meets(dayAndTime(dates.held_at)) }}</p>
     </section>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.announce }}</button>
   </form>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { Problem } from '../../../api/call'
 import { take } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { HearingView, RegisterForHearing } from '../../../api/types'
 import { t as ofPhones } from '../../../decisions/topics/words'
-import { ticking } from '../../../time/ticking'
+import { useNow } from '../../../time/clock'
 import PersonField from '../../naming/PersonField.vue'
 import type { Resident } from '../../naming/residents'
 import type { Participant } from './participants'
@@ -24,8 +24,8 @@ const id = useId()
 const chosen = ref<Choice>()
 const capacity = ref<RegisterForHearing['capacity']>('interested')
 const side = ref<RegisterForHearing['side']>()
-const sending = attempt()
-const clock = ticking()
+const sending = useAction()
+const clock = useNow()
 const isOpen = computed(
   () => props.hearing.state === 'registration' && clock.value < Date.parse(props.hearing.registration_until!),
 )
@@ -44,7 +44,7 @@ const register = () =>
       ;[chosen.value, side.value] = [undefined, undefined]
       emit('changed')
     },
-    error => error instanceof Problem && error.code === 'registered_before' && (sending.fault = t.registeredBefore),
+    error => error instanceof Problem && error.code === 'registered_before' && (sending.error = t.registeredBefore),
   )
 const withdraw = ({ registration_id, name }: Participant) =>
   confirm(t.reallyWithdraw(name)) &&
@@ -70,7 +70,7 @@ const withdraw = ({ registration_id, name }: Participant) =>
       </fieldset>
       <div><button class="button main" :disabled="sending.busy">{{ t.register }}</button></div>
     </form>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <ul>
       <li v-for="each in people" :key="each.registration_id">
         <span>{{ each.name }} <span class="soft">{{ ofPhones.capacities[each.capacity] }} · {{ t.sides[each.side] }}</span></span>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted } from 'vue'
 import { useChoice } from '../../../router/choice'
-import { clock } from '../../../time/times'
+import { formatTime } from '../../../time/format'
 import { words } from '../../../words/words'
 import { t as ofHearings } from '../words'
 import { minutesAndSeconds } from './floor'
@@ -35,7 +35,7 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(clock(new Date(reading.at.value).toISOString())) }}</p>
+      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(new Date(reading.at.value).toISOString())) }}</p>
     </header>
     <section v-if="floor.speaking" class="speaking" :class="{ over: left <= 0 }">
       <p class="who"><strong>{{ t.seat(floor.speaking.seat) }}</strong> {{ t.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span></p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { take } from '../../../api/command'
 import { SignMinutesLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
@@ -17,7 +17,7 @@ const props = defineProps<{
 const emit = defineEmits<{ changed: [] }>()
 const refusing = ref('')
 const reason = ref('')
-const sending = attempt({ concurrent: true })
+const sending = useAction({ concurrent: true })
 const present = computed(() => props.panel.filter(each => each.present))
 
 const record = ({ registration_id }: Participant, answer: Omit<SignMinutes, 'registration_id'>) =>
@@ -37,7 +37,7 @@ function sign(one: Participant) {
     <h3>{{ t.signatures }}</h3>
     <p class="card text">{{ minutes.text }}</p>
     <p class="soft">{{ t.signaturesHow }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <ul>
       <li v-for="each in present" :key="each.registration_id">
         <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }} {{ each.mark }}</span> <strong>{{ signatureOf(each) }}</strong></span>

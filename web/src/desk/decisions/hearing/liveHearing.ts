@@ -3,7 +3,7 @@ import { read, type Reading } from '../../../api/answers'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView } from '../../../api/types'
-import { ticking } from '../../../time/ticking'
+import { useNow } from '../../../time/clock'
 import { floorOf, leftMs, type Floor } from './floor'
 
 const POLL_MS = 2000
@@ -23,7 +23,7 @@ export function followHearing(id: () => string): Following {
   const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
     ask: address => api.get(address, { timeoutS: PATIENCE_S }),
   })
-  const at = ticking(TICK_MS)
+  const at = useNow(TICK_MS)
   const polling = setInterval(() => void reading.refresh(), POLL_MS)
   onScopeDispose(() => clearInterval(polling))
 

@@ -2,9 +2,9 @@ import { computed, reactive, watch, type ComputedRef } from 'vue'
 import { read } from '../../../api/answers'
 import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
-import { each } from '../../../api/command'
 import { url } from '../../../api/routes'
 import type { HearingView, PersonView, RegistrationView } from '../../../api/types'
+import { runConcurrently } from '../../../lib/async'
 import { nameOf } from '../../../words/words'
 import { t } from './words'
 
@@ -54,7 +54,7 @@ export function readParticipants(id: string, state: () => HearingView['state'] |
 
   async function fill(names: Map<string, string>, who: Participant[], ask: (id: string) => Promise<string>) {
     const missing = who.flatMap(({ person_id: person }) => (person && !names.has(person) ? [person] : []))
-    const failed = await each(missing, async person => names.set(person, await ask(person)))
+    const failed = await runConcurrently(missing, async person => names.set(person, await ask(person)))
     for (const [person, error] of failed) {
       // Somebody who has moved away is no longer this community's to look at.
       if (error instanceof Problem && error.status === 404) names.set(person, '')

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { Slips } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
-import { may } from '../../../session/session'
+import { hasRole } from '../../../session/session'
 import { t } from './words'
 
 /** How many paper ballots were handed out and have come back, and how far they have been entered. */
@@ -13,7 +13,7 @@ const props = defineProps<{ slips: Slips }>()
 const emit = defineEmits<{ recorded: [] }>()
 const typed = ref<number | ''>('')
 const isOpen = ref(false)
-const sending = attempt()
+const sending = useAction()
 const differing = computed(() => props.slips.items.filter(({ stage }) => stage === 'disputed').length)
 const counts = computed(() => [
   { name: t.returned, count: props.slips.handed_in },
@@ -32,7 +32,7 @@ async function record() {
       isOpen.value = false
       emit('recorded')
     },
-    () => (sending.fault += ` ${t.atLeast(props.slips.handed_in)}`),
+    () => (sending.error += ` ${t.atLeast(props.slips.handed_in)}`),
   )
 }
 </script>
@@ -44,13 +44,13 @@ async function record() {
       <div v-for="{ name, count } in counts" :key="name"><dt>{{ name }}</dt><dd>{{ count }}</dd></div>
     </dl>
     <p v-if="differing" class="soft">{{ t.differingHow }}</p>
-    <template v-if="may('clerk')">
+    <template v-if="hasRole('clerk')">
       <form v-if="isOpen" @submit.prevent="record">
         <input v-model="typed" class="input" type="number" min="0" max="1000000" :aria-label="t.record" :placeholder="t.handedOut" required>
         <button class="button">{{ t.save }}</button>
       </form>
       <button v-else type="button" class="button plain" @click="isOpen = true">{{ t.record }}</button>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     </template>
   </section>
 </template>

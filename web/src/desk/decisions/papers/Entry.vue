@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
-import { explain } from '../../../api/action'
+import { errorMessage } from '../../../api/action'
 import type { Reading } from '../../../api/answers'
 import type { Slips, VoteView } from '../../../api/types'
 import KeyCap from '../../../ui/KeyCap.vue'
@@ -58,7 +58,7 @@ function take(event: Event) {
     goOn()
     focus()
   } catch (error) {
-    fault.value = explain(error)
+    fault.value = errorMessage(error)
   }
 }
 
@@ -75,7 +75,7 @@ function submit() {
     ;[typed.value, fault.value] = ['', '']
     goOn()
   } catch (error) {
-    fault.value = explain(error)
+    fault.value = errorMessage(error)
   }
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
 import { CorrectHandInLimits, HomeSearchLimits } from '../../../api/lengths'
@@ -17,7 +17,7 @@ const address = ref('')
 const channel = ref<'paper' | 'counter'>('paper')
 const found = ref<Matches | null>(null)
 const notice = ref('')
-const sending = attempt()
+const sending = useAction()
 const field = ref<HTMLInputElement>()
 const list = ref<HTMLElement>()
 /** Whose envelope was registered last, or was there before: it may belong to somebody else. */
@@ -90,7 +90,7 @@ const undo = () =>
       <button class="button main" :disabled="sending.busy">{{ t.find }}</button>
     </form>
     <p v-if="notice" class="told" role="status">{{ notice }}</p>
-    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <details v-if="last" :key="last.id">
       <summary>{{ t.wrong(labelOf(last)) }}</summary>
       <form @submit.prevent="undo">

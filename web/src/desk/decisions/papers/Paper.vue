@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, shallowRef, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import Listing from '../../../ui/Listing.vue'
@@ -28,7 +28,7 @@ watch(
 
 /** The named slips of an open vote, with the entitlements for which they were looked up. */
 const named = shallowRef<{ ids: string; envelopes: Envelope[] }>()
-const naming = attempt()
+const naming = useAction()
 watch([vote, slips.answer], () => {
   const ids = slips.answer.value?.envelopes
   if (!ids || !isEntering.value || vote.value!.mode !== 'open' || named.value?.ids === ids.join()) return
@@ -61,7 +61,7 @@ onScopeDispose(() => clearInterval(polling))
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
     <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
     <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
-    <p v-if="naming.fault" class="fault" role="alert">{{ naming.fault }}</p>
+    <p v-if="naming.error" class="fault" role="alert">{{ naming.error }}</p>
     <details v-if="isOpen && vote.subject !== 'question'">
       <summary>{{ ofElections.mandates }}</summary>
       <Mandates :vote="vote" />

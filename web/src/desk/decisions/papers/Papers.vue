@@ -4,7 +4,7 @@ import { readList } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'
-import { date } from '../../../time/times'
+import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
@@ -22,7 +22,7 @@ const rows = computed<Row[]>(() =>
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
       name: title,
-      hint: closes_at ? t.until(date(closes_at)) : '',
+      hint: closes_at ? t.until(formatDate(closes_at)) : '',
       state: t.states[state] ?? ofElections.mandates,
       waits: ['closed', 'counting'].includes(state),
     })),

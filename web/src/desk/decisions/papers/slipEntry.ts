@@ -1,11 +1,11 @@
 import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
-import { explain } from '../../../api/action'
+import { errorMessage } from '../../../api/action'
 import type { Reading } from '../../../api/answers'
+import { isFinal } from '../../../api/call'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { Entered, Slips, VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
-import { isFinal } from '../../../outbox/delivery'
 import type { Envelope } from './envelopes'
 import { hashOf } from './scans'
 import { unsentSlips, type UnsentSlip } from './unsent'
@@ -135,7 +135,7 @@ export function useEntering(vote: VoteView, slips: Reading<Slips>, envelopes?: r
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error
-      ;[line.state, line.why] = ['refused', explain(error)]
+      ;[line.state, line.why] = ['refused', errorMessage(error)]
     }
     void unsent.remove(key)
   }

@@ -1,6 +1,6 @@
 import { callerId } from '../../../api/call'
 import type { VoteView } from '../../../api/types'
-import { erase, fact, factsOf, learn } from '../../../storage/store'
+import { erase, loadLocal, localKeys, saveLocal } from '../../../storage/store'
 
 /** A typed slip that the system has not answered yet. */
 export interface UnsentSlip {
@@ -15,14 +15,14 @@ const prefixOf = ({ vote_id }: VoteView): string => `slip ${callerId()} ${vote_i
 export function unsentSlips(vote: VoteView) {
   const prefix = `${prefixOf(vote)}${vote.steps.filter(({ step }) => step === 'recount').length} `
   return {
-    save: (slip: UnsentSlip): Promise<void> => learn(prefix + slip.key, slip),
-    remove: (key: string): Promise<void> => learn(prefix + key, undefined),
+    save: (slip: UnsentSlip): Promise<void> => saveLocal(prefix + slip.key, slip),
+    remove: (key: string): Promise<void> => saveLocal(prefix + key, undefined),
     async all(): Promise<UnsentSlip[]> {
-      const found = await Promise.all((await factsOf(prefix)).map(name => fact<UnsentSlip>(name)))
+      const found = await Promise.all((await localKeys(prefix)).map(name => loadLocal<UnsentSlip>(name)))
       return found.flatMap(each => each ?? [])
     },
   }
 }
 
 /** Delete what is left of a vote that has been counted. */
-export const eraseUnsent = async (vote: VoteView): Promise<void> => erase([], await factsOf(prefixOf(vote)))
+export const eraseUnsent = async (vote: VoteView): Promise<void> => erase([], await localKeys(prefixOf(vote)))

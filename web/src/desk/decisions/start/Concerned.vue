@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref, useId, watch, watchEffect } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { PlaceView } from '../../../api/types'
@@ -22,7 +22,7 @@ const isEverybody = ref(!props.isPart)
 const picked = ref<string[]>([])
 const ticked = ref<string[]>([])
 const doorways = reactive(new Map<string, PlaceView[]>())
-const loading = attempt({ concurrent: true })
+const loading = useAction({ concurrent: true })
 
 const estates = computed(() => {
   const found = new Map<string, string[]>()
@@ -66,7 +66,7 @@ watchEffect(() =>
           <label v-for="each in doorways.get(building.code)" :key="each.code" class="tick"><input v-model="ticked" type="checkbox" :value="each.code">{{ nameOf(each) }}</label>
         </fieldset>
       </template>
-      <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+      <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
     </template>
   </fieldset>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, useId, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { take } from '../../../api/command'
 import { RaiseTopicLimits } from '../../../api/lengths'
@@ -33,7 +33,7 @@ const places = ref<string[]>([])
 const subjects = read(() => '/topics/subjects').answer
 const procedure = ref<Procedure>()
 const isBegun = ref(false)
-const sending = attempt()
+const sending = useAction()
 
 const circumstances = computed(() => {
   const code = fields.value.subject
@@ -109,7 +109,7 @@ async function goOn() {
           <span>{{ t.procedures[each] }} <strong v-if="each === proposed">{{ t.proposed }}</strong><small v-if="isBarred || each === procedure" class="soft">{{ sentence }}</small></span>
         </label>
       </fieldset>
-      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
       <button class="button main" :disabled="sending.busy">{{ beginsAsTopic ? t.publish : t.next }}</button>
     </form>
     <template v-if="isBegun">

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
-import { attempt } from '../../../api/action'
+import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits, RecordStudyLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { SubjectView, VoteView } from '../../../api/types'
 import { supportNeeded, turnoutNeeded } from '../../../decisions/result/wording'
 import { account } from '../../../session/session'
-import { minuteOf } from '../../../steps/form'
+import { toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
 import { withBackground } from '../start/matter'
 import SubjectWarning from '../start/SubjectWarning.vue'
@@ -34,7 +34,7 @@ const ELECTORATES = {
 } as const
 type Electorate = keyof typeof ELECTORATES
 
-const dayIn = (days: number): string => minuteOf(now() + days * DAY_MS).slice(0, DATE)
+const dayIn = (days: number): string => toLocalMinute(now() + days * DAY_MS).slice(0, DATE)
 const community = account.value!.community!
 const places = computed(() => (props.matter.places.includes(community) ? [] : props.matter.places))
 const subjects = read(() => '/topics/subjects').answer
@@ -84,7 +84,7 @@ watch(
   { immediate: true },
 )
 
-const sending = attempt()
+const sending = useAction()
 const announce = announcer()
 const submit = () =>
   sending.run(async () => {
@@ -121,14 +121,14 @@ const submit = () =>
       <label class="field"><span class="label">{{ t.studiedOn }}</span><input v-model="form.study.studied_on" class="input" type="date" required :max="dayIn(0)"></label>
       <label class="field"><span class="label">{{ t.study }}</span><textarea v-model="form.study.text" class="input" rows="2" required v-bind="RecordStudyLimits.text" /></label>
     </template>
-    <label class="field"><span class="label">{{ t.opens }}</span><input v-model="form.opens" class="input" type="datetime-local" required :min="minuteOf(now() + (rule?.notice_days ?? 0) * DAY_MS)"></label>
+    <label class="field"><span class="label">{{ t.opens }}</span><input v-model="form.opens" class="input" type="datetime-local" required :min="toLocalMinute(now() + (rule?.notice_days ?? 0) * DAY_MS)"></label>
     <label class="field"><span class="label">{{ t.closes }}</span><input v-model="form.closes" class="input" type="datetime-local" required :min="form.opens"></label>
     <section class="card" :aria-label="t.preview" aria-live="polite">
       <p v-if="size !== undefined"><strong>{{ t[chosen.kind](size) }}</strong></p>
       <p v-if="rule">{{ turnoutNeeded(rule, chosen.kind, size) }} {{ supportNeeded(rule, chosen.kind) }}</p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>
-    <p v-if="obstacle || sending.fault" class="fault" role="alert">{{ obstacle || sending.fault }}</p>
+    <p v-if="obstacle || sending.error" class="fault" role="alert">{{ obstacle || sending.error }}</p>
     <button class="button main" :disabled="sending.busy || !!obstacle">{{ sending.busy ? t.announcing : t.announce }}</button>
   </form>
 </template>

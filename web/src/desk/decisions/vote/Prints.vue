@@ -6,7 +6,7 @@ import Turnout from '../../../decisions/result/Turnout.vue'
 import Letterhead from '../../../district/Letterhead.vue'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
-import { clock, date } from '../../../time/times'
+import { formatTime, formatDate } from '../../../time/format'
 import { wholeRoll, type OnRoll } from '../onRoll'
 import { optionName } from '../papers/choices'
 import SheetFoot from './SheetFoot.vue'
@@ -19,7 +19,7 @@ const roll = shallowRef<OnRoll[]>([])
 const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
 const ballots = computed(() => (isNamed.value ? roll.value : [null]))
-const when = (at: string): string => `${date(at)} ${clock(at)}`
+const when = (at: string): string => `${formatDate(at)} ${formatTime(at)}`
 const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vote.closes_at!)))
 </script>
 
@@ -43,7 +43,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
       <section>
         <Letterhead />
         <h1>{{ t.rollOf(vote.title) }}</h1>
-        <p>{{ t.asOf(date(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
+        <p>{{ t.asOf(formatDate(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
         <p v-if="vote.roll_objections_until">{{ t.mayObject(when(vote.roll_objections_until)) }}</p>
         <table class="names">
           <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>

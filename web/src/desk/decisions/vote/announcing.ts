@@ -2,7 +2,7 @@ import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
-import { thisMinute } from '../../../steps/form'
+import { toLocalMinute } from '../../../time/calendar'
 import { t } from './words'
 
 /** All that a vote needs until its notice. Times are minutes of the district's clock. */
@@ -54,7 +54,7 @@ export function announcer(): (plan: Plan) => Promise<string> {
     await api.post(url('/votes/{vote_id}/rule', { vote_id }), { key: uuid(), body: { rule } })
     await api.post(url('/votes/{vote_id}/roll', { vote_id }), {
       key: uuid(),
-      body: { as_of: thisMinute().slice(0, DATE) },
+      body: { as_of: toLocalMinute().slice(0, DATE) },
     })
     await awaitRoll(vote_id)
     await api.post(url('/votes/{vote_id}/roll/freeze', { vote_id }), { key: uuid(), body: {} })
