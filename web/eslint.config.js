@@ -15,14 +15,43 @@ const newerThanEs2021 = Object.keys(esX.configs['restrict-to-es2021'].rules).fil
   rule => !REWRITTEN.test(rule) && !AMBIGUOUS.test(rule),
 )
 
-/** These send requests that were checked when they were stored or described, or that come from `forms.json`. */
-const MAY_CALL_UNCHECKED = [
-  'src/api/*.ts',
-  'src/outbox/{delivery,resumable}.ts',
-  'src/desk/queue/step.ts',
-  'src/desk/forms/ActionForm.vue',
-  'src/desk/organisation/StepForm.vue',
-  'src/phone/topics/steps.ts',
+/** These send requests that were type-checked when they were stored, or that come from `forms.json`. */
+const MAY_CALL_UNCHECKED = ['src/api/*.ts', 'src/outbox/*.ts', 'src/forms/*.ts']
+/** These make identifiers: for files, ballots, sign-in state, and queues that store their commands before sending. */
+const MAY_MAKE_KEYS = [
+  'src/media/**/*.ts',
+  'src/signin/wechat.ts',
+  'src/phone/decide/ballots.ts',
+  'src/case/centre/triageDecisions.ts',
+  'src/desk/decisions/papers/slipEntry.ts',
+]
+const KEY_ADVICE = 'useForm and api.post make the idempotency key.'
+
+const uncheckedCalls = [
+  { regex: '/(call|command)$', importNames: ['call', 'send', 'sendCommand'], message: 'Use api/client.ts.' },
+  { regex: '/draft$', message: 'useForm keeps the draft.' },
+]
+const handMadeKeys = [
+  { regex: '/uuid$', message: KEY_ADVICE },
+  { regex: '/client$', importNames: ['postWithKey'], message: KEY_ADVICE },
+]
+
+// Many views have a field `at`, so only a call is refused.
+const arrayAt = { selector: 'CallExpression > .callee[property.name="at"]', message: '.at() needs Chrome 92.' }
+/** Chores that belong to one module each. */
+const OWNERS_OF_CHORES = ['src/time/*.ts', 'src/print/print.ts', 'src/lib/uuid.ts', 'src/api/call.ts']
+const chores = [
+  { selector: 'Literal[value=/^idempotency-key$/i], [property.name="randomUUID"]', message: KEY_ADVICE },
+  { selector: '[callee.name="print"], [object.name="window"][property.name="print"]', message: 'Use src/print.' },
+  {
+    selector: [
+      '[property.name=/^(DateTimeFormat|toLocaleDateString|toLocaleTimeString)$/]',
+      'Literal[value=86400000]',
+      'Literal[value=3600000]',
+      'TemplateElement[value.raw=/[+]08:00/]',
+    ].join(),
+    message: 'Use src/time.',
+  },
 ]
 
 export default defineConfig(
@@ -38,6 +67,7 @@ export default defineConfig(
       '@typescript-eslint/no-unused-vars': 'off',
       // Components are imported by name and never registered, so none can be mistaken for an HTML element.
       'vue/multi-word-component-names': 'off',
+      'vue/no-undef-components': 'error',
       'vue/no-v-html': 'error',
       // Chinese text is spaced with U+3000.
       'no-irregular-whitespace': 'off',
@@ -51,31 +81,22 @@ export default defineConfig(
     rules: {
       'compat/compat': 'error',
       ...Object.fromEntries(newerThanEs2021.map(rule => [rule, 'error'])),
-      // Many views have a field `at`, so only a call is refused.
-      'no-restricted-syntax': [
-        'error',
-        { selector: 'CallExpression > .callee[property.name="at"]', message: '.at() needs Chrome 92.' },
-      ],
+      'no-restricted-syntax': ['error', arrayAt, ...chores],
+      'vue/no-restricted-syntax': ['error', arrayAt, ...chores],
       // Safari has them since 16.4.
       'es-x/no-regexp-lookbehind-assertions': 'error',
     },
   },
+  { files: OWNERS_OF_CHORES, rules: { 'no-restricted-syntax': ['error', arrayAt] } },
   {
     files: ['src/**/*.{ts,vue}'],
     ignores: MAY_CALL_UNCHECKED,
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            {
-              regex: '/(call|step)$',
-              importNames: ['call', 'send', 'takeUnchecked'],
-              message: 'Use the typed client, api/client.ts.',
-            },
-          ],
-        },
-      ],
-    },
+    rules: { 'no-restricted-imports': ['error', { patterns: [...uncheckedCalls, ...handMadeKeys] }] },
+  },
+  { files: MAY_MAKE_KEYS, rules: { 'no-restricted-imports': ['error', { patterns: uncheckedCalls }] } },
+  {
+    files: ['src/**/*.vue'],
+    ignores: ['src/forms/AppForm.vue'],
+    rules: { 'vue/no-restricted-html-elements': ['error', { element: 'form', message: 'Use AppForm with useForm.' }] },
   },
 )

@@ -3,7 +3,6 @@ import { useAction } from '../src/api/action'
 import { readPages } from '../src/api/answers'
 import { callAs, Problem, signedOut, Unreachable } from '../src/api/call'
 import { api } from '../src/api/client'
-import { take } from '../src/api/command'
 import { url } from '../src/api/routes'
 import { words } from '../src/words/words'
 import { fakeServer, json, offline, refusal } from './server'
@@ -29,10 +28,7 @@ describe('a request', () => {
   test('carries its method, key, account and body', async () => {
     const server = fakeServer(() => json({ note_id: 'n1' }, 201))
     callAs('anna')
-    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), {
-      key: 'k1',
-      body: { text: 'hello' },
-    })
+    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), { text: 'hello' }, { key: 'k1' })
     expect(receipt).toEqual({ note_id: 'n1' })
     expect(server.received).toEqual([
       { method: 'POST', path: '/cases/c1/notes', key: 'k1', account: 'anna', body: { text: 'hello' } },
@@ -73,7 +69,7 @@ describe('a request', () => {
     ['a new key after a refusal', () => refusal(409, 'conflict'), 2],
   ])('for a step is repeated with %s', async (name, failure, keys) => {
     const server = fakeServer(failure)
-    const step = () => take(url('/cases/{case_id}/archive', { case_id: name }), {}).catch(() => {})
+    const step = () => api.post(url('/cases/{case_id}/archive', { case_id: name }), {}).catch(() => {})
     await step()
     await step()
     expect(new Set(server.received.map(({ key }) => key)).size).toBe(keys)

@@ -4,7 +4,6 @@
  */
 import { read, readList } from '../src/api/answers'
 import { api } from '../src/api/client'
-import { take } from '../src/api/command'
 import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
 import { enqueue } from '../src/outbox/outbox'
@@ -44,19 +43,19 @@ export async function queries() {
 }
 
 export async function bodies() {
-  await api.post(notes, { key, body: { text: 'a note' } })
+  await api.post(notes, { text: 'a note' }, { key })
   // @ts-expect-error `text` is missing.
-  await api.post(notes, { key, body: {} })
+  await api.post(notes, {}, { key })
   // @ts-expect-error There is no such field.
-  await api.post(notes, { key, body: { text: 'a note', colour: 'red' } })
+  await api.post(notes, { text: 'a note', colour: 'red' }, { key })
   // @ts-expect-error The body is missing.
-  await api.post(notes, { key })
+  await api.post(notes, undefined, { key })
   // @ts-expect-error The idempotency key is missing.
-  await api.post(notes, { body: { text: 'a note' } })
+  await api.post(notes, { text: 'a note' })
 
-  await take(notes, { text: 'a note' })
+  await api.post(notes, { text: 'a note' })
   // @ts-expect-error `text` is missing.
-  await take(notes, {})
+  await api.post(notes, {})
 
   await enqueue({ kind: 'report', path: '/cases', title: '', body: { channel: 'app' } })
   // @ts-expect-error `channel` is missing.

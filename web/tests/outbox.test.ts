@@ -17,7 +17,7 @@ async function openPage(account = 'anna') {
   vi.resetModules()
   const outbox = await import('../src/outbox/outbox')
   const store = await import('../src/storage/store')
-  const { draft, reopen } = await import('../src/forms/draft')
+  const { draft, reopen } = await import('../src/forms/legacyDraft')
   ;(await import('../src/api/call')).callAs(account)
   await import('../src/app/offline')
   await outbox.openOutbox(account)
@@ -325,7 +325,7 @@ test('what was to follow an entry is replaced with it', async () => {
 test('what is typed in the moment of leaving a page is in its draft', async () => {
   fakeServer(accept)
   const page = await openPage()
-  const { draft } = await import('../src/forms/draft')
+  const { draft } = await import('../src/forms/legacyDraft')
   const scope = effectScope()
   const form = scope.run(() => draft('report', { text: '' }, []))!
   await idle()
@@ -340,7 +340,7 @@ test('what is typed in the moment of leaving a page is in its draft', async () =
 test('a draft whose key was refused has its new key after a reload', async () => {
   const page = await openPage()
   const stored = () => page.store.loadLocal<{ key: string }>('draft anna step')
-  const { draft } = await import('../src/forms/draft')
+  const { draft } = await import('../src/forms/legacyDraft')
   const form = effectScope().run(() => draft('step', { text: '' }, []))!
   form.fields.value.text = '已修好'
   const refused = form.key()
@@ -369,7 +369,7 @@ test('what is typed just before a reload is in its draft, though the disk had no
 
 test('what is typed before the disk has been read survives a reload, beside what was stored', async () => {
   async function open() {
-    const { draft } = await import('../src/forms/draft')
+    const { draft } = await import('../src/forms/legacyDraft')
     return effectScope().run(() => draft('step', { text: '', address: '' }, []))!.fields
   }
   await openPage()
@@ -393,7 +393,7 @@ test('a closed account leaves no typed words in the tab, and those of others sta
     const page = await openPage(account)
     // The form is left before its draft has been read.
     const scope = effectScope()
-    const { draft } = await import('../src/forms/draft')
+    const { draft } = await import('../src/forms/legacyDraft')
     scope.run(() => draft('report', { text: '' }, []))!.fields.value.text = `words of ${account}`
     scope.stop()
     await page.flushOutbox()

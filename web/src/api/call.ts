@@ -51,7 +51,9 @@ export interface Options {
   /** The request is carried out once, however often it is sent with this key. */
   key?: string
   headers?: Record<string, string>
-  body?: FormData | Blob | object
+  /** The version that the user saw. The server refuses the request if the resource has changed since. */
+  version?: number | undefined
+  body?: FormData | Blob | object | undefined
   timeoutS?: number
 }
 
@@ -70,6 +72,7 @@ export async function send(path: string, options: Options = {}): Promise<Respons
   const { body, key, method = body ? 'POST' : 'GET', timeoutS = 30 } = options
   const headers = new Headers({ 'Accept-Language': document.documentElement.lang, ...options.headers })
   if (key) headers.set('Idempotency-Key', key)
+  if (options.version) headers.set('If-Match', `"v${options.version}"`)
   const spokenFor = caller
   if (spokenFor) headers.set('Qiaotou-Account', spokenFor)
   const isRaw = body instanceof FormData || body instanceof Blob

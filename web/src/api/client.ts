@@ -1,18 +1,27 @@
 /** The typed client: path, method, body and answer are checked against the OpenAPI document. */
 import { call, problemOf, send, type Options } from './call'
-import type { Answer, Method, Requirements, Target } from './routes'
+import { sendCommand } from './command'
+import type { Answer, Body, BodyAnd, Method, Target } from './routes'
 
-type OptionsOf<T, M extends Method> = Omit<Options, 'method' | 'body'> & Requirements<T, M>
-type Rest<T, M extends Method> =
-  object extends OptionsOf<T, M> ? [options?: OptionsOf<T, M>] : [options: OptionsOf<T, M>]
-type Request<M extends Method> = <T extends Target<M>>(target: T, ...rest: Rest<NoInfer<T>, M>) => Promise<Answer<T, M>>
+export type RequestOptions = Pick<Options, 'headers' | 'timeoutS' | 'version'>
+type WithoutBody<M extends Method> = <T extends Target<M>>(target: T, options?: RequestOptions) => Promise<Answer<T, M>>
+export type WithBody<M extends Method, O = RequestOptions> = <T extends Target<M>>(
+  target: T,
+  ...rest: BodyAnd<O, NoInfer<T>, M>
+) => Promise<Answer<T, M>>
 
-const request = <M extends Method>(method: M) =>
-  ((target: string, options?: Options) =>
-    call(target, { ...options, method: method.toUpperCase() as Uppercase<M> })) as Request<M>
+const post = (path: string, body?: object, options?: Options) => sendCommand(path, body, options)
 
-/** Each of these sends a request and returns its answer. Throws: Problem, Unreachable. */
-export const api = { get: request('get'), post: request('post'), put: request('put'), delete: request('delete') }
+/** Each of these sends a request and returns the response's body. Throws: Problem, Unreachable. */
+export const api = {
+  get: call as WithoutBody<'get'>,
+  post: post as WithBody<'post'>,
+  put: ((path: string, body?: object) => sendCommand(path, body, { method: 'PUT' })) as WithBody<'put', never>,
+  delete: ((path: string, options?: Options) => call(path, { ...options, method: 'DELETE' })) as WithoutBody<'delete'>,
+}
+
+/** Send a command from a queue that stores its own idempotency keys. Pages use `api.post` or `useForm`. */
+export const postWithKey = post as WithBody<'post', RequestOptions & { key: string }>
 
 /** Send a GET request and return the response, whatever its status and type. Throws: Unreachable. */
 export const getResponse: (target: Target<'get'>) => Promise<Response> = send
@@ -21,7 +30,7 @@ export const getResponse: (target: Target<'get'>) => Promise<Response> = send
 export function download(target: Target<'get'>, options?: Pick<Options, 'timeoutS'>, name?: string): Promise<void>
 export function download<T extends Target<'post'>>(
   target: T,
-  options: OptionsOf<NoInfer<T>, 'post'>,
+  options: RequestOptions & { body: Body<NoInfer<T>> },
   name?: string,
 ): Promise<void>
 export async function download(target: string, options: object = {}, name?: string): Promise<void> {

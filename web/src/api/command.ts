@@ -1,35 +1,29 @@
+/** Gives commands their idempotency keys, so that pressing a button again after a lost response does nothing twice. */
 import { uuid } from '../lib/uuid'
-import { call, Problem } from './call'
-import type { Answer, Body, Target } from './routes'
+import { call, callerId, isFinal, type Options } from './call'
 
-const OUTCOME_UNKNOWN = [502, 503, 504]
-const keys = new Map<string, string>()
+/** For each path, the last command whose outcome is unknown. */
+const unconfirmed = new Map<string, { content: string; key: string; version: number | undefined }>()
 
-/**
- * Take a step. Asked for again after its answer was lost, it is still the same step.
- * Throws: Problem, Unreachable.
- */
-export const take: <T extends Target<'post'>>(
-  path: T,
-  body: Body<NoInfer<T>>,
-  version?: number,
-) => Promise<Answer<T, 'post'>> = takeUnchecked
+/** Return a string that is equal for equal request bodies, including uploads. */
+export function fingerprint(body: unknown): string {
+  if (!(body instanceof FormData)) return JSON.stringify(body ?? null)
+  return JSON.stringify([...body], (_, value) => (value instanceof File ? [value.name, value.size] : value))
+}
 
-/** The same for a form whose path and fields were checked where it was described. */
-export async function takeUnchecked<Receipt>(path: string, body: unknown, version?: number): Promise<Receipt> {
-  const name = `${path} ${JSON.stringify(body)}`
-  const key = keys.get(name) ?? uuid()
-  keys.set(name, key)
+/** Send a command. Until the server accepts or refuses it, a repeat reuses its key. Throws: Problem, Unreachable. */
+export async function sendCommand<Result>(path: string, body?: object, options: Options = {}): Promise<Result> {
+  const content = callerId() + fingerprint(body)
+  const earlier = unconfirmed.get(path)
+  const { key, version } = earlier?.content === content ? earlier : { key: uuid(), version: options.version }
+  unconfirmed.set(path, { content, key, version })
+  const forget = () => unconfirmed.get(path)?.key === key && unconfirmed.delete(path)
   try {
-    const answer = await call<Receipt>(path, {
-      key,
-      body: body as object,
-      ...(version && { headers: { 'If-Match': `"v${version}"` } }),
-    })
-    keys.delete(name)
-    return answer
+    const result = await call<Result>(path, { method: 'POST', key, ...options, version, body })
+    forget()
+    return result
   } catch (error) {
-    if (error instanceof Problem && !OUTCOME_UNKNOWN.includes(error.status)) keys.delete(name)
+    if (isFinal(error)) forget()
     throw error
   }
 }

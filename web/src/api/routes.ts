@@ -36,11 +36,10 @@ type BodyOf<O> = O extends { requestBody?: { content: infer Content } }
 /** The body of a request. */
 export type Body<T, M extends Method = 'post'> = BodyOf<Operation<T, M>>
 
-/** What an operation requires besides its URL: an idempotency key, a body, both or neither. */
-export type Requirements<T, M extends Method> = ([Operation<T, M>] extends [{ requestBody: object }]
-  ? { body: Body<T, M> }
-  : { body?: Body<T, M> }) &
-  ([Operation<T, M>] extends [{ parameters: { header: { 'Idempotency-Key': string } } }] ? { key: string } : unknown)
+/** The arguments that follow a URL. The body may be omitted unless the operation requires one. */
+export type BodyAnd<Options, T, M extends Method = 'post'> = [Operation<T, M>] extends [{ requestBody: object }]
+  ? [body: Body<T, M>, options?: Options]
+  : [body?: Body<T, M>, options?: Options]
 
 type Omittable<Q> = { [Name in keyof Q]: object extends Pick<Q, Name> ? Q[Name] | null | undefined : Q[Name] }
 /** The query parameters of a route. Optional ones that are null or undefined are left out. */

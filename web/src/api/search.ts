@@ -1,30 +1,28 @@
 import { onScopeDispose, shallowRef, watch } from 'vue'
 import { errorMessage } from './action'
 
-/** Ask for what is typed, after a pause. Neither the words nor the answer are in an address or stored. */
-export function useSearch<Answer>(typed: () => string, ask: (words: string) => Promise<Answer>, pauseMs = 0) {
-  const answer = shallowRef<Answer | null>(null)
-  const fault = shallowRef('')
+/** Run a search whenever its query changes, and drop outdated results. Nothing is stored: a query may be a name. */
+export function useSearch<Result>(query: () => string, search: (query: string) => Promise<Result>, debounceMs = 0) {
+  const answer = shallowRef<Result | null>(null)
+  const error = shallowRef('')
   let timer = 0
 
   async function refresh(): Promise<void> {
-    const words = typed()
+    const sent = query()
     try {
-      const found = words ? await ask(words) : null
-      if (words === typed()) [answer.value, fault.value] = [found, '']
-    } catch (error) {
-      if (words === typed()) [answer.value, fault.value] = [null, errorMessage(error)]
+      const result = sent ? await search(sent) : null
+      if (sent === query()) [answer.value, error.value] = [result, '']
+    } catch (cause) {
+      if (sent === query()) [answer.value, error.value] = [null, errorMessage(cause)]
     }
   }
 
-  watch(
-    typed,
-    words => {
-      clearTimeout(timer)
-      timer = setTimeout(refresh, words ? pauseMs : 0)
-    },
-    { immediate: true },
-  )
+  function schedule(text: string): void {
+    clearTimeout(timer)
+    timer = setTimeout(refresh, text ? debounceMs : 0)
+  }
+
+  watch(query, schedule, { immediate: true })
   onScopeDispose(() => clearTimeout(timer))
-  return { answer, fault, refresh }
+  return { answer, error, refresh }
 }

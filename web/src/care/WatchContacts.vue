@@ -14,7 +14,7 @@ const asking = useAction()
 const show = () =>
   asking.run(async () => {
     const body = { case_id: props.caseId ?? null }
-    found.value = await api.post(url('/watches/{commitment_id}/contacts', props.of), { body })
+    found.value = await api.post(url('/watches/{commitment_id}/contacts', props.of), body)
   })
 </script>
 

@@ -5,7 +5,7 @@ import { read } from '../api/answers'
 import { api } from '../api/client'
 import { AddNoteLimits } from '../api/lengths'
 import { url } from '../api/routes'
-import { draft } from '../forms/draft'
+import { draft } from '../forms/legacyDraft'
 import PickField from '../steps/PickField.vue'
 import Replies from '../steps/Replies.vue'
 import { formatTime, formatDate } from '../time/format'
@@ -33,10 +33,11 @@ async function add() {
   const text = note.value.text.trim()
   if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
-    await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), {
-      key: form.key(),
-      body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) },
-    })
+    await api.post(
+      url('/cases/{case_id}/notes', { case_id: props.of }),
+      { text, ...(note.value.to[0] && { to: note.value.to[0] }) },
+      { key: form.key() },
+    )
     form.clear()
     await notes.refresh()
   })

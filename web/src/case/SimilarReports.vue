@@ -40,7 +40,7 @@ async function look(): Promise<void> {
     ...(point && { longitude_deg: point.longitude_deg, latitude_deg: point.latitude_deg }),
   }
   // Without a network nothing is offered, and the report is made as usual.
-  const answer = await api.post('/cases/nearby', { body }).catch(() => null)
+  const answer = await api.post('/cases/nearby', body).catch(() => null)
   found.value = (answer?.items ?? []).filter(({ mine }) => !mine).slice(0, MOST)
 }
 

@@ -12,8 +12,7 @@ export function markSeen(caseId: string, changes: WatchSource, isMine: () => boo
     if (document.visibilityState !== 'visible' || !isMine()) return
     const unread = await api.get(url('/messages', { unread_only: true, limit: 100 })).catch(() => null)
     for (const { message_id, case_id } of unread?.items ?? [])
-      if (case_id === caseId)
-        void api.post(url('/messages/{message_id}/read', { message_id }), { body: {} }).catch(() => {})
+      if (case_id === caseId) void api.post(url('/messages/{message_id}/read', { message_id }), {}).catch(() => {})
   }
   watch(changes, () => {
     clearTimeout(timer)

@@ -5,6 +5,7 @@ import { signedOut } from '../api/call'
 import type { DemoLogin } from '../api/types'
 import { navigate, path } from '../router/router'
 import { account } from '../session/session'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { begin, leave, resume, stageOfLastReport, tour } from './progress'
 import RoleList from './RoleList.vue'
 import { offeredLogins, switchTo } from './roles'
@@ -55,7 +56,7 @@ function start() {
       <button type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
     </div>
     <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
-    <p v-if="switching.error" class="fault" role="alert">{{ switching.error }}</p>
+    <ErrorMessage :error="switching.error" />
   </aside>
 </template>
 

@@ -28,7 +28,7 @@ export async function switchTo(login: string, address = '/'): Promise<void> {
   const [password] = await Promise.all([demoPassword(), sendPending()])
   // A department answers by itself only while none of its officers is signed in.
   if (hasRole('department')) await api.delete('/sessions/current').catch(() => {})
-  const { account } = await api.post('/sessions', { body: { login, password, device: deviceName() } })
+  const { account } = await api.post('/sessions', { login, password, device: deviceName() })
   await leaveAccount(account)
   // A new page drops what the last role has in memory.
   scrollTo(0, 0)

@@ -1,177 +1,170 @@
-import { onScopeDispose, ref, toRaw, watch, type Ref } from 'vue'
+import { onScopeDispose, reactive, toRaw, toValue, watch } from 'vue'
 import { callerId } from '../api/call'
 import { uuid } from '../lib/uuid'
 import { releaseIfUnchanged } from '../outbox/outbox'
-import type { MediaFile } from '../storage/store'
-import { loadLocal, saveLocal, saveDraftFiles, type FormSnapshot } from '../storage/store'
+import { saveDraftFiles, type FormSnapshot, type MediaFile } from '../storage/store'
+import { draftName, earlyInput, loadDraft, saveDraft, type FilesByField } from './draftStorage'
 
-type Shots = Record<string, MediaFile[]>
-
-/** An unfinished form. */
-export interface Draft<Fields> {
-  fields: Ref<Fields>
-  shots: Ref<Shots>
-  /** The Idempotency-Key of what is made of it: sent from two tabs, or by a double tap, it is still one thing. */
-  key: () => string
-  /** Take a new key, also for after a reload: the system remembers what it has refused under the old one. */
-  renewKey: () => void
-  /** Return it as it stands. */
-  form: () => FormSnapshot
-  /** Begin anew: it has been kept, or is not needed. */
-  clear: () => void
+export interface DraftOptions<Values, FileField extends string> {
+  /** The draft's name, unique to what the form is about. With `false`, nothing is stored on the device. */
+  draft: string | false
+  /** JSON values. When a getter's result changes, the fields that the user has not edited follow it. */
+  initial: Values | (() => Values)
+  /** Fields that are never stored, such as passwords, identity numbers and chosen `File`s. */
+  unsaved?: NoInfer<keyof Values>[]
+  /** Fields that hold photos, videos or recordings. */
+  files?: FileField[]
 }
 
-interface StoredDraft<Fields> {
-  key: string
-  /** The fields. Devices have stored them under this name. */
-  said: Fields
-}
+const clone = <T>(value: T): T => (value === undefined ? value : JSON.parse(JSON.stringify(value)))
+const isEqual = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
+const isEmpty = (record: object): boolean => !Object.keys(record).length
 
-/** Return the name of a form's draft: that of a correction, if this page was opened for one. */
-function nameOf(title: string): string {
-  const own = `${callerId()} ${title}`
-  const { draft: name, key } = history.state ?? {}
-  return name === `${own} ${key}` ? name : own
-}
-
-function keepInTab(name: string, text: string): void {
-  try {
-    sessionStorage.setItem(name, text)
-  } catch {
-    // The disk may take it all the same.
-  }
-}
-
-/**
- * Store a draft's text. A reload ends the writes that still wait for the disk, one for each letter, so the tab has the
- * latest until it is written.
- */
-async function save(name: string, stored?: StoredDraft<unknown>): Promise<void> {
-  const text = JSON.stringify(stored ?? null)
-  keepInTab(name, text)
-  await saveLocal(name, stored)
-  if (sessionStorage.getItem(name) === text) sessionStorage.removeItem(name)
-}
-
-/**
- * Keep an unfinished form: opening the camera may clear the page out of a small phone. Text is written at each letter,
- * a photo once, when it has been taken. With `anew`, the text of an earlier draft is dropped.
- */
-export function draft<Fields extends object>(
-  title: string,
-  blank: Fields,
-  fileFields: string[],
-  anew = false,
-): Draft<Fields> {
-  const name = nameOf(title)
-  const nothing = JSON.stringify(blank)
-  const noShots = (): Shots => Object.fromEntries(fileFields.map(field => [field, []]))
-  const fields = ref(JSON.parse(nothing)) as Ref<Fields>
-  const shots = ref(noShots()) as Ref<Shots>
-  let key = uuid()
-  let isRead = false
-  let isLeft = false
-  let last = ''
-
-  /** What is typed before a slow phone has read the draft waits in the tab, under this name. */
-  const early = `typed ${name}`
-  if (!anew) Object.assign(fields.value, JSON.parse(sessionStorage.getItem(early) ?? '{}'))
-  const typed = () =>
-    Object.fromEntries(
-      Object.entries(fields.value).filter(
-        ([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]),
-      ),
-    )
-
-  async function read(): Promise<void> {
-    const unwritten = sessionStorage.getItem(`draft ${name}`)
-    if (anew) await save(`draft ${name}`)
-    else if (unwritten) await save(`draft ${name}`, JSON.parse(unwritten) ?? undefined)
-    const [stored, taken] = await Promise.all([
-      loadLocal<StoredDraft<Fields>>(`draft ${name}`),
-      loadLocal<Shots>(`files ${name}`),
-    ])
-    if (isLeft) return
-    if (stored) [key, last] = [stored.key, JSON.stringify(stored.said)]
-    fields.value = { ...blank, ...stored?.said, ...typed() }
-    for (const field of fileFields) shots.value[field] = [...(taken?.[field] ?? []), ...shots.value[field]!]
-    isRead = true
-    write()
-    sessionStorage.removeItem(early)
-  }
-
-  function write(): void {
-    if (isLeft) return
-    if (!isRead) return keepInTab(early, JSON.stringify(typed()))
-    const text = JSON.stringify(fields.value)
-    // A correction that has been emptied still stands for its entry.
-    const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length) && !name.endsWith(key)
-    if (last === (isBlank ? '' : text)) return
-    last = isBlank ? '' : text
-    void save(`draft ${name}`, isBlank ? undefined : { key, said: JSON.parse(text) })
-  }
-
-  async function writeFiles(): Promise<void> {
-    if (!isRead) return
-    const taken = Object.values(shots.value).flat().map(toRaw)
-    const added = taken.flatMap(({ key, bytes }) => (bytes ? [{ key, bytes }] : []))
-    write()
-    await saveDraftFiles(name, withoutBytes(shots.value), added)
-    // They are on the disk now, and a video is as large as all else on a small phone.
-    for (const shot of taken) shot.bytes = null
-  }
-
-  const form = (): FormSnapshot => ({
-    // A form that was begun before signing in belongs to whoever sends it.
-    name: name.startsWith(' ') ? callerId() + name : name,
-    address: location.pathname + location.hash,
-    said: JSON.parse(JSON.stringify(fields.value)),
-    shots: withoutBytes(shots.value),
-  })
-
-  void read()
-  watch(fields, write, { deep: true })
-  watch(shots, writeFiles, { deep: 1 })
-  onScopeDispose(() => {
-    // What was changed in the moment of leaving has not been watched yet.
-    write()
-    if (isRead && name.endsWith(key)) releaseIfUnchanged(key, form())
-    isLeft = true
-  })
-
-  return {
-    fields,
-    shots,
-    key: () => key,
-    renewKey() {
-      ;[key, last] = [uuid(), '']
-      write()
-    },
-    form,
-    clear() {
-      ;[key, last] = [uuid(), '']
-      fields.value = JSON.parse(nothing)
-      shots.value = noShots()
-      sessionStorage.removeItem(early)
-      void save(`draft ${name}`)
-      void saveDraftFiles(name, noShots(), [])
-    },
-  }
-}
-
-const withoutBytes = (shots: Shots): Shots =>
+const withoutBytes = (files: FilesByField): FilesByField =>
   Object.fromEntries(
-    Object.entries(shots).map(([field, each]) => [field, each.map(shot => ({ ...toRaw(shot), bytes: null }))]),
+    Object.entries(files).map(([field, list]) => [field, list.map(file => ({ ...toRaw(file), bytes: null }))]),
   )
 
-/**
- * Fill in the form that something was made with again, unless a correction has been begun: what is kept then is sent in
- * its place. Return the state for the history entry of the form's page.
- */
-export async function reopen({ name, said: fields, shots }: FormSnapshot, key: string): Promise<object> {
-  if ((await loadLocal<StoredDraft<object>>(`draft ${name}`))?.key !== key) {
-    await saveLocal(`draft ${name}`, { key, said: fields })
-    await saveDraftFiles(name, shots, [])
+/** A form's values, saved on every change: opening the camera can unload the page on a small phone. */
+export class Draft<Values extends object, FileField extends string = string> {
+  readonly values: Values
+  readonly files = reactive({}) as Record<FileField, MediaFile[]>
+  readonly loaded: Promise<void>
+  isLoaded: boolean
+  /** The idempotency key of the submission, shared by all tabs that show this draft. */
+  key = uuid()
+  attempts: Record<string, number> = {}
+
+  private readonly name: string
+  private baseline: Values
+  private lastSaved: string | undefined
+  private isDisposed = false
+
+  constructor(private readonly options: DraftOptions<Values, FileField>) {
+    this.name = options.draft ? draftName(options.draft) : ''
+    this.baseline = this.initialValues()
+    this.values = reactive({ ...this.initialValues(), ...earlyInput.load(this.name) }) as Values
+    this.clearFiles()
+    this.isLoaded = !this.name
+    this.loaded = this.name ? this.load() : Promise.resolve()
+    watch(
+      () => JSON.stringify(toValue(options.initial)),
+      () => this.followInitialValues(),
+    )
+    watch(this.values, () => this.save())
+    watch(this.files, () => this.saveFiles(), { deep: 2 })
+    onScopeDispose(() => this.dispose())
   }
-  return { draft: name, key }
+
+  save(): void {
+    if (!this.name || this.isDisposed) return
+    const said = this.editedValues()
+    if (!this.isLoaded) return earlyInput.save(this.name, said)
+    const isBlank = isEmpty(said) && isEmpty(this.attempts) && !this.allFiles().length && !this.isCorrection()
+    const stored = isBlank ? undefined : { key: this.key, said, attempts: this.attempts }
+    if (JSON.stringify(stored) === this.lastSaved) return
+    this.lastSaved = JSON.stringify(stored)
+    void saveDraft(this.name, stored)
+  }
+
+  /** Delete the stored draft and start a new submission. */
+  reset({ keepValues = false } = {}): void {
+    this.key = uuid()
+    this.attempts = {}
+    this.lastSaved = undefined
+    if (!keepValues) {
+      const initial = this.initialValues()
+      for (const field in this.values) if (!(field in initial)) delete this.values[field]
+      Object.assign(this.values, initial)
+      this.clearFiles()
+    }
+    this.baseline = clone(this.values)
+    if (!this.name) return
+    earlyInput.clear(this.name)
+    void saveDraft(this.name)
+    if (this.options.files?.length) void saveDraftFiles(this.name, {}, [])
+  }
+
+  /** Return what the outbox needs to reopen this form for a correction. */
+  snapshot(): FormSnapshot | null {
+    if (!this.name) return null
+    return {
+      // A draft that was started before signing in belongs to whoever sends it.
+      name: this.name.startsWith(' ') ? callerId() + this.name : this.name,
+      address: location.pathname + location.hash,
+      said: clone(Object.fromEntries(this.storableEntries())),
+      shots: withoutBytes(this.files),
+    }
+  }
+
+  private async load(): Promise<void> {
+    const keyAtStart = this.key
+    const [stored, storedFiles] = await loadDraft(this.name)
+    if (this.isDisposed) return
+    const wasReset = this.key !== keyAtStart
+    if (stored && !wasReset) {
+      this.key = stored.key
+      this.attempts = stored.attempts ?? {}
+      this.lastSaved = JSON.stringify(stored)
+      Object.assign(this.values, stored.said, this.editedValues())
+      for (const field of this.options.files ?? [])
+        this.files[field] = [...(storedFiles?.[field] ?? []), ...this.files[field]]
+    }
+    this.isLoaded = true
+    this.save()
+    earlyInput.clear(this.name)
+    if (this.allFiles().length) void this.saveFiles()
+  }
+
+  private async saveFiles(): Promise<void> {
+    if (!this.name || !this.isLoaded) return
+    const files = this.allFiles()
+    const added = files.flatMap(({ key, bytes }) => (bytes ? [{ key, bytes }] : []))
+    this.save()
+    await saveDraftFiles(this.name, withoutBytes(this.files), added)
+    // Free the memory: a video can exhaust a small phone.
+    for (const file of files) file.bytes = null
+  }
+
+  private followInitialValues(): void {
+    const initial = this.initialValues()
+    for (const field in initial)
+      if (isEqual(this.values[field], this.baseline[field])) this.values[field] = clone(initial[field])
+    this.baseline = initial
+    this.save()
+  }
+
+  private dispose(): void {
+    // The watcher has not seen changes made in this tick.
+    this.save()
+    if (this.isLoaded && this.isCorrection()) releaseIfUnchanged(this.key, this.snapshot()!)
+    this.isDisposed = true
+  }
+
+  private initialValues(): Values {
+    return clone(toValue(this.options.initial))
+  }
+
+  private storableEntries(): [string, unknown][] {
+    return Object.entries(this.values).filter(([field]) => !this.options.unsaved?.includes(field as keyof Values))
+  }
+
+  private editedValues(): object {
+    return Object.fromEntries(
+      this.storableEntries().filter(([field, value]) => !isEqual(value, this.baseline[field as keyof Values])),
+    )
+  }
+
+  private allFiles(): MediaFile[] {
+    return Object.values<MediaFile[]>(this.files).flat().map(toRaw)
+  }
+
+  private clearFiles(): void {
+    for (const field of this.options.files ?? []) this.files[field] = []
+  }
+
+  /** Return whether this draft edits an entry of the outbox. */
+  private isCorrection(): boolean {
+    return this.name.endsWith(this.key)
+  }
 }

@@ -1,6 +1,6 @@
-import { shallowRef } from 'vue'
 import { uuid } from '../lib/uuid'
 import type { MediaFile } from '../storage/store'
+import { filesInProgress } from './progress'
 
 /** Others are shown nothing larger, so nothing larger need cross a weak network. */
 const LONGER_SIDE = 1600
@@ -9,9 +9,6 @@ const SHORTER_SIDE = 800
 const LONGEST_SIDE = 16_000
 const PREVIEW_SIDE = 160
 const PATIENCE_MS = 30_000
-
-/** The number of files that are being made ready. A form that is sent meanwhile would leave them out. */
-export const filesInProgress = shallowRef(0)
 
 /** Make a file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
 export async function prepare(file: File, takesPdf = false): Promise<MediaFile | string> {

@@ -1,5 +1,5 @@
 import { call, isFinal, Problem } from '../api/call'
-import { api, getResponse } from '../api/client'
+import { getResponse, postWithKey } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
 import type { Attachment, Entry, Kind, Version } from '../storage/store'
@@ -196,6 +196,6 @@ export async function upload(
   if (blob.size > LARGEST_AT_ONCE) return resume(file.key, blob)
   const form = new FormData()
   form.set('file', blob, 'file')
-  const stored = await api.post('/media', { key: file.key, body: form, timeoutS: PHOTO_TIMEOUT_S })
+  const stored = await postWithKey('/media', form, { key: file.key, timeoutS: PHOTO_TIMEOUT_S })
   return stored.media_id
 }

@@ -31,7 +31,7 @@ interface Request {
   /** Its words stay on this device only until they have arrived. */
   isPrivate?: boolean
   /** The form that it was made with, which begins anew. */
-  draft?: { key: () => string; form: () => FormSnapshot; clear: () => void }
+  draft?: { key: () => string; form: () => FormSnapshot | null; clear: () => void }
   /** What is sent once this has arrived; `{case_id}` in a path stands for the case that this makes. */
   next?: Request[]
 }

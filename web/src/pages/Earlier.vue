@@ -8,6 +8,7 @@ import { account } from '../session/session'
 import { enterByPhone } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
 import PhoneSignIn from '../signin/PhoneSignIn.vue'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { words } from '../words/words'
 
 /** Opens what a phone number reported while it was not on the register. */
@@ -24,7 +25,7 @@ const open = () => sending.run(async () => (await phoneForm.value!.proceed()) &&
       <p>{{ t.keptApart }}</p>
       <PhoneSignIn ref="phoneForm" v-model:sent="isSent" :sign-in="enterByPhone" />
       <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ isSent ? t.open : words.sendCode }}</button>
       <a href="/follow">{{ words.byLookupCode }}</a>
       <p class="soft">{{ t.byCall }} <DistrictPhones /></p>

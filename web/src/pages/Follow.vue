@@ -9,6 +9,7 @@ import { eraseLookupCodes, lookupCodes } from '../session/erasure'
 import { account, signOut } from '../session/session'
 import { enterByLookupCode } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { inChinese } from '../words/words'
 
 /** Where a guest's private link leads. The code is in the fragment, which no server sees. */
@@ -40,7 +41,7 @@ async function wipe() {
         <input id="lookup-code" v-model="code" class="input" autocomplete="off" autocapitalize="characters" v-bind="LookupCodeSignInLimits.lookup_code" required>
         <p class="soft">{{ account && account.guest !== 'lookup_code' ? t.signsOut : t.whereIsCode }}</p>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.open }}</button>
       <section v-if="known.length" class="stack" :aria-label="t.remembered">
         <h2>{{ t.remembered }}</h2>

@@ -29,9 +29,7 @@ function announced({ case_id, template }: MessageView): string | null | undefine
 
 /** Reading a message leads to what it is about: a case, a department's order for it, a vote or another matter. */
 async function open(message: MessageView) {
-  const marked = message.read
-    ? null
-    : api.post(url('/messages/{message_id}/read', message), { body: {} }).catch(() => {})
+  const marked = message.read ? null : api.post(url('/messages/{message_id}/read', message), {}).catch(() => {})
   if (message.path) return navigate(message.path)
   if (message.template === 'vote.result_published') {
     // Whoever has voted here looks for their ballot first.

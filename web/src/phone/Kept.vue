@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reopen } from '../forms/draft'
+import { reopenDraft } from '../forms/draftStorage'
 import { connection, discard, hold, release } from '../outbox/outbox'
 import { t } from '../outbox/words'
 import { navigate } from '../router/router'
@@ -25,7 +25,7 @@ const askAndDiscard = (entry: Entry) =>
 /** Open the form with what was kept; nothing of it is sent meanwhile. */
 async function correct(entry: Entry) {
   if (entry.problem) void reloadReferenceData()
-  if (await hold(entry)) navigate(entry.form!.address, 'pushState', await reopen(entry.form!, entry.key))
+  if (await hold(entry)) navigate(entry.form!.address, 'pushState', await reopenDraft(entry.form!, entry.key))
 }
 </script>
 

@@ -15,7 +15,7 @@ interface Said {
 /** Return the places that may be meant; none without a network. */
 export async function placesNamed(body: Said): Promise<readonly PlaceView[]> {
   if (!body.text && !body.address) return []
-  const found = await api.post('/reference/places/search', { body }).catch(() => null)
+  const found = await api.post('/reference/places/search', body).catch(() => null)
   return found?.items ?? []
 }
 

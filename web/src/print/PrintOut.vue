@@ -1,24 +1,21 @@
 <script setup lang="ts">
-import { computed, nextTick, onScopeDispose, watch } from 'vue'
-import { useAction } from '../api/action'
+import { computed, onScopeDispose, watch } from 'vue'
 import { district, readDistrict } from '../district/district'
 import { readNames } from '../district/names'
+import PrintButton from './PrintButton.vue'
 import { mounted } from './sheet'
 
 /** A button that prints its content on A4, after `prepare` has loaded what it needs. Each `section` begins a page. */
+defineOptions({ inheritAttrs: false })
 const props = defineProps<{ label: string; numbered?: boolean; prepare?: (() => Promise<unknown>) | undefined }>()
 const own = Symbol()
 const isMounted = computed(() => mounted.value === own)
-const loading = useAction()
 
-const printOut = () =>
-  loading.run(async () => {
-    // The sheet is printed as soon as it is drawn, so its letterhead and its issuer have to be known by then.
-    await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict()])
-    mounted.value = own
-    await nextTick()
-    print()
-  })
+async function mountSheet(): Promise<void> {
+  // The sheet is printed as soon as it is rendered, so its letterhead and issuer must be loaded first.
+  await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict()])
+  mounted.value = own
+}
 const mark = () => document.documentElement.classList.toggle('has-print-out', !!mounted.value)
 watch(mounted, mark, { flush: 'sync' })
 onScopeDispose(() => {
@@ -28,8 +25,7 @@ onScopeDispose(() => {
 </script>
 
 <template>
-  <button type="button" class="button" :disabled="loading.busy" @click="printOut">{{ label }}</button>
-  <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
+  <PrintButton :prepare="mountSheet" v-bind="$attrs">{{ label }}</PrintButton>
   <Teleport v-if="isMounted" to="body"><div class="print-out" :class="{ numbered }"><slot /></div></Teleport>
 </template>
 

@@ -1,4 +1,4 @@
-import { allEntries, erase, localKeys } from '../storage/store'
+import { allEntries, erase, loadLocal, localKeys } from '../storage/store'
 
 /** Delete what an account has read and sent: the system has all of it. Unsent work and ballot receipts stay. */
 export async function eraseCopies(account: string): Promise<void> {
@@ -28,4 +28,25 @@ export async function eraseAll(account: string): Promise<number> {
   for (const name of Object.keys(sessionStorage).filter(isOwn)) sessionStorage.removeItem(name)
   await erase(own, (await localKeys('')).filter(isOwn))
   return own.filter(({ state }) => state !== 'arrived').length
+}
+
+const draftKeys = async (account: string): Promise<string[]> => [
+  ...(await localKeys(`draft ${account} `)),
+  ...(await localKeys(`files ${account} `)),
+]
+
+/** Return whether an account has entered something in a form without sending it. */
+export async function hasDrafts(account: string): Promise<boolean> {
+  for (const key of await draftKeys(account)) {
+    const draft = await loadLocal<{ said?: object }>(key)
+    if (key.startsWith('files ') || Object.keys(draft?.said ?? {}).length) return true
+  }
+  return false
+}
+
+/** Delete an account's drafts. Its outbox and ballot receipts stay. */
+export async function eraseDrafts(account: string): Promise<void> {
+  for (const key of Object.keys(sessionStorage))
+    if (key.startsWith(`draft ${account} `) || key.startsWith(`typed ${account} `)) sessionStorage.removeItem(key)
+  await erase([], await draftKeys(account))
 }

@@ -10,8 +10,9 @@ import { openOutbox } from '../outbox/outbox'
 import { navigate, hasDesk, path } from '../router/router'
 import { loadLocal, saveLocal } from '../storage/store'
 import { now } from '../time/clock'
+import { words } from '../words/words'
 import { deviceName } from './device'
-import { eraseAll, eraseCopies, eraseLookupCodes } from './erasure'
+import { eraseAll, eraseCopies, eraseDrafts, eraseLookupCodes, hasDrafts } from './erasure'
 
 export const account = shallowRef<Account | null>(null)
 /** Somebody is signing in again; what they have kept stays. */
@@ -46,7 +47,7 @@ const recallAgain = (): void => void (account.value || restoreSession())
 export async function signIn(login: string, password: string, code = ''): Promise<void> {
   try {
     await startSession(
-      (await api.post('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account,
+      (await api.post('/sessions', { login, password, device: deviceName(), ...(code && { code }) })).account,
     )
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'second_factor_needed')) throw error
@@ -63,7 +64,7 @@ export interface SentCode {
 /** Sign a resident in; `who` is needed where several people share the phone, and the end of an identity number to vote. */
 export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: string): Promise<void> {
   const body = { ...sent, person_id: who || null, id_number_end: idNumberEnd || null, device: deviceName() }
-  await startSession((await api.post('/sessions/residents', { body })).account)
+  await startSession((await api.post('/sessions/residents', body)).account)
 }
 
 let hasLeft = false
@@ -74,12 +75,14 @@ export function leaveAccount(next?: Account): Promise<void> {
   return saveLocal('account', next)
 }
 
-/** End the session. Throws: Unreachable, since only the system can end it. */
-export async function signOut(): Promise<void> {
+/** End the session and discard drafts, asking first if there are any. Throws: Unreachable. */
+export async function signOut({ ask = true } = {}): Promise<void> {
+  if (ask && (await hasDrafts(callerId())) && !confirm(words.discardDrafts)) return
   await api.delete('/sessions/current').catch(error => {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
   await leaveAccount()
+  await eraseDrafts(callerId())
   await eraseLookupCodes()
   // WeChat would sign them in again at once.
   sessionStorage.wechat = '{}'

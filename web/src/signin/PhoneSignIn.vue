@@ -6,6 +6,7 @@ import { api } from '../api/client'
 import { CodeSignInLimits } from '../api/lengths'
 import type { PhoneHolder } from '../api/types'
 import { signInByCode } from '../session/session'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** The fields with which somebody signs in by a code. The step outlasts a reload, as when the code is looked up. */
@@ -40,7 +41,7 @@ function startAgain() {
 }
 
 async function send() {
-  const sent = await api.post('/sessions/codes', { body: { phone: phone.value.trim() } })
+  const sent = await api.post('/sessions/codes', { phone: phone.value.trim() })
   isRepeated.value = !!requested.value
   ;[requested.value, isRegisteredOnly.value, code.value] = [sent.request_id, !!sent.registered_only, '']
   demoCode.value = sent.demo_code ?? ''
@@ -65,7 +66,7 @@ async function proceed(): Promise<boolean> {
   } catch (error) {
     if (error instanceof Problem && error.code === 'wrong_proof') startAgain()
     if (!(error instanceof Problem && error.code === 'several_persons')) throw error
-    holders.value = (await api.post('/sessions/residents/persons', { body: sent })).items
+    holders.value = (await api.post('/sessions/residents/persons', sent)).items
     return false
   }
 }
@@ -83,7 +84,7 @@ defineExpose({ proceed })
     <label for="code">{{ t.code }}</label>
     <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
     <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ t.sendCodeAgain }}</button>
-    <p v-if="again.error" class="fault" role="alert">{{ again.error }}</p>
+    <ErrorMessage :error="again.error" />
   </div>
   <fieldset v-if="holders.length" class="field">
     <legend>{{ t.whichOfYou }}</legend>

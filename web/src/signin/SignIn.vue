@@ -6,9 +6,10 @@ import { api } from '../api/client'
 import { CredentialsLimits } from '../api/lengths'
 import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
-import { isInsideWechat } from '../lib/wechat'
+import { isInsideWechat } from '../lib/capabilities'
 import { account, signIn, TRIED_AGAIN_AFTER_MS, type SignOutNotice } from '../session/session'
 import DisplayOptions from '../ui/DisplayOptions.vue'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { inChinese, words } from '../words/words'
 import PhoneSignIn from './PhoneSignIn.vue'
 import { t } from './words'
@@ -134,7 +135,7 @@ function run(enter: () => Promise<void>) {
       </template>
       <WindowSignIn v-else-if="atWindow" ref="windowForm" :by-phone="byPhone" @leave="atWindow = false" />
       <PhoneSignIn v-else ref="phoneForm" v-model:sent="requested" />
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ action }}</button>
       <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
         {{ t.signInWith(provider) }}

@@ -23,6 +23,6 @@ export async function signInByWechat(appid: string): Promise<void> {
     history.replaceState(null, '', page)
     navigate(page, 'replaceState')
     const body = { authorization_code: answer.get('code') ?? '', device: deviceName() }
-    await startSession((await api.post('/sessions/wechat', { body })).account)
+    await startSession((await api.post('/sessions/wechat', body)).account)
   }
 }

@@ -5,11 +5,12 @@ import { refreshAll } from '../api/answers'
 import { call, signedOut, type Faults, isFinal } from '../api/call'
 import { isOffline } from '../api/network'
 import type { WorkItem } from '../api/types'
-import { draft } from '../forms/draft'
+import { draft } from '../forms/legacyDraft'
 import { uuid } from '../lib/uuid'
-import { filesInProgress } from '../media/photo'
+import { filesInProgress } from '../media/progress'
 import { upload } from '../outbox/delivery'
 import { hasRole } from '../session/session'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { IS_DISPUTED } from './disputed'
 import {
   addressOf,
@@ -24,9 +25,9 @@ import {
   type Answers,
   type View,
 } from './form'
-import FormField from './FormField.vue'
 import LeadChange from './LeadChange.vue'
 import { telltales } from './redaction'
+import StepField from './StepField.vue'
 import { t } from './words'
 
 /**
@@ -190,7 +191,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       <p v-if="outcome" class="soft">{{ outcome }}</p>
     </template>
     <p v-if="isOffline && !sending.error" role="status"><strong>{{ t.needsNetwork }}</strong></p>
-    <FormField
+    <StepField
       v-for="field in visibleFields"
       :id="`${id}${field.name}`"
       :key="field.name"
@@ -207,7 +208,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
     />
     <LeadChange v-if="step === 'correct_category' && !isAnswered && view.lead" :of="view.case_id!" :lead="view.lead" :answers="answers" @keep="answers.lead = $event" />
     <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ t.meant }}</label>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div class="ends">
       <button class="button main" :disabled="sending.busy || filesInProgress > 0">{{ sending.busy ? t.sending : t.steps[step] }}</button>
       <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.close }}</button>

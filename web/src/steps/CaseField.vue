@@ -35,7 +35,7 @@ watch(search, text => {
   if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
     const body = { q: text.trim(), related: true, open: true, limit: SEARCHED }
-    const page = await api.post('/cases/table', { body }).catch(() => null)
+    const page = await api.post('/cases/table', body).catch(() => null)
     if (text === search.value) found.value = page?.items ?? []
   }, PAUSE_MS)
 })

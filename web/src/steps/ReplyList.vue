@@ -4,8 +4,8 @@ import { useAction } from '../api/action'
 import { read } from '../api/answers'
 import { api } from '../api/client'
 import { url } from '../api/routes'
-import { uuid } from '../lib/uuid'
 import { hasRole } from '../session/session'
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** The ready-made texts of somebody and of the district, and a way to keep the one that is being written. */
@@ -22,10 +22,8 @@ async function change(request: Promise<unknown>) {
   await sending.run(() => request)
   await replies.refresh()
 }
-const keep = () =>
-  change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
-const drop = (id: string) =>
-  change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), { key: uuid(), body: {} }))
+const keep = () => change(api.post('/replies', { text: props.text.trim(), shared: shared.value }))
+const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), {}))
 </script>
 
 <template>
@@ -42,7 +40,7 @@ const drop = (id: string) =>
     <label v-if="hasRole('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
     <button type="button" class="button" @click="keep">{{ t.keepReply }}</button>
   </div>
-  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+  <ErrorMessage :error="sending.error" />
 </template>
 
 <style scoped>

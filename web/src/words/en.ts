@@ -253,4 +253,5 @@ export const en: typeof zh = {
   notifications: 'Notifications',
   ownData: 'My data',
   dateRange: (first, last) => `${first} to ${last}`,
+  discardDrafts: 'Signing out deletes what you have typed but not submitted. Sign out anyway?',
 }

@@ -265,4 +265,5 @@ export const zh = {
   notifications: '消息提醒',
   ownData: '我的资料',
   dateRange: (first: string, last: string): string => `${first}至${last}`,
+  discardDrafts: '还有填了一半、没有提交的内容，退出后会删除。确定退出吗？',
 }

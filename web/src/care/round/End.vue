@@ -2,7 +2,7 @@
 import { EndCommitmentLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import { url } from '../../api/routes'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { enqueue } from '../../outbox/outbox'
 import { navigate } from '../../router/router'
 import { t } from './words'

@@ -7,7 +7,6 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { inOneLanguage } from '../../district/title'
-import { uuid } from '../../lib/uuid'
 import { wide } from '../../router/router'
 import { useNow } from '../../time/clock'
 import { formatRelative } from '../../time/format'
@@ -158,10 +157,7 @@ function adviseCalling(error: unknown) {
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
-      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {
-        key: uuid(),
-        body: {},
-      })
+      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {})
       markAnswered(danger)
       lastDecision.value = { danger, isConfirmed, isChange }
     } finally {

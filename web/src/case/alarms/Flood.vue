@@ -5,7 +5,6 @@ import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { usePause } from './pause'
 import { t } from './words'
 
@@ -35,7 +34,7 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
     dismissed.value = 0
     try {
       for (const each of dangers) {
-        await api.post(url(`/cases/{case_id}/danger/${step}`, each), { key: uuid(), body: {} })
+        await api.post(url(`/cases/{case_id}/danger/${step}`, each), {})
         if (step === 'dismissal') dismissed.value += 1
       }
     } finally {

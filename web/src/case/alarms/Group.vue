@@ -32,7 +32,7 @@ const unlisted = computed(
 async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Promise<boolean> {
   const step = isConfirmed ? 'confirmation' : 'dismissal'
   try {
-    await api.post(url(`/cases/{case_id}/danger/${step}`, danger), { key, body: {} })
+    await api.post(url(`/cases/{case_id}/danger/${step}`, danger), {}, { key })
     faults.delete(danger.case_id)
     answers.set(danger.case_id, isConfirmed)
     emit('answered', danger)

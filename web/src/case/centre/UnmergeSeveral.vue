@@ -5,8 +5,8 @@ import { api } from '../../api/client'
 import { UnmergeCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { MergedReport } from '../../api/types'
-import { draft } from '../../forms/draft'
-import { uuid } from '../../lib/uuid'
+import { draft } from '../../forms/legacyDraft'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** 撤销并案 of several reports with one reason. One that is refused does not hold up the others. */
@@ -25,7 +25,7 @@ const send = () =>
     const direct = reports.filter(each => !reports.some(other => other.case_id === each.master_id))
     for (const each of direct) {
       try {
-        await api.post(url('/cases/{case_id}/separation', { case_id: each.case_id }), { key: uuid(), body })
+        await api.post(url('/cases/{case_id}/separation', { case_id: each.case_id }), body)
         done.push(each.case_id)
       } catch (error) {
         sending.error = `${each.number} ${errorMessage(error)}`
@@ -44,7 +44,7 @@ const send = () =>
       <textarea id="unmerge-reason" v-model.trim="fields.reason" class="input" :readonly="sending.busy" v-bind="UnmergeCaseLimits.reason" required />
       <p class="soft">{{ t.severalHow }}</p>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.takeOutSeveral(reports.length) }}</button>
   </form>
 </template>

@@ -109,9 +109,8 @@ async function deliver(decision: Decision): Promise<void> {
   const { key, caseId, version, step, body } = decision
   sending.add(key)
   try {
-    const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), {
+    const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), body, {
       key,
-      body,
       headers: { 'If-Match': `"v${version}"` },
     })
     decided.set(caseId, receipt.version)

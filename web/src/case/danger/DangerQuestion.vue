@@ -4,8 +4,8 @@ import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { uuid } from '../../lib/uuid'
 import Emergency from '../../ui/Emergency.vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Asks the reporter of a possible danger, or the clerk who speaks `forCaller`, whether it is one. */
@@ -21,7 +21,7 @@ const sending = useAction()
 const answer = (value: boolean) =>
   sending.run(async () => {
     const path = url('/cases/{case_id}/danger/statement', { case_id: props.of })
-    inDanger.value = !!(await api.post(path, { key: uuid(), body: { in_danger: value } })).certain
+    inDanger.value = !!(await api.post(path, { in_danger: value })).certain
     refreshAll()
   })
 </script>
@@ -40,7 +40,7 @@ const answer = (value: boolean) =>
         <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.no }}</button>
       </div>
     </template>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <Emergency calm :reason="t.callIfSo" />
   </section>
 </template>

@@ -3,12 +3,12 @@ import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { ProposeErasureLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErasureView, EvidenceFile } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t as ofCase } from '../words'
 import FileSample from './FileSample.vue'
 import { t } from './words'
@@ -60,9 +60,8 @@ async function propose() {
   const isOnPage = passage.length > 1 && section.value?.closest('article')?.textContent?.includes(passage)
   if (!chosen.value && !isOnPage) return void (sending.error = t.notOnPage)
   await sending.run(async () => {
-    await api.post(address, {
+    await api.post(address, chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage }, {
       key: form.key(),
-      body: chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage },
     })
     form.clear()
     isOpen.value = false
@@ -72,7 +71,7 @@ async function propose() {
 
 const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
   sending.run(async () => {
-    await take(url('/erasures/{erasure_id}/decision', { erasure_id }), { agreed })
+    await api.post(url('/erasures/{erasure_id}/decision', { erasure_id }), { agreed })
     await refresh()
   })
 </script>
@@ -114,6 +113,6 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
       </div>
       <p><button class="button" :disabled="sending.busy">{{ t.send }}</button></p>
     </form>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </section>
 </template>

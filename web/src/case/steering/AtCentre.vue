@@ -2,13 +2,14 @@
 import { computed } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { ReportCentreProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { hasRole } from '../../session/session'
 import { isPast } from '../../time/clock'
 import { formatFullDate, formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import './demands.css'
 import { endOf } from './marks'
 import { authorOf } from './supervision'
@@ -37,7 +38,7 @@ async function report() {
   const text = fields.value.text.trim()
   if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
-    await take(url('/cases/{case_id}/supervision/progress', { case_id: props.of }), { text })
+    await api.post(url('/cases/{case_id}/supervision/progress', { case_id: props.of }), { text })
     form.clear()
     refreshAll()
   })
@@ -59,7 +60,7 @@ async function report() {
         <label for="centre-progress">{{ t.newProgress }}</label>
         <textarea id="centre-progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportCentreProgressLimits.text" />
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>
     </form>
   </section>

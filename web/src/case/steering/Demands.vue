@@ -2,13 +2,14 @@
 import { computed } from 'vue'
 import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { ReportProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { isPast } from '../../time/clock'
 import { formatFullDate, formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import type { Names } from '../names'
 import './demands.css'
 import { endOf, ownDepartment } from './marks'
@@ -32,7 +33,7 @@ async function report() {
   const text = fields.value.text.trim()
   if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
-    await take(url('/department/orders/{order_id}/progress', props.order), { text })
+    await api.post(url('/department/orders/{order_id}/progress', props.order), { text })
     form.clear()
     refreshAll()
   })
@@ -55,7 +56,7 @@ async function report() {
         <label for="progress">{{ t.newProgress }}</label>
         <textarea id="progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportProgressLimits.text" />
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>
     </form>
   </section>

@@ -2,8 +2,9 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { SetDutyPhoneLimits } from '../../api/lengths'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** 值班电话: the number of a department or a community, which can be put right where it is shown. */
@@ -15,7 +16,7 @@ const typed = ref<string | null>(null)
 const sending = useAction()
 const save = () =>
   sending.run(async () => {
-    await take('/duty-phones', { unit: props.unit, phone: typed.value ?? '' })
+    await api.post('/duty-phones', { unit: props.unit, phone: typed.value ?? '' })
     typed.value = null
     refreshAll()
   })
@@ -26,7 +27,7 @@ const save = () =>
     <input v-model="typed" class="input" type="tel" :aria-label="t.dutyPhone" v-bind="SetDutyPhoneLimits.phone">
     <button class="button" :disabled="sending.busy">{{ t.save }}</button>
     <button type="button" class="button plain" @click="typed = null">{{ t.cancel }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </form>
   <p v-else-if="phones">
     {{ name }} {{ t.dutyPhone }}

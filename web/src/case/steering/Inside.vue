@@ -3,12 +3,13 @@ import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
 import { callerId } from '../../api/call'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { AddOrderNoteLimits, AssignOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { isOpen, ownDepartment } from './marks'
 import { t } from './words'
 
@@ -43,7 +44,7 @@ let turn: Promise<unknown> = Promise.resolve()
 /** Each change is sent at once, and after the one before it, so that the last one holds. */
 function assign() {
   const body = { assignee: assignee.value || null, crew: crew.value }
-  const send = () => take(url('/department/orders/{order_id}/assignment', props.order), body)
+  const send = () => api.post(url('/department/orders/{order_id}/assignment', props.order), body)
   isSaved.value = false
   return assigning.run(async () => {
     await (turn = turn.then(send, send))
@@ -60,7 +61,7 @@ async function add() {
   const text = fields.value.text.trim()
   if (!text) return void (sending.error = t.writeFirst)
   await sending.run(async () => {
-    await take(url('/department/orders/{order_id}/notes', props.order), { text })
+    await api.post(url('/department/orders/{order_id}/notes', props.order), { text })
     form.clear()
     await notes.refresh()
   })
@@ -98,7 +99,7 @@ async function add() {
       <label for="order-note">{{ t.newNote }}</label>
       <textarea id="order-note" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddOrderNoteLimits.text" />
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button type="button" class="button" :disabled="sending.busy" @click="add">{{ t.addNote }}</button>
   </section>
 </template>

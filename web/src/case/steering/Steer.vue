@@ -2,12 +2,12 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { SuperviseOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { hasRole } from '../../session/session'
 import { telltales } from '../../steps/redaction'
 import { t as ofForms } from '../../steps/words'
@@ -37,11 +37,12 @@ const sending = useAction()
 
 const send = (action: () => Promise<unknown>) => sending.run(() => action().then(() => emit('done')))
 const urge = () =>
-  canUrge.value && send(() => take(url('/cases/{case_id}/urging', props.view), {}).then(() => (hasUrged.value = true)))
+  canUrge.value &&
+  send(() => api.post(url('/cases/{case_id}/urging', props.view), {}).then(() => (hasUrged.value = true)))
 const end = () =>
   confirm(t.endSure) &&
   send(() =>
-    take(
+    api.post(
       props.order
         ? url('/orders/{order_id}/supervision/end', props.order)
         : url('/cases/{case_id}/supervision/end', props.view),
@@ -67,8 +68,8 @@ async function supervise() {
   warnedOf = found.join()
   if (isNew) return void (sending.error = ofForms.telltale(found))
   await send(async () => {
-    if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
-    else await take(url('/cases/{case_id}/supervision', props.view), body)
+    if (props.order) await api.post(url('/orders/{order_id}/supervision', props.order), body)
+    else await api.post(url('/cases/{case_id}/supervision', props.view), body)
     form.clear()
   })
 }

@@ -3,10 +3,11 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { draft } from '../../forms/draft'
-import { filesInProgress } from '../../media/photo'
+import { draft } from '../../forms/legacyDraft'
+import { filesInProgress } from '../../media/progress'
 import { entries, enqueue } from '../../outbox/outbox'
 import { account, hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
@@ -64,7 +65,7 @@ async function submit() {
       <input id="where" v-model="fields.place" class="input" v-bind="ReportCaseLimits.address" aria-describedby="where-how">
     </div>
     <Recorder v-model="shots.sounds!" />
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <button class="button" :disabled="filesInProgress > 0">{{ t.tellPlace }}</button>
   </form>
   <p v-else-if="told" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(told) }}</p>

@@ -4,14 +4,15 @@ import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { mapLink } from '../../map/link'
-import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
+import { filesInProgress } from '../../media/progress'
 import { enqueue, waiting } from '../../outbox/outbox'
 import { offset, wayTo, currentPosition } from '../../place/geolocation'
 import { navigate } from '../../router/router'
 import { t as forms } from '../../steps/words'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { addedSinceResult, type Line } from '../story'
 import { t as ofCase } from '../words'
@@ -119,7 +120,7 @@ async function submit() {
       <label for="afar">{{ here ? t.whyAfar : t.whyNoPosition }}</label>
       <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <button class="button main" :disabled="fields.passes === null || filesInProgress > 0">{{ words.send }}</button>
   </form>
 </template>

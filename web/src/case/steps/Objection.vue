@@ -2,10 +2,11 @@
 import { nextTick, ref } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { filesInProgress } from '../../media/photo'
 import Photos from '../../media/Photos.vue'
+import { filesInProgress } from '../../media/progress'
 import Recorder from '../../media/voice/Recorder.vue'
 import { enqueue } from '../../outbox/outbox'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../handling/words'
 import { objectionDraft } from './objectionDraft'
 import Phrases from './Phrases.vue'
@@ -55,7 +56,7 @@ async function submit() {
     </div>
     <Recorder v-model="shots.sounds!" />
     <Photos v-model="shots.evidence!" compact />
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <button class="button main" :disabled="filesInProgress > 0">{{ toCentre ? t.tellCentre : t.tellChecker }}</button>
     <button type="button" class="button plain" @click="fields.isOpen = false">{{ t.neverMind }}</button>
   </form>

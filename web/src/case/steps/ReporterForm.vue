@@ -5,11 +5,12 @@ import { url, type Target } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { draft } from '../../forms/draft'
-import { filesInProgress } from '../../media/photo'
+import { draft } from '../../forms/legacyDraft'
 import Photos from '../../media/Photos.vue'
+import { filesInProgress } from '../../media/progress'
 import { entries, enqueue, type Submission } from '../../outbox/outbox'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
 import { t as handling } from '../handling/words'
@@ -127,7 +128,7 @@ function submit() {
       <Phrases v-if="mode !== 'answer'" v-model="fields.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
       <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="filesInProgress > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
   </form>
 </template>

@@ -1,4 +1,4 @@
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 
 /** Return the reporter's unfinished objection to the result of a case. */
 export const objectionDraft = (caseId: string) =>

@@ -4,12 +4,12 @@ import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import CallBack from '../calls/CallBack.vue'
 import { t } from './words'
 
@@ -39,10 +39,10 @@ async function end() {
   const [text, of] = [way.value!.begins + typed, { case_id: props.view.case_id }]
   if (added !== text) {
     added = ''
-    await take(url('/cases/{case_id}/additions', of), { text })
+    await api.post(url('/cases/{case_id}/additions', of), { text })
     added = text
   }
-  await take(url('/cases/{case_id}/withdrawal', of), {})
+  await api.post(url('/cases/{case_id}/withdrawal', of), {})
   added = ''
   form.clear()
   refreshAll()
@@ -77,7 +77,7 @@ function failed(error: unknown) {
       </div>
     </template>
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </section>
   <CallBack v-if="mayRing" class="unprinted" :label="t.ringCaller" :reveal="phone" />
 </template>

@@ -7,8 +7,9 @@ import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** The line that staff write for a report's recordings, until somebody has. */
@@ -30,7 +31,7 @@ function save() {
   const text = fields.value.text.trim()
   if (!text) return void (sending.error = t.needsLine)
   void sending.run(async () => {
-    await api.post(url('/cases/{case_id}/additions', props.view), { key: form.key(), body: { text } })
+    await api.post(url('/cases/{case_id}/additions', props.view), { text }, { key: form.key() })
     form.clear()
     refreshAll()
     emit('done')
@@ -43,7 +44,7 @@ function save() {
     <label :for="id">{{ t.line }}</label>
     <p class="soft">{{ view.confidential ? t.lineHowConfidential : t.lineHow }}</p>
     <textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddTextLimits.text" />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p><button class="button" :disabled="sending.busy">{{ t.save }}</button></p>
   </form>
 </template>

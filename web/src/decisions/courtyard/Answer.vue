@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
 import { useSteps } from '../../forms/steps'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** A resident answers in two taps: an option, and the button. */
@@ -24,7 +25,7 @@ const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('
         <label v-for="(each, at) in consultation.options" :key="at"><input v-model="option" class="unseen" type="radio" name="option" required :value="at"><span class="button">{{ each.text }}</span></label>
       </div>
     </fieldset>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="own !== undefined && own === option" role="status">{{ t.answered }}</p>
     <button v-else class="button main" :disabled="sending.busy">{{ t.send }}</button>
   </form>

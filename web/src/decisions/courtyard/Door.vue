@@ -6,6 +6,7 @@ import type { ConsultationView } from '../../api/types'
 import { useSteps } from '../../forms/steps'
 import Households from '../../place/Households.vue'
 import type { Home } from '../../place/place'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import { readOwnPlaces } from './buildings'
 import { t } from './words'
@@ -43,7 +44,7 @@ function next() {
         <button v-for="(each, at) in consultation.options" :key="at" type="button" class="button" :disabled="sending.busy" @click="enter(at)">{{ each.text }}</button>
         <button v-if="earlier" type="button" class="button plain" :disabled="sending.busy" @click="enter(null)">{{ t.takeBack }}</button>
       </template>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button type="button" class="button main" @click="next">{{ t.next }}</button>
     </template>
     <template v-else>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** What to count: a file of this device, or a vote of this district. */
@@ -17,7 +18,7 @@ function choose({ target }: Event) {
   <div class="choose">
     <h1>{{ t.title }}</h1>
     <p>{{ t.how }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="choose"><span class="button main">{{ t.chooseFile }}</span></label>
     <form class="field" @submit.prevent="emit('address', address)">
       <label for="address">{{ t.orAddress }}</label>

@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { AccountEmail, StaffAccount } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 
 /** Where somebody's alerts and orders are sent. Changing it leaves the password as it is. */
@@ -22,7 +23,7 @@ void sending.run(async () => {
 
 const save = () =>
   sending.run(async () => {
-    await (email.value ? api.put(path, { body: { email: email.value } }) : api.delete(path))
+    await (email.value ? api.put(path, { email: email.value }) : api.delete(path))
     emit('done')
   })
 </script>
@@ -35,7 +36,7 @@ const save = () =>
       <p id="account-email-how" class="soft">{{ t.alertEmailHow }}</p>
       <p v-if="!known.has_mail_server" class="fault">{{ t.noMailServer }}</p>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button v-if="known" class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

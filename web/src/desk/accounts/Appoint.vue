@@ -6,6 +6,7 @@ import { ChangeAccountLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { AppointmentGiven, StaffAccount } from '../../api/types'
 import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import AppointmentFields from './AppointmentFields.vue'
 
@@ -20,7 +21,7 @@ const sending = useAction()
 async function save() {
   const body = { display_name: name.value.trim(), appointments: rows.value.map(({ held }) => held) }
   await sending.run(async () => {
-    await api.post(url('/accounts/{account_id}/change', props.account), { key: uuid(), body })
+    await api.post(url('/accounts/{account_id}/change', props.account), body)
     emit('done')
   })
 }
@@ -34,7 +35,7 @@ async function save() {
       <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ t.remove }}</button>
     </div>
     <button type="button" class="button plain add" @click="rows.push({ id: uuid(), held: { roles: [] } })">＋ {{ t.addAppointment }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

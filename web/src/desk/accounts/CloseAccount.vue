@@ -4,7 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { StaffAccount } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import { placeOf, rolesOf, staff } from './staff'
 
@@ -28,7 +28,7 @@ const others = computed(() => {
 async function close() {
   const body = successor.value === 'nobody' ? { unattended: true } : { successor: successor.value }
   await sending.run(async () => {
-    await api.post(url('/accounts/{account_id}/close', props.account), { key: uuid(), body })
+    await api.post(url('/accounts/{account_id}/close', props.account), body)
     emit('done')
   })
 }
@@ -45,7 +45,7 @@ async function close() {
         <option v-for="each in others" :key="each.account_id" :value="each.account_id">{{ [each.display_name, rolesOf(each.roles), placeOf(each)].filter(Boolean).join(' · ') }}</option>
       </select>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.closeAccount }}</button>
   </form>
 </template>

@@ -7,6 +7,7 @@ import type { InvitationAccepted, Invitee } from '../../api/types'
 import PasswordField from '../../forms/PasswordField.vue'
 import { navigate } from '../../router/router'
 import { account, signIn } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
@@ -32,7 +33,7 @@ async function preview(given: string) {
   sending.error = ''
   if (given.length < TOKEN_LENGTH) return
   try {
-    const found = await api.post('/invitations/preview', { body: { token: given } })
+    const found = await api.post('/invitations/preview', { token: given })
     if (given === token.value) invitee.value = found
   } catch (error) {
     // After any other failure the form serves without the name.
@@ -44,9 +45,7 @@ watch(token, preview, { immediate: true })
 async function accept() {
   await sending.run(
     async () => {
-      accepted.value ??= await api.post('/invitations/accept', {
-        body: { token: token.value, password: password.value },
-      })
+      accepted.value ??= await api.post('/invitations/accept', { token: token.value, password: password.value })
       localStorage.login = accepted.value.login
       localStorage.signedInAs = 'staff'
       await signIn(accepted.value.login, password.value)
@@ -75,7 +74,7 @@ async function accept() {
         <p class="soft">{{ t.notInvitee }}</p>
       </div>
       <PasswordField v-model="password" :label="t.newPassword" is-new />
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.setAndSignIn }}</button>
     </form>
   </StandalonePage>

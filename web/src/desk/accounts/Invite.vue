@@ -6,6 +6,7 @@ import { api } from '../../api/client'
 import { NewAccountLimits } from '../../api/lengths'
 import type { AccountInvited, AppointmentGiven } from '../../api/types'
 import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import AppointmentFields from './AppointmentFields.vue'
 import Issued from './Issued.vue'
@@ -29,7 +30,7 @@ async function invite() {
   }
   await sending.run(
     async () => {
-      issued.value = await api.post('/accounts', { key, body })
+      issued.value = await api.post('/accounts', body, { key })
       emit('invited')
     },
     error => {
@@ -58,7 +59,7 @@ async function invite() {
       <input id="new-email" v-model="email" class="input" type="email" autocomplete="off" aria-describedby="email-how">
       <p id="email-how" class="soft">{{ t.emailHow }}</p>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.sendInvitation }}</button>
   </form>
 </template>

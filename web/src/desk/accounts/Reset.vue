@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { InvitationIssued, StaffAccount } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import Issued from './Issued.vue'
 
@@ -23,7 +24,7 @@ async function reset() {
     ...(lostAll.value && { remove_second_factor: true }),
   }
   await sending.run(async () => {
-    issued.value = await api.post(url('/accounts/{account_id}/invitations', props.account), { body })
+    issued.value = await api.post(url('/accounts/{account_id}/invitations', props.account), body)
     emit('changed')
   })
 }
@@ -39,7 +40,7 @@ async function reset() {
       <p id="reset-how" class="soft">{{ t.emailHow }}</p>
     </div>
     <label v-if="!isInvited" class="tick"><input v-model="lostAll" type="checkbox">{{ t.removeSecondFactor }}</label>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
   </form>
 </template>

@@ -8,6 +8,7 @@ import type { SecondFactorOffered } from '../../api/types'
 import PasswordField from '../../forms/PasswordField.vue'
 import { navigate } from '../../router/router'
 import { account, pendingSignIn } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
@@ -33,12 +34,12 @@ const credentials = () => ({ login: login.value.trim(), password: password.value
 const offer = () =>
   during(async () => {
     const body = { ...credentials(), ...(present.value && { code: present.value }) }
-    offered.value = await api.post('/second-factor', { body })
+    offered.value = await api.post('/second-factor', body)
   })
 const accept = () =>
   during(async () => {
     const body = { ...credentials(), code: code.value }
-    recoveryCodes.value = (await api.post('/second-factor/accept', { body })).codes
+    recoveryCodes.value = (await api.post('/second-factor/accept', body)).codes
     pendingSignIn.value = null
   })
 if (pendingSignIn.value) void offer()
@@ -77,7 +78,7 @@ function finish() {
         <label for="new-code">{{ t.enterCode }}</label>
         <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
     </form>
 
@@ -92,7 +93,7 @@ function finish() {
         <label for="present-code">{{ t.presentCode }}</label>
         <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.next }}</button>
       <a v-if="account" href="/me">{{ t.notNow }}</a>
     </form>

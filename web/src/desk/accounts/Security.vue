@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import PasswordField from '../../forms/PasswordField.vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
@@ -16,7 +17,7 @@ const changed = ref(false)
 async function change() {
   changed.value = false
   await sending.run(async () => {
-    await api.post('/me/password', { body: { current: current.value, new: next.value } })
+    await api.post('/me/password', { current: current.value, new: next.value })
     changed.value = true
     current.value = next.value = ''
   })
@@ -28,7 +29,7 @@ async function change() {
     <form @submit.prevent="change">
       <PasswordField v-model="current" :label="t.presentPassword" />
       <PasswordField v-model="next" :label="t.newPassword" is-new />
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="changed" role="status">{{ t.passwordChanged }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.changePassword }}</button>
     </form>

@@ -7,6 +7,7 @@ import { ProviderAnswerLimits } from '../../api/lengths'
 import { navigate, path } from '../../router/router'
 import { deviceName } from '../../session/device'
 import { startSession } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
@@ -24,7 +25,7 @@ async function finish() {
   await sending.run(
     async () => {
       const body = { ...answer, code: code.value || null, device: deviceName() }
-      await startSession((await api.post('/sessions/provider/accept', { body })).account)
+      await startSession((await api.post('/sessions/provider/accept', body)).account)
       if (path.value === '/signed-in') navigate('/')
     },
     error => {
@@ -47,7 +48,7 @@ else sending.error = t.notSignedIn
         <label for="code">{{ t.enterCode }}</label>
         <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ words.signIn }}</button>
     </form>
     <p v-else-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { EndAnnouncementLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { AnnouncementView } from '../../api/types'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { localized } from '../../words/words'
 import { t } from './words'
 
@@ -16,7 +17,7 @@ const text = ref('')
 const ending = useAction()
 const end = () =>
   ending.run(() =>
-    take(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')),
+    api.post(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')),
   )
 </script>
 
@@ -32,7 +33,7 @@ const end = () =>
       <input v-model="text" class="input" v-bind="EndAnnouncementLimits.text" required :aria-label="t.ending" :placeholder="t.ending">
       <button class="button" :disabled="ending.busy">{{ t.end }}</button>
     </form>
-    <p v-if="ending.error" class="fault" role="alert">{{ ending.error }}</p>
+    <ErrorMessage :error="ending.error" />
   </li>
 </template>
 

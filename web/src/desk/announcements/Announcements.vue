@@ -3,14 +3,14 @@ import { computed, ref, watch } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { AnnounceLimits } from '../../api/lengths'
 import type { AnnouncementPreview } from '../../api/types'
 import { communities, nameOfCode, readNames } from '../../district/names'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { isOffered, places } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
@@ -53,7 +53,7 @@ watch(
     if (!body.places.length) return
     let isCurrent = true
     const timer = setTimeout(() => {
-      api.post('/announcements/preview', { body }).then(
+      api.post('/announcements/preview', body).then(
         found => isCurrent && ([preview.value, previewed.value] = [found, text.trim()]),
         error => (sending.error = errorMessage(error)),
       )
@@ -68,7 +68,7 @@ watch(
 
 const send = () =>
   sending.run(async () => {
-    recipients.value = (await take('/announcements', fields.value)).persons
+    recipients.value = (await api.post('/announcements', fields.value)).persons
     form.clear()
     await earlier.refresh()
   })
@@ -95,7 +95,7 @@ usePageClass('has-sticky-buttons')
         </div>
         <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ t.danger }}<small class="soft">{{ t.dangerHow }}</small></span></label>
         <label class="tick"><input v-model="fields.public" type="checkbox"><span>{{ t.public }}<small class="soft">{{ t.publicHow }}</small></span></label>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <div class="last">
           <button class="button main" :disabled="sending.busy || (preview?.persons === 0 && !fields.public) || !fields.places.length">{{ t.send(preview?.persons ?? 0) }}</button>
           <p role="status">{{ recipients && !fields.places.length ? t.sent(recipients) : '' }}</p>

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
 import Colleague from '../../case/queue/Colleague.vue'
@@ -10,6 +10,7 @@ import { nameOfCode } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import Actions from '../../steps/Actions.vue'
 import { formatDateTime, formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
 import { words } from '../../words/words'
@@ -62,7 +63,7 @@ const why = computed(() => {
 
 async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
   await sending.run(async () => {
-    await take<T>(path, body, order.value!.version)
+    await api.post<T>(path, body, { version: order.value!.version })
     emit('done', notice)
   })
 }
@@ -117,7 +118,7 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
           <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <KeyCap of="n" /></button>
           <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <KeyCap of="r" /></button>
         </template>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
       </template>
       <p v-if="why" class="why">{{ why }}</p>

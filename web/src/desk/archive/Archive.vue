@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { readList } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { filteredUrl, type Filter } from '../../api/routes'
 import KeyCap from '../../ui/KeyCap.vue'
 import { linesOf } from '../queue/cases'
@@ -30,7 +30,7 @@ async function archive() {
   await sending.run(
     async () => {
       const items = caseIds.value.map(id => ({ case_id: id }))
-      const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
+      const { items: outcomes } = await api.post('/cases/bulk', { step: 'archive', items })
       const refused = outcomes.filter(each => each.problem)
       const done = outcomes.length - refused.length
       notice.value = [done && t.archived(done), refused[0] && t.refused(refused.length, refused[0].problem!.title)]

@@ -4,8 +4,8 @@ import { useAction, errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import type { AutomaticSetting } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -36,7 +36,7 @@ function stateOf(change: AutomaticSetting | undefined): string {
 const saving = useAction()
 const save = (enabled: boolean) =>
   saving.run(async () => {
-    await api.post('/automatic-dispatch', { key: uuid(), body: { enabled, precision_percent: percent.value } })
+    await api.post('/automatic-dispatch', { enabled, precision_percent: percent.value })
     await refresh()
   })
 </script>
@@ -48,7 +48,7 @@ const save = (enabled: boolean) =>
     <label for="precision">{{ t.precision }}</label>
     <select id="precision" v-model="percent" class="input"><option v-for="each in PRECISIONS" :key="each" :value="each">{{ each }}%</option></select>
     <p role="status">{{ outlook }}</p>
-    <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
+    <ErrorMessage :error="saving.error" />
     <p class="buttons">
       <button class="button main" :disabled="saving.busy || (setting.enabled && percent === setting.precision_percent)">{{ setting.enabled ? t.save : t.switchOn }}</button>
       <button v-if="setting.enabled || setting.fell_back" type="button" class="button" :disabled="saving.busy" @click="save(false)">{{ setting.enabled ? t.switchOff : t.keepOff }}</button>

@@ -18,8 +18,7 @@ const props = defineProps<{ search: string; nothing: string }>()
 const Match = defineAsyncComponent(() => import('../cases/Match.vue'))
 const [LATEST, MOST_FOUND] = [20, 50]
 const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST }), {
-  ask: latest =>
-    props.search ? api.post('/calls/search', { body: { q: props.search, related: true } }) : api.get(latest),
+  ask: latest => (props.search ? api.post('/calls/search', { q: props.search, related: true }) : api.get(latest)),
   isPrivate: true,
 })
 

@@ -8,7 +8,7 @@ import { standingOf } from './standing'
 const props = defineProps<{ number: string }>()
 const { answer, fault } = useSearch(
   () => props.number,
-  number => api.post('/calls/progress', { body: { number } }),
+  number => api.post('/calls/progress', { number }),
 )
 </script>
 

@@ -6,21 +6,21 @@ import { url } from '../../api/routes'
 import { useSearch } from '../../api/search'
 import CallBack from '../../case/calls/CallBack.vue'
 import { t } from '../../case/calls/words'
-import { uuid } from '../../lib/uuid'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** Questions that were answered on the spot, by words or phone. A wrong one is marked, and stays on record. */
 const props = defineProps<{ search: string }>()
 const found = useSearch(
   () => props.search,
-  q => api.post('/questions/search', { body: { q } }),
+  q => api.post('/questions/search', { q }),
 )
 const items = computed(() => found.answer.value?.items ?? [])
 const sending = useAction()
 const withdraw = (id: string) =>
   sending.run(async () => {
     if (!confirm(t.withdrawSure)) return
-    await api.post(url('/questions/{question_id}/withdrawal', { question_id: id }), { key: uuid(), body: {} })
+    await api.post(url('/questions/{question_id}/withdrawal', { question_id: id }), {})
     await found.refresh()
   })
 defineExpose({ hasFound: computed(() => items.value.length > 0) })
@@ -42,7 +42,7 @@ const phoneOf = (question_id: string) => api.post(url('/questions/{question_id}/
         <p v-if="each.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
       </li>
     </ul>
-    <p v-if="sending.error || found.fault.value" class="fault" role="alert">{{ sending.error || found.fault.value }}</p>
+    <ErrorMessage :error="sending.error || found.fault.value" />
   </section>
 </template>
 

@@ -10,7 +10,7 @@ export type Holder = CallerFound | 'several' | null
 /** Find out who has a phone; their name tells residents apart who share it. */
 export async function holderOf(phone: string, name = ''): Promise<Holder> {
   try {
-    return await api.post('/people/callers', { body: { phone, ...(name && { name }) } })
+    return await api.post('/people/callers', { phone, ...(name && { name }) })
   } catch (error) {
     if (!(error instanceof Problem)) throw error
     if (error.code === 'several_persons') return 'several'
@@ -23,7 +23,7 @@ export async function holderOf(phone: string, name = ''): Promise<Holder> {
 export async function callerOf(holder: Holder, phone: string, name: string, key: string): Promise<string> {
   const found = holder === 'several' && name ? await holderOf(phone, name) : holder
   if (found && found !== 'several') return found.account_id
-  return (await api.post('/people/callers/notes', { key, body: { phone, ...(name && { name }) } })).caller
+  return (await api.post('/people/callers/notes', { phone, ...(name && { name }) }, { key })).caller
 }
 
 /** Who is on the line. It outlasts a look at another tab, but is never stored on the device. */

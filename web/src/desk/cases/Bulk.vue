@@ -2,7 +2,6 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { AddNoteLimits } from '../../api/lengths'
 import { url, type Body } from '../../api/routes'
 import type { Colleagues, TableRow } from '../../api/types'
@@ -12,6 +11,7 @@ import { runConcurrently } from '../../lib/async'
 import { categories, isOffered, hasRole } from '../../session/session'
 import { classifiedFirst, differences } from '../../steps/merging'
 import { t as ofForms } from '../../steps/words'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -55,7 +55,7 @@ async function inBulk(name: Bulk['step'], rows: TableRow[], fields: object): Pro
   const refused = new Map<string, string>()
   for (let at = 0; at < rows.length; at += AT_ONCE) {
     const items = rows.slice(at, at + AT_ONCE).map(({ case_id }) => ({ case_id, ...fields }))
-    for (const { case_id: id, problem } of (await take('/cases/bulk', { step: name, items })).items)
+    for (const { case_id: id, problem } of (await api.post('/cases/bulk', { step: name, items })).items)
       if (problem) refused.set(id, [problem.title, problem.detail].filter(Boolean).join(' '))
   }
   return refused
@@ -63,7 +63,7 @@ async function inBulk(name: Bulk['step'], rows: TableRow[], fields: object): Pro
 
 async function handOver(rows: TableRow[]): Promise<Map<string, string>> {
   const failed = await runConcurrently(rows, row =>
-    take(url('/cases/{case_id}/notes', row), { text: note.value, to: to.value }),
+    api.post(url('/cases/{case_id}/notes', row), { text: note.value, to: to.value }),
   )
   return new Map([...failed].map(([row, error]) => [row.case_id, errorMessage(error)]))
 }
@@ -124,7 +124,7 @@ useKeys([
         <div class="field"><label for="bulk-note">{{ t.note }}</label><textarea id="bulk-note" v-model="note" class="input" v-bind="AddNoteLimits.text" required /></div>
       </template>
       <p v-if="step === 'archive'" class="soft">{{ t.archiveHow }}</p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy" :autofocus="step === 'merge'">{{ t.steps[step] }}</button>
     </form>
   </Sheet>

@@ -11,7 +11,7 @@ const READERS = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
 const PAUSE_MS = 300
 const { answer: found } = useSearch(
   () => (READERS.some(hasRole) ? props.search : ''),
-  q => api.post('/decided-work/search', { body: { q, community: account.value?.community ?? null } }),
+  q => api.post('/decided-work/search', { q, community: account.value?.community ?? null }),
   PAUSE_MS,
 )
 </script>

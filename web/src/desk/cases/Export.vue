@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { onScopeDispose, ref } from 'vue'
 import { useAction } from '../../api/action'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import type { TableFilters } from './address'
@@ -30,7 +31,7 @@ useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
 
 <template>
   <div class="export">
-    <p v-if="working.error" class="fault" role="alert">{{ working.error }}</p>
+    <ErrorMessage :error="working.error" />
     <template v-if="working.busy">
       <progress :aria-label="t.export" :max="progress.all || 1" :value="progress.done" />
       <span>{{ t.exporting(progress.done, progress.all) }}</span>

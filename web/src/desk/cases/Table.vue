@@ -33,7 +33,7 @@ const offset = ref(Number((history.state as { offset?: number } | null)?.offset)
 watch(offset, now => history.replaceState({ offset: now }, ''))
 const found = readPosted(
   (): Body<'/cases/table'> => ({ ...bodyOf(filters.value), offset: offset.value, limit: PAGE, related: true }),
-  body => api.post('/cases/table', { body }),
+  body => api.post('/cases/table', body),
 )
 const page = found.answer
 const rows = computed(() => page.value?.items ?? [])

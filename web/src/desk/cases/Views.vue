@@ -7,6 +7,7 @@ import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -37,7 +38,7 @@ const sending = useAction()
 const save = () =>
   sending.run(async () => {
     const body = { list: 'table' as const, parameters: kept.value }
-    await api.put(url('/me/filters/{name}', { name: name.value.trim() }), { body })
+    await api.put(url('/me/filters/{name}', { name: name.value.trim() }), body)
     saving.value = false
     name.value = ''
     await saved.refresh()
@@ -63,7 +64,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Num
           <input id="view-name" v-model="name" class="input" v-bind="SavedFilterLimits.name" aria-describedby="name-how" autocomplete="off" required autofocus>
           <p id="name-how" class="soft">{{ t.nameHow }}</p>
         </div>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <button class="button main">{{ t.save }}</button>
       </form>
     </Sheet>

@@ -44,7 +44,7 @@ const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: Exporte
 ]
 
 async function idsOf(filters: TableFilters): Promise<string[]> {
-  const { case_ids: ids, complete } = await api.post('/cases/table/ids', { body: bodyOf(filters) })
+  const { case_ids: ids, complete } = await api.post('/cases/table/ids', bodyOf(filters))
   if (!complete) throw new Error(t.tooMany(ids.length))
   return ids
 }
@@ -52,7 +52,7 @@ async function idsOf(filters: TableFilters): Promise<string[]> {
 /** One lost answer does not end an export of minutes. */
 export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
   try {
-    return (await api.post('/cases/table/rows', { body: { case_ids: ids } })).items
+    return (await api.post('/cases/table/rows', { case_ids: ids })).items
   } catch (error) {
     const problem = error instanceof Problem ? error : null
     if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import type { FacilityKind, Listing, PremisesUse, Tenure } from '../../api/types'
 import { t as care } from '../../care/words'
 import { PlaceMap } from '../../map/placeMap'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -31,7 +32,7 @@ const area = ref(entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '')
 const reason = ref('')
 const sending = useAction()
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
-  sending.run(() => take<T>(path, body).then(() => emit('saved')))
+  sending.run(() => api.post<T>(path, body).then(() => emit('saved')))
 
 function save() {
   const rooms = { ...premises, until: premises.until || null, area_hundredths_m2: Math.round(100 * Number(area.value)) }
@@ -73,7 +74,7 @@ function save() {
         <label class="field">{{ t.services }}<input v-model="provider.services" class="input" v-bind="ProviderGivenLimits.services" required></label>
         <label class="field">{{ t.phone }}<input v-model="provider.phone" class="input" type="tel" v-bind="ProviderGivenLimits.phone" required></label>
       </template>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ care.save }}</button>
     </form>
     <form v-if="entry" class="choice" @submit.prevent="send(url('/directory/{listing_id}/removal', entry), { reason })">

@@ -2,12 +2,13 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { SaveOfficeLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
 import { t as home } from '../../district/offices/words'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { localized } from '../../words/words'
 import { t } from './words'
@@ -28,7 +29,7 @@ function edit(office: PublicOffice) {
 const save = () =>
   sending.run(async () => {
     const { code, number, hours, location } = edited.value!
-    await take(url('/offices/{code}', { code }), { number, hours, location })
+    await api.post(url('/offices/{code}', { code }), { number, hours, location })
     await refresh()
     edited.value = null
   })
@@ -50,7 +51,7 @@ const save = () =>
         <label class="field">{{ t.officeHours }}<input v-model="edited.hours" class="input" v-bind="SaveOfficeLimits.hours" :placeholder="t.officeHoursHow"></label>
         <label class="field">{{ t.officeLocation }}<input v-model="edited.location" class="input" v-bind="SaveOfficeLimits.location"></label>
         <p class="soft">{{ t.officesHow }}</p>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <button class="button main" :disabled="sending.busy">{{ t.saveOffice }}</button>
       </form>
     </Sheet>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseReceipt, CaseView } from '../../api/types'
@@ -10,6 +10,7 @@ import Notice from '../../case/confidential/Notice.vue'
 import { t } from '../../case/confidential/words'
 import { ActionForm } from '../../steps/lazyForm'
 import { forStep } from '../../steps/redaction'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Sheet from '../../ui/Sheet.vue'
 import Redact from './Redact.vue'
@@ -41,7 +42,7 @@ function excluded() {
 }
 
 const mark = () =>
-  sending.run(() => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
+  sending.run(() => api.post(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
 defineExpose({ write })
 </script>
 
@@ -52,7 +53,7 @@ defineExpose({ write })
       <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
     </Notice>
     <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ t.mark }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="forStep(view, 'name_accused')" step="name_accused" @done="excluded" @cancel="isExcluding = false" /></Sheet>
     <Sheet v-model="isWriting" :title="t.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
   </div>

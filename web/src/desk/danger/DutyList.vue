@@ -5,9 +5,9 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import type { DutyLevel } from '../../api/types'
 import { t } from '../../case/alarms/words'
-import { draft } from '../../forms/draft'
-import { uuid } from '../../lib/uuid'
+import { draft } from '../../forms/legacyDraft'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
@@ -43,7 +43,7 @@ const saving = useAction()
 const isSaved = ref(false)
 const save = () =>
   saving.run(async () => {
-    await api.post('/duty-list', { key: uuid(), body: { levels: levels.value } })
+    await api.post('/duty-list', { levels: levels.value })
     await saved.refresh()
     form.clear()
     isSaved.value = true
@@ -72,7 +72,7 @@ const save = () =>
           <button v-if="edit.levels" type="button" class="button plain" @click="form.clear()">{{ t.discard }}</button>
           <p class="soft" role="status">{{ edit.levels ? t.notSaved : isSaved ? t.saved : '' }}</p>
         </div>
-        <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
+        <ErrorMessage :error="saving.error" />
       </Listing>
     </form>
   </Frame>

@@ -6,12 +6,12 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DangerTrial } from '../../api/types'
 import { t } from '../../case/alarms/words'
-import { draft } from '../../forms/draft'
-import { uuid } from '../../lib/uuid'
+import { draft } from '../../forms/legacyDraft'
 import { useChoice } from '../../router/choice'
 import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
@@ -80,8 +80,7 @@ const trial = shallowRef<DangerTrial>()
 const trying = useAction()
 const tryIt = () =>
   trying.run(
-    async () =>
-      (trial.value = await api.post('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })),
+    async () => (trial.value = await api.post('/danger-rules/trial', { text: sentence.value, rules: checked() })),
   )
 
 const saving = useAction()
@@ -89,11 +88,7 @@ const isSaved = ref(false)
 watch([sentence, typed], () => ([trial.value, trying.error, saving.error] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
-    await api.post('/danger-rules', {
-      key: uuid(),
-      body: { rules: checked() },
-      headers: { 'If-Match': `"v${edit.value.version}"` },
-    })
+    await api.post('/danger-rules', { rules: checked() }, { headers: { 'If-Match': `"v${edit.value.version}"` } })
     await saved.refresh()
     form.clear()
     isSaved.value = true
@@ -176,7 +171,7 @@ const load = () =>
           </template>
         </fieldset>
         <div class="buttons saving">
-          <p v-if="saving.error" class="fault" role="alert">{{ saving.error }}</p>
+          <ErrorMessage :error="saving.error" />
           <template v-if="canSave && isChanged">
             <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
             <button type="button" class="button" @click="discard">{{ t.discard }}</button>

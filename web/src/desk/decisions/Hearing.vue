@@ -3,12 +3,12 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
 import Actions from '../../steps/Actions.vue'
 import type { Answers, View } from '../../steps/form'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Course from './Course.vue'
 import Attendance from './hearing/Attendance.vue'
@@ -107,8 +107,8 @@ const followUp = () =>
   sending.run(async () => {
     const steps = url('/hearings/{hearing_id}/steps', { hearing_id: props.hearingId })
     try {
-      const { state } = await take(steps, { step: 'to_assembly', reason: t.putOn(deciding.value!.title) })
-      if (state === 'to_assembly') await take(steps, { step: 'begin_follow_up' })
+      const { state } = await api.post(steps, { step: 'to_assembly', reason: t.putOn(deciding.value!.title) })
+      if (state === 'to_assembly') await api.post(steps, { step: 'begin_follow_up' })
     } finally {
       await refresh()
     }
@@ -130,7 +130,7 @@ const followUp = () =>
       <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>
       <section v-else-if="deciding && next === 'to_assembly'" class="next" :aria-label="t.next">
         <h3>{{ t.decidedBy(deciding.title) }}</h3>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <button type="button" class="button main" :disabled="sending.busy" @click="followUp">{{ t.followUp }}</button>
       </section>
       <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />

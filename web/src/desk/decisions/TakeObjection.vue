@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { ObjectToAssemblyLimits, ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { t as ofAssemblies } from '../../decisions/assembly/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** 异议 that a resident makes in person, at the window or to the committee. */
@@ -34,7 +35,7 @@ const sending = useAction()
 const submit = () =>
   sending.run(async () => {
     isTaken.value = false
-    await take(target.value.path, { ...fields.value })
+    await api.post(target.value.path, { ...fields.value })
     clear()
     isTaken.value = true
     emit('taken')
@@ -44,7 +45,7 @@ const submit = () =>
 <template>
   <form class="stack" @submit.prevent="submit">
     <label class="field"><span class="label">{{ target.label }}</span><textarea v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="target.limits" /></label>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="isTaken" role="status">{{ target.done }}</p>
     <div><button class="button" :disabled="sending.busy">{{ ofAssemblies.takeObjection }}</button></div>
   </form>

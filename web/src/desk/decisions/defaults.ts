@@ -1,6 +1,6 @@
 import type { DecisionAction, VoteView } from '../../api/types'
 import { type Answers } from '../../steps/form'
-import { toLocalMinute, toLocalMinute } from '../../time/calendar'
+import { toLocalMinute } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { dayIn, USUAL_DAYS } from './election/begin'
 import { isElection } from './words'

@@ -65,7 +65,7 @@ async function entriesOf(vote: Vote, place: string | null): Promise<RollEntryVie
   do {
     const part = { place, limit: AT_ONCE }
     const page: RollEntryPage = await (isByName(vote)
-      ? api.post(url('/rolls/{roll_id}/names', vote.roll!), { body: { ...part, cursor } })
+      ? api.post(url('/rolls/{roll_id}/names', vote.roll!), { ...part, cursor })
       : api.get(url('/rolls/{roll_id}/entries', vote.roll!, { ...part, cursor })))
     found.push(...page.items)
     cursor = page.next_cursor
@@ -99,8 +99,8 @@ export function isWithin(code: string, held: string): boolean {
 export async function find(vote: Vote, text: string): Promise<Matches> {
   const isName = text.length > 1 && !NUMBER.test(text)
   const [homes, people] = await Promise.all([
-    api.post('/homes/search', { body: { address: text } }),
-    isName ? api.post('/people/search', { body: { name: text } }) : null,
+    api.post('/homes/search', { address: text }),
+    isName ? api.post('/people/search', { name: text }) : null,
   ])
   await learnBuildingsOf(homes.items.map(({ code }) => code))
   const known = named(homes.items.filter(({ code }) => isWithin(code, vote.place)))

@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
 import { href, url } from '../../api/routes'
 import type { CategoryView, DepartmentUse, DepartmentView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import { readPlaces, readStaff, staff } from '../accounts/staff'
@@ -77,7 +77,7 @@ function add(distinct: boolean) {
     async () => {
       said.value = ''
       doubted.value = undefined
-      const added = await api.post('/departments', { key: uuid(), body: { name_zh: given, distinct } })
+      const added = await api.post('/departments', { name_zh: given, distinct })
       name.value = ''
       await done(t.added(nameOf(added)))
     },
@@ -89,7 +89,7 @@ function add(distinct: boolean) {
 
 const restore = ({ code }: DepartmentView) =>
   sending.run(async () => {
-    const back = await api.post(url('/departments/{code}/restoration', { code }), { key: uuid(), body: {} })
+    const back = await api.post(url('/departments/{code}/restoration', { code }), {})
     await done(t.restored(nameOf(back)))
   })
 </script>
@@ -102,7 +102,7 @@ const restore = ({ code }: DepartmentView) =>
       <div class="field"><label for="new-department">{{ t.newName }}</label><input id="new-department" v-model.trim="name" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required></div>
       <button class="button main" :disabled="sending.busy">{{ t.add }}</button>
     </form>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="sending.error && doubted === name"><button type="button" class="button" @click="add(true)">{{ t.addDistinct }}</button></p>
     <p v-if="said" role="status">{{ said }}</p>
     <div v-if="loading.error"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>

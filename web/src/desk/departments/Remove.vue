@@ -4,7 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DepartmentUse, DepartmentView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese, nameOf } from '../../words/words'
 import { t } from './words'
 
@@ -18,16 +18,13 @@ const { code } = use.department
 
 const move = () =>
   sending.run(async () => {
-    await api.post(url('/departments/{code}/categories/move', { code }), {
-      key: uuid(),
-      body: { department: heir.value },
-    })
+    await api.post(url('/departments/{code}/categories/move', { code }), { department: heir.value })
     emit('moved')
   })
 
 const remove = () =>
   sending.run(async () => {
-    await api.post(url('/departments/{code}/removal', { code }), { key: uuid() })
+    await api.post(url('/departments/{code}/removal', { code }))
     emit('done', t.removed(nameOf(use.department)))
   })
 </script>
@@ -46,7 +43,7 @@ const remove = () =>
       </div>
     </template>
     <p v-else-if="!use.open_orders" role="status">{{ t.removeHow }} {{ people ? t.accountsStay(people) : '' }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button v-if="categories.length" class="button main" :disabled="sending.busy">{{ t.move }}</button>
     <button v-else-if="!use.open_orders" class="button main" :disabled="sending.busy">{{ t.reallyRemove }}</button>
   </form>

@@ -1,41 +1,30 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
-import { AddDepartmentLimits } from '../../api/lengths'
+import { AddDepartmentLimits as limits } from '../../api/lengths'
 import type { DepartmentView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
-import { today } from '../reference/data'
 import { t } from './words'
 
 const { department } = defineProps<{ department: DepartmentView }>()
-const emit = defineEmits<{ done: [said: string] }>()
+const emit = defineEmits<{ done: [message: string] }>()
 
-const chinese = ref(department.name_zh)
-const english = ref(department.name_en === department.name_zh ? '' : department.name_en)
-const sending = useAction()
+const { code, name_zh, name_en } = department
+const form = useForm({ draft: `rename ${code}`, initial: { zh: name_zh, en: name_en === name_zh ? '' : name_en } })
+const { values } = form
 
-const rename = () =>
-  sending.run(async () => {
-    const names = { name_zh: chinese.value, name_en: english.value || chinese.value }
-    await api.post('/reference/departments', { key: uuid(), body: { code: department.code, on: today(), ...names } })
-    emit('done', t.renamed(nameOf(names)))
-  })
+async function rename() {
+  const names = { name_zh: values.zh.trim(), name_en: values.en.trim() || values.zh.trim() }
+  await form.post('/reference/departments', { code, on: localDay(), ...names })
+  emit('done', t.renamed(nameOf(names)))
+}
 </script>
 
 <template>
-  <form @submit.prevent="rename">
-    <div class="field"><label for="department-zh">{{ t.name }}</label><input id="department-zh" v-model.trim="chinese" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required autofocus></div>
-    <div class="field"><label for="department-en">{{ t.nameInEnglish }}</label><input id="department-en" v-model.trim="english" class="input" v-bind="AddDepartmentLimits.name_en" autocomplete="off"></div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
-    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
-  </form>
+  <AppForm :form="form" :action="rename" :submit-label="t.save">
+    <TextField v-model="values.zh" name="name_zh" :label="t.name" v-bind="limits.name_zh" required autofocus />
+    <TextField v-model="values.en" name="name_en" :label="t.nameInEnglish" v-bind="limits.name_en" />
+  </AppForm>
 </template>
-
-<style scoped>
-form {
-  display: grid;
-  gap: var(--gap-4);
-}
-</style>

@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
 import type { DistrictPhone } from '../../api/types'
 import { district, emblemOf, readDistrict } from '../../district/district'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { smallPng } from './emblem'
 import { t } from './words'
@@ -59,9 +59,9 @@ async function saveEmblem() {
   if (chosen.value) {
     const body = new FormData()
     body.append('file', chosen.value.png, 'emblem.png')
-    district.value = await api.post('/district/emblem', { key: uuid(), body })
+    district.value = await api.post('/district/emblem', body)
   } else if (chosen.value === null) {
-    district.value = await api.post('/district/emblem/removal', { key: uuid(), body: {} })
+    district.value = await api.post('/district/emblem/removal', {})
   }
   choose(undefined)
 }
@@ -76,7 +76,7 @@ const save = () =>
       name_en: nameEn.value,
       phones: phones.value.filter(each => each.number.trim()),
     }
-    district.value = await api.post('/district', { key: uuid(), body })
+    district.value = await api.post('/district', body)
     await saveEmblem()
     isSaved.value = true
     emit('saved')
@@ -123,7 +123,7 @@ const save = () =>
         <button type="button" class="button plain" @click="choose(null)">{{ t.removeEmblem }}</button>
       </div>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="isSaved" role="status">{{ t.saved }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>

@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { MessagePage } from '../../api/types'
 import { unread } from '../../notifications/unread'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
@@ -20,7 +21,7 @@ async function markAll() {
       const page: MessagePage = await api.get(
         url('/messages', { everything: true, unread_only: true, limit: AT_ONCE, cursor }),
       )
-      await Promise.all(page.items.map(each => api.post(url('/messages/{message_id}/read', each), { body: {} })))
+      await Promise.all(page.items.map(each => api.post(url('/messages/{message_id}/read', each), {})))
       cursor = page.next_cursor
     } while (cursor)
   })
@@ -32,7 +33,7 @@ async function markAll() {
   <Frame :title="words.messages">
     <div class="messages">
       <button v-if="unread" type="button" class="button" :disabled="marking.busy" @click="markAll">{{ t.markAll }}</button>
-      <p v-if="marking.error" class="fault" role="alert">{{ marking.error }}</p>
+      <ErrorMessage :error="marking.error" />
       <slot />
     </div>
   </Frame>

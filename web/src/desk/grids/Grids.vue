@@ -4,11 +4,11 @@ import { read } from '../../api/answers'
 import type { GridView, InCharge } from '../../api/types'
 import { communities, nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { account, hasRole } from '../../session/session'
+import { formatFullDate } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
-import { dayOf } from '../accounts/staff'
 import Frame from '../Frame.vue'
 import StandIn from './StandIn.vue'
 import { t } from './words'
@@ -51,8 +51,8 @@ const vacant = computed(() => shown.value.filter(isVacant).length)
 const own = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
 const cover = (grid: GridView) => grid.in_charge.filter(each => each.stands_in)
 function periodOf({ first_day: first, last_day: last }: InCharge): string {
-  if (first && last) return t.period(dayOf(first), dayOf(last))
-  return first ? t.future(dayOf(first)) : last ? t.until(dayOf(last)) : t.always
+  if (first && last) return t.period(formatFullDate(first), formatFullDate(last))
+  return first ? t.future(formatFullDate(first)) : last ? t.until(formatFullDate(last)) : t.always
 }
 
 function done(what: string) {

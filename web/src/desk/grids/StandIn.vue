@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { AppointmentGiven, GridView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
@@ -44,7 +44,7 @@ async function arrange() {
       first_day: first.value,
       last_day: last.value,
     }
-    await take(url('/accounts/{account_id}/change', { account_id: who.value }), {
+    await api.post(url('/accounts/{account_id}/change', { account_id: who.value }), {
       appointments: [...appointments, cover],
     })
     emit('done', t.arranged(nameOfWho(), nameOf(props.grid)))
@@ -68,7 +68,7 @@ async function arrange() {
       <div class="field"><label for="first">{{ t.first }}</label><input id="first" v-model="first" class="input" type="date" required></div>
       <div class="field"><label for="last">{{ t.last }}</label><input id="last" v-model="last" class="input" type="date" :min="first" required></div>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

@@ -3,6 +3,7 @@ import { onUnmounted, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
 import { hasRole, reloadReferenceData } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, isUnanswered, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'
@@ -92,7 +93,7 @@ function another() {
         <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ t.sample }}</a></p>
       </div>
       <label v-if="kind === 'persons' && (hasRole('clerk') || hasRole('committee'))" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <div class="check">
         <button class="button main" :disabled="sending.busy">{{ sending.busy ? t.sending : t.check }}</button>
         <p class="soft">{{ t.checkHow }}</p>

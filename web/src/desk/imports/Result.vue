@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese } from '../../words/words'
 import NewPlaces from './NewPlaces.vue'
 import { byCause, missingColumns, otherFaults } from './preview'
@@ -58,7 +59,7 @@ const passedOver = computed(
       <div v-for="each in counts" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
     </dl>
     <p v-if="job.other_phones?.length">{{ t.otherPhones(job.other_phones.length, listed(job.other_phones.slice(0, MOST_LISTED))) }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <div class="actions">
       <button v-if="canTake && file" type="button" class="button main" :disabled="busy" @click="emit('take')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>
       <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ t.another }}</button>

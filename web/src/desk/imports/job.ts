@@ -74,7 +74,7 @@ export async function begin(chosen: ImportFile, how: { dry_run: boolean; skip_fa
   // The system goes on with a file that it has received, even if this page is closed before the answer.
   if (!how.dry_run) await noteTaken(importId.value)
   try {
-    const receipt = await api.post('/people/import-jobs', { key, body, timeoutS: UPLOAD_S })
+    const receipt = await api.post('/people/import-jobs', body, { key, timeoutS: UPLOAD_S })
     checked.value = how.dry_run ? chosen : undefined
     await remember(receipt.import_id)
     await noteTaken(undefined)

@@ -2,6 +2,7 @@
 import { ref, useId } from 'vue'
 import { useAction } from '../../api/action'
 import { PersonSearchLimits as limits } from '../../api/lengths'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { findResidents, type Resident } from './residents'
 import { nameAndAddress } from './typed'
 import { t } from './words'
@@ -59,7 +60,7 @@ function enter(event: KeyboardEvent) {
       <input :id="id" ref="input" v-model="typed" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.how" :readonly="asking.busy" @keydown.enter="enter">
       <button type="button" class="button" :disabled="asking.busy" @click="search">{{ t.find }}</button>
     </div>
-    <p v-if="asking.error" class="fault" role="alert">{{ asking.error }}</p>
+    <ErrorMessage :error="asking.error" />
     <template v-if="found">
       <p v-if="found.hasMore || found.items.length > MANY" role="status">{{ found.hasMore ? t.more : '' }} {{ t.narrow }}</p>
       <p v-else-if="!found.items.length" role="status">{{ found.nobody }}</p>

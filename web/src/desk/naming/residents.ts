@@ -19,7 +19,7 @@ const MOST_FOUND = 50
 
 /** Find residents by a name, which a building or a flat may follow. */
 export async function findResidents(typed: string): Promise<{ items: Resident[]; hasMore: boolean }> {
-  const { items } = await api.post('/people/search', { body: nameAndAddress(typed) })
+  const { items } = await api.post('/people/search', nameAndAddress(typed))
   const people = items.filter(({ household }) => household)
   const places = new Set(people.map(({ household }) => buildingOf(household!)?.code ?? household!))
   const homes = (await Promise.all([...places].map(place => api.get(url('/homes', { place }))))).flatMap(

@@ -37,10 +37,11 @@ async function replay() {
   const { service, key: message } = chosen.value!
   await sending.run(
     async () => {
-      await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), {
-        key,
-        body: { because: because.value.trim() },
-      })
+      await api.post(
+        url('/operations/parked/{service}/{key}/replay', { service, key: message }),
+        { because: because.value.trim() },
+        { key },
+      )
       chosen.value = undefined
       notice.value = t.asked
       void reading.refresh()

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import type { TextPreviews } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Every text as people get it, with the key under which its template is named in the settings. */
@@ -15,7 +16,7 @@ const load = () => reading.run(async () => (texts.value ??= await api.get('/oper
   <section class="card">
     <details @toggle="load">
       <summary>{{ t.texts }}</summary>
-      <p v-if="reading.error" class="fault" role="alert">{{ reading.error }}</p>
+      <ErrorMessage :error="reading.error" />
       <ul>
         <li v-for="each in texts?.items" :key="each.template">
           <p class="soft"><code>{{ each.template }}</code><br>{{ each.kind ? t.textKinds[each.kind] : t.textKinds.stays }}</p>

@@ -25,7 +25,7 @@ const send = () =>
   sending.run(async () => {
     outcome.value = undefined
     const body = { channel: channel.value!, to: isToSelf.value ? null : to.value, warning: warning.value }
-    outcome.value = await api.post('/operations/test-messages', { body })
+    outcome.value = await api.post('/operations/test-messages', body)
   })
 </script>
 

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { errorMessage } from '../../api/action'
 import { read, readList } from '../../api/answers'
 import { callerId } from '../../api/call'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import { dueOf } from '../../case/queue/due'
 import { marksOf } from '../../case/steering/marks'
@@ -91,7 +91,7 @@ async function sign() {
   const orderIds = toSign.value
   if (!orderIds.length) return
   const failed = await runConcurrently(orderIds, id =>
-    take(url('/department/orders/{order_id}/signature', { order_id: id }), {}),
+    api.post(url('/department/orders/{order_id}/signature', { order_id: id }), {}),
   )
   const [why] = failed.values()
   notice.value = [

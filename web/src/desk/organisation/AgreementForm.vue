@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
 import type { AgreementView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { localDay } from '../../time/calendar'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Drafts an agreement with its promises, or the one that renews another. */
@@ -27,7 +28,7 @@ const sending = useAction()
 
 const save = () =>
   sending.run(async () => {
-    await take('/agreements', { ...terms.value, ...(renews && { renews: renews.agreement_id }) })
+    await api.post('/agreements', { ...terms.value, ...(renews && { renews: renews.agreement_id }) })
     form.clear()
     emit('saved')
   })
@@ -51,7 +52,7 @@ const save = () =>
       </div>
       <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ t.addPledge }}</button>
     </fieldset>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

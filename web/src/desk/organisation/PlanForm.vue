@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { DefinePlaceLimits, DraftReorganisationLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { COMMUNITY, OFFICE, planOf, type PlanFields } from './plan'
@@ -56,8 +56,8 @@ const save = () =>
   sending.run(async () => {
     const body = { title: plan.value.title, effective_on: plan.value.effective_on, plan: planOf(plan.value) }
     const saved = await (id
-      ? take(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, version)
-      : take('/reorganisations', body, version))
+      ? api.post(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, { version })
+      : api.post('/reorganisations', body, { version }))
     form.clear()
     emit('left', saved.reorganisation_id)
   })

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { takeUnchecked } from '../../api/command'
-import { draft } from '../../forms/draft'
+import { sendCommand } from '../../api/command'
+import { draft } from '../../forms/legacyDraft'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import type { Field, Step } from './stepDialog'
 import { t } from './words'
 
@@ -26,7 +27,7 @@ function sent({ name, kind }: Field): unknown {
 const submit = () =>
   sending.run(async () => {
     const given = Object.fromEntries(step.fields.map(each => [each.name, sent(each)]))
-    const receipt = await takeUnchecked(step.path, step.body?.(given) ?? given, step.version)
+    const receipt = await sendCommand(step.path, step.body?.(given) ?? given, { version: step.version })
     form.clear()
     step.then?.(receipt)
     emit('done')
@@ -48,7 +49,7 @@ const submit = () =>
         <input v-else v-model="answers[name]" class="input" :type="kind" :required="!isOptional" :autofocus="!index">
       </label>
     </template>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

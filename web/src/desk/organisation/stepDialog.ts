@@ -1,7 +1,7 @@
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import type { Answer, Body, Target } from '../../api/routes'
 
 export interface Option {
@@ -55,7 +55,7 @@ export function provideStepDialog(): StepDialog {
     step,
     sending,
     ask: (one: unknown) => void (step.value = one as Step),
-    act: (path, body) => sending.run(() => take<typeof path>(path, body).then(refreshAll)),
+    act: (path, body) => sending.run(() => api.post<typeof path>(path, body).then(refreshAll)),
   }
   provide(KEY, dialog)
   return dialog

@@ -4,8 +4,8 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { OutlinePreview, PreviewedOutline } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import type { NamedOutline } from '../../map/OutlineMap.vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import { TEMPLATE } from './template'
 import { whereabouts } from './whereabouts'
@@ -98,8 +98,7 @@ function assign(label: string, event: Event) {
   allowsFar.value = false
 }
 
-const readPreview = (body: FormData) =>
-  api.post('/reference/outlines/preview', { key: uuid(), body, timeoutS: TIMEOUT_S })
+const readPreview = (body: FormData) => api.post('/reference/outlines/preview', body, { timeoutS: TIMEOUT_S })
 
 function form(chosen = new Map<string, string>()): FormData {
   const body = new FormData()
@@ -145,7 +144,7 @@ async function save() {
       far.value = (await readPreview(form(assigned))).far
       if (far.value) return
     }
-    const { items } = await api.post('/reference/outlines', { key: uuid(), body, timeoutS: TIMEOUT_S })
+    const { items } = await api.post('/reference/outlines', body, { timeoutS: TIMEOUT_S })
     done.value = t.saved(items.length)
     preview.value = file.value = undefined
     if (input.value) input.value.value = ''
@@ -221,7 +220,7 @@ function forget() {
       </details>
     </template>
     <p v-if="sending.busy && !preview" role="status">{{ t.reading }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="done" role="status">{{ done }}</p>
     <button v-if="outlines.length" class="button main" :disabled="sending.busy || !canSave">{{ t.save }}</button>
     <button v-else-if="sending.error && file && file.size <= LARGEST_BYTES" type="button" class="button" @click="check">{{ words.tryAgain }}</button>

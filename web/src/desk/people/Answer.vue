@@ -5,9 +5,9 @@ import { api } from '../../api/client'
 import { AnswerDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { account } from '../../session/session'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** What somebody asks about their data, and the answer. A deletion takes two members of staff. */
@@ -30,7 +30,7 @@ async function answer(agreed: boolean) {
   await sending.run(async () => {
     const { state } = await api.post(
       url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }),
-      { key: uuid(), body: { agreed, answer: text.value.trim() } },
+      { agreed, answer: text.value.trim() },
     )
     const isDeleted = isDeletion.value && state === 'done'
     emit('answered', isDeleted ? t.isDeleted : state === 'checked' ? t.isChecked : t.isAnswered, isDeleted)
@@ -52,7 +52,7 @@ async function answer(agreed: boolean) {
       <label :for="`answer-${request.request_id}`">{{ isDeletion ? t.whyNot : t.answerThem }}</label>
       <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" v-bind="AnswerDataRequestLimits.answer" />
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button v-if="!isDeletion" class="button main" :disabled="sending.busy">{{ agree }}</button>
     <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.decline }}</button>
   </form>

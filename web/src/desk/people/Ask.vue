@@ -6,6 +6,7 @@ import { NoteDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataWish, PersonView } from '../../api/types'
 import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Somebody at the window asks to have their data corrected or deleted. */
@@ -19,10 +20,11 @@ const key = uuid()
 
 async function note() {
   await sending.run(async () => {
-    await api.post(url('/people/{person_id}/data-requests', props.person), {
-      key,
-      body: { kind: kind.value, text: text.value.trim() },
-    })
+    await api.post(
+      url('/people/{person_id}/data-requests', props.person),
+      { kind: kind.value, text: text.value.trim() },
+      { key },
+    )
     emit('done', t.isNoted)
   })
 }
@@ -42,7 +44,7 @@ async function note() {
       <label for="wish-text">{{ t.theirWords }}</label>
       <textarea id="wish-text" v-model="text" class="input" rows="3" v-bind="NoteDataRequestLimits.text" :required="kind === 'correction'" />
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.note }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

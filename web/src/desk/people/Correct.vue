@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { CorrectPersonLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import HomeField from './HomeField.vue'
 import IdKind from './IdKind.vue'
 import { t } from './words'
@@ -54,7 +54,7 @@ async function correct() {
       remove: REMOVABLE.filter(field => removed.value.includes(field)),
       reason: reason.value.trim(),
     }
-    await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
+    await api.post(url('/people/{person_id}/corrections', props.person), body)
     emit('done', t.saved)
   })
 }
@@ -96,7 +96,7 @@ async function correct() {
       <input id="reason" v-model="reason" class="input" v-bind="CorrectPersonLimits.reason" required aria-describedby="reason-how">
       <p id="reason-how" class="soft">{{ t.reasonHow }}</p>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.saveCorrection }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

@@ -5,7 +5,8 @@ import { api } from '../../api/client'
 import { RevealLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonRevealed, PersonView } from '../../api/types'
-import { dayOf } from '../accounts/staff'
+import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { isKeeper } from './found'
 import { t } from './words'
 
@@ -28,7 +29,7 @@ const masked = computed<Record<Hidden, string | null>>(() => {
 })
 const shown = (field: Hidden) =>
   field === 'birthday' && plain.value.birthday
-    ? dayOf(plain.value.birthday)
+    ? formatFullDate(plain.value.birthday)
     : (plain.value[field] ?? masked.value[field])
 const known = computed(() => {
   const { relation, since, died_on: died } = props.person
@@ -36,8 +37,8 @@ const known = computed(() => {
   return {
     id_kind: kind,
     relation: relation && t.relations[relation],
-    since: since && dayOf(since),
-    died_on: died && dayOf(died),
+    since: since && formatFullDate(since),
+    died_on: died && formatFullDate(died),
   }
 })
 watch(
@@ -55,7 +56,8 @@ async function ask(field: Hidden) {
 async function reveal() {
   await sending.run(async () => {
     const found = await api.post(url('/people/{person_id}/reveal', props.person), {
-      body: { fields: [fieldToReveal.value!], reason: reason.value.trim() },
+      fields: [fieldToReveal.value!],
+      reason: reason.value.trim(),
     })
     plain.value = { ...plain.value, ...found }
     fieldToReveal.value = undefined
@@ -75,7 +77,7 @@ async function reveal() {
           <label for="why">{{ t.whyReveal(RevealLimits.reason.minlength) }}</label>
           <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="fieldToReveal = undefined">
           <p id="why-how" class="soft">{{ t.revealHow }}</p>
-          <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+          <ErrorMessage :error="sending.error" />
           <p class="steps">
             <button class="button main" :disabled="sending.busy">{{ t.show(t.fields[field]!) }}</button>
             <button type="button" class="button plain" @click="fieldToReveal = undefined">{{ t.cancel }}</button>

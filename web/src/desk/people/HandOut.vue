@@ -5,6 +5,7 @@ import { download } from '../../api/client'
 import { HandOutLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Somebody at the window gets a file with everything that the system knows of them. */
@@ -32,7 +33,7 @@ async function handOut() {
       <label for="reason">{{ t.handOutWhy(HandOutLimits.reason.minlength) }}</label>
       <input id="reason" v-model="reason" class="input" v-bind="HandOutLimits.reason" required>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.saveFile }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

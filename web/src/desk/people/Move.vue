@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PersonView, RegisterPerson } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import HomeField from './HomeField.vue'
 import { t } from './words'
 
@@ -21,7 +22,7 @@ async function move() {
   if (!leaves.value && !household.value) return void (sending.error = t.chooseHome)
   await sending.run(async () => {
     const home = leaves.value ? {} : { household: household.value, relation: relation.value }
-    await take(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
+    await api.post(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
     emit('done', t.moved)
   })
 }
@@ -39,7 +40,7 @@ async function move() {
       </div>
     </template>
     <div class="field"><label for="on">{{ t.movesOn }}</label><input id="on" v-model="on" class="input" type="date" required></div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

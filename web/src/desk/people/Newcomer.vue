@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import IdKind from './IdKind.vue'
 import { t } from './words'
 
@@ -30,7 +31,7 @@ async function register() {
     const known = Object.fromEntries(
       Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])),
     )
-    await take('/people', {
+    await api.post('/people', {
       household: props.household,
       name: name.trim(),
       birthday,
@@ -61,7 +62,7 @@ async function register() {
     <div class="steps">
       <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
       <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
     </div>
   </form>
 </template>

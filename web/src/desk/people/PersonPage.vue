@@ -3,9 +3,8 @@ import { ref, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
-import { formatDateTime } from '../../time/format'
+import { formatDateTime, formatFullDate } from '../../time/format'
 import { inChinese, nameOf } from '../../words/words'
-import { dayOf } from '../accounts/staff'
 import PhoneChanges from '../phones/OfPerson.vue'
 import Answer from './Answer.vue'
 import Ask from './Ask.vue'
@@ -36,7 +35,7 @@ const was = (field: string, value: string | null) =>
     : field === 'relation'
       ? (t.relations[value] ?? value)
       : /^\d{4}-\d\d-\d\d$/.test(value)
-        ? dayOf(value)
+        ? formatFullDate(value)
         : value
 const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { PersonView } from '../../api/types'
-import { dayOf } from '../accounts/staff'
+import { formatFullDate } from '../../time/format'
 import { t } from './words'
 
 /** Who lives in a household, behind masks. */
@@ -16,7 +16,7 @@ const emit = defineEmits<{ choose: [key: string] }>()
         <span>{{ t.relations[each.relation ?? ''] }}</span>
         <span>{{ t.born(each.born_in) }}</span>
         <span class="number">{{ each.phone ?? t.noPhone }}</span>
-        <span class="soft">{{ each.since && t.livesSince(dayOf(each.since)) }}</span>
+        <span class="soft">{{ each.since && t.livesSince(formatFullDate(each.since)) }}</span>
       </button>
     </li>
   </ul>

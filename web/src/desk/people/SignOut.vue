@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Somebody has lost their phone, or another person uses their account. */
@@ -13,7 +14,7 @@ const sending = useAction()
 
 async function signOut() {
   await sending.run(async () => {
-    await take(url('/people/{person_id}/sign-outs', props.person), {})
+    await api.post(url('/people/{person_id}/sign-outs', props.person), {})
     emit('done', t.isSignedOut)
   })
 }
@@ -24,7 +25,7 @@ async function signOut() {
     <h3>{{ t.signOut }}</h3>
     <p>{{ t.signOutHow }}</p>
     <p class="soft">{{ t.signOutPhone }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.confirmSignOut }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>

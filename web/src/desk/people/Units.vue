@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { UnitView } from '../../api/types'
+import { formatFullDate } from '../../time/format'
 import { inChinese } from '../../words/words'
-import { dayOf } from '../accounts/staff'
 import { t } from './words'
 
 /** Flats, shops and parking spaces, each with its area and its owners. */
@@ -20,7 +20,7 @@ const areaOf = (hundredths: number) =>
         <li v-for="owner in each.owners" :key="owner.owner_id" class="owner">
           <span v-if="owner.organisation">{{ owner.name }}</span>
           <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">{{ owner.name }}</button>
-          <span class="soft">{{ t.ownsSince(dayOf(owner.since)) }}</span>
+          <span class="soft">{{ t.ownsSince(formatFullDate(owner.since)) }}</span>
         </li>
       </ul>
     </li>

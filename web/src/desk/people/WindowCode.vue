@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PersonView, WindowCode } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** A code to sign in with, for somebody who stands at the window and cannot get one by phone. */
@@ -29,7 +30,7 @@ const handOut = () =>
     </template>
     <template v-else>
       <p>{{ t.windowCodeHow }}</p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.makeWindowCode }}</button>
       <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
     </template>

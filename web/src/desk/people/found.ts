@@ -51,9 +51,9 @@ export async function find(text: string): Promise<Found> {
   const kind = kindOf(text)
   const isName = kind === 'words' && text.length > 1
   const [homes, people] = await Promise.all([
-    ['address', 'words'].includes(kind) ? api.post('/homes/search', { body: { address: text } }) : null,
+    ['address', 'words'].includes(kind) ? api.post('/homes/search', { address: text }) : null,
     isName || !['address', 'words'].includes(kind)
-      ? api.post('/people/search', { body: { [isName ? 'name' : kind]: text } })
+      ? api.post('/people/search', { [isName ? 'name' : kind]: text })
       : null,
   ])
   return { homes: homes ? homeRows(homes) : [], people: people ? personRows(people) : [], hasMore: !!homes?.more }

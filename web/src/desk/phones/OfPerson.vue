@@ -2,11 +2,12 @@
 import { computed, reactive, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { ConfirmPhoneLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Change from './Change.vue'
 import { t } from './words'
 
@@ -22,7 +23,7 @@ watch(
 )
 
 async function confirm() {
-  await take('/phones/confirmations', { ...form, person_id: person.person_id })
+  await api.post('/phones/confirmations', { ...form, person_id: person.person_id })
   await changes.refresh()
 }
 </script>
@@ -40,7 +41,7 @@ async function confirm() {
         <span class="label">{{ t.checked }}</span>
         <select v-model="form.checked" class="input"><option v-for="(name, value) in t.checks" :key="value" :value="value">{{ name }}</option></select>
       </label>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
     </form>
   </section>

@@ -8,6 +8,7 @@ import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'
 import { account, categories, isOffered, places } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
@@ -86,7 +87,7 @@ const change = (action: () => Promise<unknown>) => sending.run(() => action().th
 const pathOf = (of: string) => url('/me/filters/{name}', { name: of })
 const save = () =>
   change(async () => {
-    await api.put(pathOf(name.value.trim()), { body: { list: props.list, parameters: chosen.value } })
+    await api.put(pathOf(name.value.trim()), { list: props.list, parameters: chosen.value })
     name.value = ''
   })
 const forget = (of: string) => change(() => api.delete(pathOf(of)))
@@ -133,7 +134,7 @@ function clear() {
         <input v-model="name" class="input" :aria-label="t.saveAs" :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
         <button class="button">{{ t.saveAs }}</button>
       </form>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
     </Sheet>
   </div>
 </template>

@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import { DefinePlaceLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
@@ -42,7 +42,7 @@ const send = (change: () => Promise<unknown>, said: string) =>
 
 function rename({ code }: PlaceView) {
   void send(async () => {
-    await api.post('/reference/places', { key: uuid(), body: { code, on: today(), name_zh: name.value } })
+    await api.post('/reference/places', { code, on: today(), name_zh: name.value })
     // It would vanish from a search for its old name.
     search.value &&= name.value
   }, t.buildingRenamed(name.value))
@@ -51,7 +51,7 @@ function rename({ code }: PlaceView) {
 function remove(building: PlaceView) {
   if (!confirm(t.removeBuilding(nameOf(building)))) return
   const address = url('/reference/places/{code}/removal', building)
-  void send(() => api.post(address, { key: uuid(), body: {} }), t.buildingRemoved(nameOf(building)))
+  void send(() => api.post(address, {}), t.buildingRemoved(nameOf(building)))
 }
 </script>
 
@@ -72,7 +72,7 @@ function remove(building: PlaceView) {
                 <label for="building">{{ t.fields.name_zh }}</label>
                 <input id="building" v-model.trim="name" class="input" v-bind="DefinePlaceLimits.name_zh" required>
               </div>
-              <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+              <ErrorMessage :error="sending.error" />
               <div class="wrap">
                 <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
                 <button type="button" class="button" :disabled="sending.busy" @click="remove(each)">{{ t.remove }}</button>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import type { ReferenceChange } from '../../api/types'
+import { formatFullDate } from '../../time/format'
 import { nameOf } from '../../words/words'
-import { dayOf, staff } from '../accounts/staff'
+import { staff } from '../accounts/staff'
 import { nameOfCode } from './data'
 import { t } from './words'
 
@@ -17,7 +18,7 @@ function shown(field: string, value: string | null): string {
   if (names) return names[value] ?? value
   if (field === 'department') return nameOfCode('department', value)
   if (field === 'parent' || field === 'successor') return nameOfCode('place', value)
-  return field === 'valid_to' ? dayOf(value) : value
+  return field === 'valid_to' ? formatFullDate(value) : value
 }
 const byWhom = (id: string) =>
   id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
@@ -28,7 +29,7 @@ const byWhom = (id: string) =>
     <li v-for="each in changes" :key="`${each.kind}/${each.code}/${each.on}`">
       <p v-if="named"><strong>{{ nameOf(each) }}</strong> <span v-if="each.kind !== 'place'" class="soft">{{ each.code }}</span></p>
       <p v-else>
-        <time :datetime="each.on">{{ dayOf(each.on) }}</time>
+        <time :datetime="each.on">{{ formatFullDate(each.on) }}</time>
         <span :class="each.version ? 'soft' : 'planned'">{{ each.version ? t.inForce(each.version) : t.notYet }}</span>
         <span class="soft">{{ byWhom(each.by) }}</span>
       </p>

@@ -3,7 +3,8 @@ import { computed, onUnmounted, ref, useId } from 'vue'
 import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
 import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
-import { dayOf } from '../accounts/staff'
+import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Additions from './Additions.vue'
 import Changes from './Changes.vue'
 import { today, touchedBy } from './data'
@@ -68,7 +69,7 @@ async function send(isOnlyChecked: boolean) {
   if (!outcome) return void (sending.error = refusal?.detail ?? t.failed)
   if (isOnlyChecked) return void (found.value = outcome)
   const { places, others } = countsOf(outcome)
-  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, dayOf(on.value))
+  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(on.value))
   emit('saved')
 }
 
@@ -109,7 +110,7 @@ function submit() {
         <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
         <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="done" role="status">{{ done }}</p>
       <section v-if="found && counts" role="status">
         <template v-if="counts.places">

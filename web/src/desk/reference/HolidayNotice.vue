@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import type { CalendarView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Reads the State Council's notice, pasted or as a file, and publishes it once its changes have been seen. */
@@ -17,7 +17,7 @@ function send(file: Blob, isTrial: boolean): Promise<CalendarView> {
   const body = new FormData()
   body.append('dry_run', String(isTrial))
   body.append('file', file)
-  return api.post('/calendar', { key: uuid(), body })
+  return api.post('/calendar', body)
 }
 
 const preview = (file: Blob) =>
@@ -55,7 +55,7 @@ const publish = () =>
       <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="previewFile">
       <p id="year-file-how" class="soft">{{ t.yearFileHow }}</p>
     </div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <section v-if="read" class="stack" :aria-label="t.noticeChanges(read.found.year, read.found.changes?.length ?? 0)">
       <h3>{{ t.noticeChanges(read.found.year, read.found.changes?.length ?? 0) }}</h3>
       <p v-if="read.found.is_partial">{{ t.noticeIsPartial }}</p>

@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { uuid } from '../../lib/uuid'
-import { dayOf } from '../accounts/staff'
+import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Changes from './Changes.vue'
 import { changes, today, years } from './data'
 import { plainHours } from './days'
@@ -24,11 +24,8 @@ async function save() {
   const plain = plainHours(hours.value)
   if (!plain) return void (sending.error = t.notHours)
   await sending.run(async () => {
-    await api.post('/reference/working-hours', {
-      key: uuid(),
-      body: { on: on.value, hours: plain },
-    })
-    done.value = t.saved(dayOf(on.value))
+    await api.post('/reference/working-hours', { on: on.value, hours: plain })
+    done.value = t.saved(formatFullDate(on.value))
     emit('saved')
   })
 }
@@ -49,7 +46,7 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
+import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
-import { dayOf } from '../accounts/staff'
 import Changes from './Changes.vue'
 import { changes, today, type Item, type Kind } from './data'
 import { differences, fieldsOf, send } from './form'
@@ -29,7 +30,7 @@ async function save() {
   if (!Object.keys(changed).length) return void (done.value = t.unchanged)
   await sending.run(async () => {
     const { code } = await send(props.kind, props.item?.value.code, on.value, changed)
-    done.value = t.saved(dayOf(on.value))
+    done.value = t.saved(formatFullDate(on.value))
     emit('saved', code)
   })
 }
@@ -49,7 +50,7 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>

@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { useAction } from '../../api/action'
 import type { CategoryView } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import { changes, items, readReference, today, valuesOf } from './data'
 import { send } from './form'
@@ -43,7 +44,7 @@ const accept = ({ code, ...fields }: Offer) =>
       <p class="soft">{{ offered.length ? t.offersHow : t.noOffers }}</p>
     </header>
     <p v-if="added" role="status">{{ added }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <form v-for="each in offered" :key="each.code" class="offer" :aria-label="nameOf(each)" @submit.prevent="accept(each)">
       <p><strong>{{ nameOf(each) }}</strong> <span class="soft">{{ limitOf(each) }}</span></p>
       <select v-model="chosen[each.code]" class="input" :aria-label="t.fields.department" required>

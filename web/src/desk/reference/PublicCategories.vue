@@ -3,10 +3,10 @@ import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import type { PublicCategories } from '../../api/types'
 import { t } from '../../case/public/words'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import { itemOf } from './data'
 
@@ -33,7 +33,7 @@ void sending.run(load)
 const save = () =>
   sending.run(
     async () => {
-      await take('/public-categories', { categories: chosen.value }, list.value!.version)
+      await api.post('/public-categories', { categories: chosen.value }, { version: list.value!.version })
       await load()
       isSaved.value = true
     },
@@ -53,7 +53,7 @@ const save = () =>
         <legend>{{ nameOfCategory(parent) }}</legend>
         <label v-for="code in codes" :key="code" class="tick"><input v-model="chosen" type="checkbox" :value="code">{{ nameOfCategory(code) }}</label>
       </fieldset>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <div class="wrap">
         <button v-if="list" type="submit" class="button main" :disabled="sending.busy">{{ t.save }}</button>
         <button v-else-if="sending.error" type="button" class="button" @click="sending.run(load)">{{ words.tryAgain }}</button>

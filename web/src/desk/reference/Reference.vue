@@ -3,8 +3,8 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { t as nearby } from '../../case/public/words'
 import { useChoice } from '../../router/choice'
+import { formatFullDate } from '../../time/format'
 import { nameOf, words } from '../../words/words'
-import { dayOf } from '../accounts/staff'
 import DistrictForm from '../district/DistrictForm.vue'
 import { t as ofDistrict } from '../district/words'
 import OutlineFile from '../outlines/OutlineFile.vue'
@@ -75,7 +75,7 @@ function rowOf({ key, value, isClosed }: Item): Row {
     key,
     name: nameOf(value),
     hint: hints.filter(Boolean).join(' · '),
-    state: isClosed ? t.closed : day ? t.planned(dayOf(day)) : '',
+    state: isClosed ? t.closed : day ? t.planned(formatFullDate(day)) : '',
     waits: !isClosed && !!day,
   }
 }

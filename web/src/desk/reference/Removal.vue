@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOfCode, touchedBy } from './data'
 import { t } from './words'
 
@@ -21,7 +21,7 @@ const isUnused = computed(() => {
 
 const remove = () =>
   sending.run(async () => {
-    await api.post(url('/reference/places/{code}/removal', { code: props.code }), { key: uuid(), body: {} })
+    await api.post(url('/reference/places/{code}/removal', { code: props.code }), {})
     emit('removed')
   })
 </script>
@@ -31,7 +31,7 @@ const remove = () =>
     <button v-if="!isAsked" type="button" class="button" @click="isAsked = true">{{ t.remove }}</button>
     <template v-else>
       <p role="status">{{ t.removeHow(name) }}</p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.removeNow }}</button>
       <button type="button" class="button plain" @click="isAsked = false">{{ t.keep }}</button>
     </template>

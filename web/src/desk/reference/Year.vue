@@ -4,7 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { monthsOf, isWeekend } from './days'
 import HolidayNotice from './HolidayNotice.vue'
 import Touched from './Touched.vue'
@@ -44,7 +44,7 @@ const publish = () =>
   run(async () => {
     const days = [...unusual.value].sort()
     const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
-    await api.post(url('/calendar/{year}', props.year), { key: uuid(), body })
+    await api.post(url('/calendar/{year}', props.year), body)
     done.value = t.publishedNow
     emit('saved')
   })
@@ -80,7 +80,7 @@ const publish = () =>
           </div>
         </section>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="done" role="status">{{ done }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
     </form>

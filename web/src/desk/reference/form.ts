@@ -1,6 +1,5 @@
 import { api } from '../../api/client'
 import type { CategoryView, PlaceView, ReferenceChange } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { inChinese } from '../../words/words'
 import type { Item, Kind } from './data'
 import { t } from './words'
@@ -90,4 +89,4 @@ export const send = (
   code: string | undefined,
   on: string,
   changed: Partial<Fields>,
-): Promise<ReferenceChange> => api.post(PATHS[kind], { key: uuid(), body: { ...changed, code: code!, on } })
+): Promise<ReferenceChange> => api.post(PATHS[kind], { ...changed, code: code!, on })

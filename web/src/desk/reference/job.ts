@@ -2,7 +2,6 @@ import { Unreachable } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ReferenceJobView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 
 const POLL_MS = 400
 const UPLOAD_S = 180
@@ -13,7 +12,7 @@ const UNDER_WAY = ['queued', 'checking', 'writing']
  * It goes on while the system cannot be reached. Throws: Problem, Unreachable.
  */
 export async function runJob(body: FormData, told: (job: ReferenceJobView) => boolean): Promise<ReferenceJobView> {
-  let job = await api.post('/reference/jobs', { key: uuid(), body, timeoutS: UPLOAD_S })
+  let job = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_S })
   while (UNDER_WAY.includes(job.state) && told(job)) {
     await new Promise(resolve => setTimeout(resolve, POLL_MS))
     try {

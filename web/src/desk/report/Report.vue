@@ -10,6 +10,7 @@ import { inOneLanguage } from '../../district/title'
 import { mounted } from '../../print/sheet'
 import { now } from '../../time/clock'
 import { formatDuration, formatDateTime, formatDateRange } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
@@ -134,7 +135,7 @@ usePageClass('has-report')
           <button type="button" class="button main" @click="print">{{ t.print }}</button>
         </div>
       </header>
-      <p v-if="exporting.error" class="fault" role="alert">{{ exporting.error }}</p>
+      <ErrorMessage :error="exporting.error" />
       <Listing v-if="failed[0]" :reading="failed[0]" :empty="false" nothing="" />
       <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
       <Listing :reading="found" :empty="false" nothing="">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { uuid } from '../../lib/uuid'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { isTickable, type Progress, type Step, type Tickable } from './steps'
 import { t } from './words'
 
@@ -12,7 +12,7 @@ const sending = useAction()
 
 const tick = (step: Tickable, ticked: boolean) =>
   sending.run(async () => {
-    await api.post('/setup/ticks', { key: uuid(), body: { step, ticked } })
+    await api.post('/setup/ticks', { step, ticked })
     await props.ticked()
     if (ticked) emit('open', props.next ?? '')
   })
@@ -21,7 +21,7 @@ const tick = (step: Tickable, ticked: boolean) =>
 <template>
   <footer>
     <slot />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
     <div v-else class="buttons">
       <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>

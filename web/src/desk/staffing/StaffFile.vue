@@ -5,6 +5,7 @@ import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { isLocal, readPlaces, readStaff, slips, staff } from '../accounts/staff'
 import { t as accounts } from '../words'
 import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
@@ -69,7 +70,7 @@ function upload(isOnlyChecked: boolean): Promise<ListedStaff> {
   body.append('dry_run', String(isOnlyChecked))
   if (ending.value.length) body.append('ending', ending.value.join(','))
   body.append('file', file.value!)
-  return api.post('/staff-lists', { body, timeoutS: TIMEOUT_S })
+  return api.post('/staff-lists', body, { timeoutS: TIMEOUT_S })
 }
 
 /** An import of this file got no answer, and may have been carried out. */
@@ -125,7 +126,7 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
         <input id="staff-file" class="input" type="file" aria-describedby="staff-file-how" :disabled="sending.busy || issuing.busy" @click="forget" @change="choose">
         <p id="staff-file-how" class="soft">{{ t.fileHow }}</p>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p v-if="sending.busy && !found" role="status">{{ t.checking }}</p>
       <template v-if="found">
         <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
@@ -140,7 +141,7 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
 
     <section v-if="slips.length || waiting.length || progress || issuing.error || reading.error">
       <h3>{{ t.slips }}</h3>
-      <p v-if="issuing.error || reading.error" class="fault" role="alert">{{ issuing.error || reading.error }}</p>
+      <ErrorMessage :error="issuing.error || reading.error" />
       <p v-if="progress" role="status">{{ progress }}</p>
       <template v-else>
         <template v-if="slips.length">

@@ -20,7 +20,7 @@ export async function issue(ids: string[]): Promise<void> {
     let made = 0
     for (const some of inRequests(ids)) {
       progress.value = t.making(made, ids.length)
-      const { items } = await api.post('/invitation-slips', { body: { account_ids: some }, timeoutS: TIMEOUT_S })
+      const { items } = await api.post('/invitation-slips', { account_ids: some }, { timeoutS: TIMEOUT_S })
       if (signedOut.value || callerId() !== owner) return
       slips.value = [...slips.value, ...items]
       made += some.length

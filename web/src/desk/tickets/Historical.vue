@@ -12,7 +12,7 @@ const READERS = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'co
 const PAUSE_MS = 300
 const { answer: found, fault } = useSearch(
   () => (READERS.some(hasRole) ? props.search : ''),
-  q => api.post('/history/search', { body: { q } }),
+  q => api.post('/history/search', { q }),
   PAUSE_MS,
 )
 const noteOf = (each: HistoricalCase): string =>

@@ -6,8 +6,8 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { HistoryImport } from '../../api/types'
 import { t } from '../../case/tickets/words'
-import { uuid } from '../../lib/uuid'
 import { formatFullDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import Historical from './Historical.vue'
@@ -20,7 +20,7 @@ const removing = useAction()
 const remove = ({ import_id: id, cases }: HistoryImport) =>
   removing.run(async () => {
     if (!confirm(t.removeSure(cases))) return
-    await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), { key: uuid(), body: {} })
+    await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), {})
     await imports.refresh()
   })
 </script>
@@ -42,7 +42,7 @@ const remove = ({ import_id: id, cases }: HistoryImport) =>
             <button v-else type="button" class="button plain" :disabled="removing.busy" @click="remove(each)">{{ t.remove }}</button>
           </li>
         </ul>
-        <p v-if="removing.error" class="fault" role="alert">{{ removing.error }}</p>
+        <ErrorMessage :error="removing.error" />
         <SearchField v-model="search" :label="t.findHistory" />
         <Historical :search="search" :nothing="t.notFound" />
       </section>

@@ -7,6 +7,7 @@ import { t } from '../../case/tickets/words'
 import { offeredPlaces, placeOf } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
 import { formatFullDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import { placedOtherwise, placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
@@ -146,7 +147,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
       </template>
     </template>
     <p v-if="working.busy" class="soft" role="status">{{ t.working }}</p>
-    <p v-if="working.error" class="fault" role="alert">{{ working.error }}</p>
+    <ErrorMessage :error="working.error" />
   </section>
 </template>
 

@@ -9,6 +9,7 @@ import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -42,7 +43,7 @@ const downloading = useAction()
           </div>
           <button class="button" :disabled="downloading.busy">{{ downloading.busy ? t.working : t.resultsOfDay }}</button>
         </form>
-        <p v-if="downloading.error" class="fault" role="alert">{{ downloading.error }}</p>
+        <ErrorMessage :error="downloading.error" />
       </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>

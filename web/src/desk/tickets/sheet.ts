@@ -3,7 +3,7 @@ import { api, download } from '../../api/client'
 import { url } from '../../api/routes'
 import type { SheetReport } from '../../api/types'
 import { t } from '../../case/tickets/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { uuid } from '../../lib/uuid'
 
 export type Kind = 'tickets' | 'history'

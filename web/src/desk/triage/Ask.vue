@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { AskReporterLimits } from '../../api/lengths'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import KeyCap from '../../ui/KeyCap.vue'
 import { t } from './words'
 

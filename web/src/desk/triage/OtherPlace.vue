@@ -4,11 +4,11 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseView, PlaceView } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { useNamedPlaces } from '../../place/named'
 import NamedPlaces from '../../place/NamedPlaces.vue'
 import { gridOf } from '../../place/place'
 import { t } from '../../place/words'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /**
  * Offers to move a case to a place that its words name. A confidential one only changes its grid: its words must not
@@ -36,15 +36,12 @@ const move = (place: PlaceView) =>
     // The flat in the former building is no part of the new address.
     const address = props.view.household ? { address: '' } : {}
     const to = setsBuilding(place) ? { building: place.code, ...address } : { grid: gridOf(place) }
-    await api.post(url('/cases/{case_id}/place', { case_id: props.view.case_id }), {
-      key: uuid(),
-      body: { ...to, reason: t.reason },
-    })
+    await api.post(url('/cases/{case_id}/place', { case_id: props.view.case_id }), { ...to, reason: t.reason })
     emit('done')
   })
 </script>
 
 <template>
   <NamedPlaces v-if="offered.length" :among="offered" @chosen="move" />
-  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+  <ErrorMessage :error="sending.error" />
 </template>

@@ -52,7 +52,7 @@ export function useQueue(filters: Ref<TableFilters>): Queue {
     async ask() {
       if (!isNarrowed()) return api.get(url('/desks/triage', { order: 'due', limit }))
       const asked = key()
-      const page = await api.post('/desks/triage/search', { body: { ...narrowed.value, order: 'due', limit: AT_ONCE } })
+      const page = await api.post('/desks/triage/search', { ...narrowed.value, order: 'due', limit: AT_ONCE })
       keys.set(page, asked)
       return page
     },

@@ -8,6 +8,7 @@ import { dueOf } from '../../case/queue/due'
 import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { named, words } from '../../words/words'
 import { useQueue, type Line } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
@@ -101,7 +102,7 @@ const exportAll = () => exporting.run(async () => (await import('./exporting')).
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
       </select>
       <button v-if="view === 'supervised' && lines.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
-      <p v-if="exporting.error" class="fault" role="alert">{{ exporting.error }}</p>
+      <ErrorMessage :error="exporting.error" />
     </template>
     <Urged v-if="chosen" :id="chosen" :key="chosen" />
   </Queue>

@@ -3,10 +3,10 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
-import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
 import { now } from '../../time/clock'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import CaseWork from '../queue/CaseWork.vue'
 import { t } from './words'
@@ -34,7 +34,7 @@ const reveal = () =>
 
 const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) =>
   sending.run(async () => {
-    await take<T>(path, body, view.value!.version)
+    await api.post<T>(path, body, { version: view.value!.version })
     emit('done', notice)
   })
 
@@ -78,7 +78,7 @@ defineExpose({ reveal, press })
         <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
         <p class="soft how">{{ t.callHow }}</p>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <template v-if="steps.has('record_satisfied') && !step">
         <fieldset class="ways">
           <legend class="soft">{{ t.channel }}</legend>

@@ -11,7 +11,7 @@ const emit = defineEmits<{ chosen: [answer: string] }>()
 const PAUSE_MS = 400
 const { answer: found } = useSearch(
   () => props.text.trim().slice(0, FindAnswersLimits.text.maxlength),
-  text => api.post('/answers/search', { body: { text } }),
+  text => api.post('/answers/search', { text }),
   PAUSE_MS,
 )
 </script>

@@ -73,20 +73,20 @@ export async function takeMatter(matter: Matter, who: Somebody, grid: string | n
   const taken: Taken = { at, kind, text, answer, where: '', isSecret: false }
   if (makesCase(matter)) {
     const body = reportOf(matter, grid!, matter.anonymous ? null : await who.idOf(note), at)
-    taken.case = await api.post('/cases', { key, body })
+    taken.case = await api.post('/cases', body, { key })
     taken.where = [nameOf(placeOf(grid)), body.address].filter(Boolean).join(' ')
     taken.isSecret = !!body.confidential
   } else if (kind === 'help' && !settled)
-    await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
-  if (settled && household) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
+    await api.post('/volunteers/tasks', { place: household, about: text, on: localDay(3) }, { key })
+  if (settled && household) await api.post('/diary', { household, person_id: person, heard: text }, { key })
   if (answer) {
     const place = { ...(grid && { grid }), ...(matter.place.address && { address: matter.place.address }) }
     const body = { text, answer, shared: matter.shared, caller: await who.idOf(note), ...place }
-    taken.case = (await api.post('/questions', { key: question, body })).case
+    taken.case = (await api.post('/questions', body, { key: question })).case
   }
   // The caller's words may have asked for it.
   taken.isSecret ||= !!taken.case?.confidential
-  if (matter.channel === 'counter') await api.post('/window/contacts', { key: count, body: { settled } })
+  if (matter.channel === 'counter') await api.post('/window/contacts', { settled }, { key: count })
   pending = null
   if (kind === 'errand' && !settled) navigateWithPrefill('/errands/new', { household, person, about: text })
   return taken

@@ -2,6 +2,7 @@
 import { computed, nextTick, onScopeDispose, ref, shallowReactive, watch } from 'vue'
 import { bytesOf } from '../../storage/store'
 import type { MediaFile } from '../../storage/store'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { canRecord, prepareSound, useMicrophone } from './recording'
 import { t } from './words'
 
@@ -112,7 +113,7 @@ onScopeDispose(() => {
       <button v-if="state !== 'recording' && sounds.length < MOST" type="button" class="button plain" @click="pick">{{ t.attach }}</button>
     </p>
     <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attach">
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <div v-for="({ key }, index) in sounds" :key="key" class="sound">
       <audio :src="addresses.get(key)" :aria-label="t.recording(index + 1)" controls />
       <button type="button" class="button plain" :aria-label="t.removeRecording(index + 1)" @click="remove(key)">{{ t.remove }}</button>

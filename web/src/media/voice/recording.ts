@@ -1,7 +1,7 @@
 import { onScopeDispose, ref, watch, type Ref } from 'vue'
 import { uuid } from '../../lib/uuid'
 import { type MediaFile } from '../../storage/store'
-import { filesInProgress } from '../photo'
+import { filesInProgress } from '../progress'
 import { t } from './words'
 
 const LONGEST_S = 60

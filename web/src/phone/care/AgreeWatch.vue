@@ -4,10 +4,11 @@ import { AgreeWatchLimits } from '../../api/lengths'
 import Person from '../../care/Person.vue'
 import { t as ofRound } from '../../care/round/words'
 import { t } from '../../care/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { enqueue } from '../../outbox/outbox'
 import { readHomes } from '../../place/offlineLedger'
 import { navigate } from '../../router/router'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Frame from '../Frame.vue'
 
 /** 守望结对: somebody, two neighbours, the days and the hour. */
@@ -64,7 +65,7 @@ async function agree() {
         <p class="soft">{{ t.kinHow }}</p>
       </div>
       <label class="tick"><input v-model="fields.signed" type="checkbox" required><span>{{ t.agreed }}<small class="soft">{{ t.rescue }}</small></span></label>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <ErrorMessage :error="fault" />
       <button class="button main">{{ t.save }}</button>
     </form>
   </Frame>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { OfferTaskLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import type { HelpView, TeamView } from '../../api/types'
@@ -10,6 +10,7 @@ import End from '../../care/round/End.vue'
 import { t } from '../../care/words'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { localized } from '../../words/words'
 
 /** A request or a task with its next step. Staff sign up the `person` who has asked them to. */
@@ -27,7 +28,7 @@ const unaccepted = computed(() =>
 )
 const sending = useAction()
 const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
-  sending.run(() => take<T>(path, body).then(() => emit('changed')))
+  sending.run(() => api.post<T>(path, body).then(() => emit('changed')))
 const given = computed(() =>
   Object.entries(hours.value).flatMap(([person_id, each]) =>
     each === '' ? [] : [{ person_id, minutes: Math.round(60 * each) }],
@@ -56,7 +57,7 @@ const given = computed(() =>
         <button class="button" :disabled="!given.length">{{ t.save }}</button>
       </form>
     </details>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <End v-if="isCarer && ['open', 'offered'].includes(shown.state)" :id="shown.commitment_id" :title="shown.about" />
   </li>
 </template>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import type { MemberView, TeamView } from '../../api/types'
 import { nameOfDweller } from '../../care/dwellers'
 import { t } from '../../care/words'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** A team. Its leader and clerks accept members; staff sign up the `person` who has asked them to. */
 const { team, person } = defineProps<{ team: TeamView; person: string | null }>()
@@ -24,7 +25,7 @@ const leader = computed(() =>
 const sending = useAction()
 
 const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
-  sending.run(() => take<T>(path, body).then(() => emit('changed')))
+  sending.run(() => api.post<T>(path, body).then(() => emit('changed')))
 const join = (joins: boolean) => step(url('/volunteers/teams/{team_id}/members', team), { joins, person_id: person })
 const accept = (member: MemberView) =>
   step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id })
@@ -60,7 +61,7 @@ const remove = (member: MemberView) =>
         </template>
       </div>
     </details>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </li>
 </template>
 

@@ -2,12 +2,12 @@
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
 import type { Body, Target } from '../../api/routes'
 import Person from '../../care/Person.vue'
 import { t } from '../../care/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
@@ -30,7 +30,7 @@ const sending = useAction()
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, receipt: string, then: () => void) =>
   sending.run(async () => {
     told.value = ''
-    await take<T>(path, body)
+    await api.post<T>(path, body)
     then()
     await reading.refresh()
     told.value = receipt

@@ -6,6 +6,7 @@ import { AskAboutOwnDataLimits } from '../../api/lengths'
 import type { DataRequestView, DataWish } from '../../api/types'
 import { uuid } from '../../lib/uuid'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** What I have asked about my data, and what became of it. I can ask for a correction, or for the deletion. */
@@ -29,7 +30,7 @@ function begin(wish?: DataWish) {
 
 async function ask() {
   await sending.run(async () => {
-    await api.post('/me/data/requests', { key, body: { kind: kind.value!, text: text.value.trim() } })
+    await api.post('/me/data/requests', { kind: kind.value!, text: text.value.trim() }, { key })
     begin()
     emit('asked')
   })
@@ -56,7 +57,7 @@ async function ask() {
         <label for="asked">{{ kind === 'correction' ? t.whatIsWrong : t.remark }}</label>
         <textarea id="asked" v-model="text" class="input" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="kind === 'correction'" />
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ t.send[kind] }}</button>
       <button type="button" class="button plain" @click="begin()">{{ t.cancel }}</button>
     </form>

@@ -3,8 +3,9 @@ import { ref } from 'vue'
 import { url } from '../../api/routes'
 import { t as ofAssemblies } from '../../decisions/assembly/words'
 import { t } from '../../decisions/vote/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { useSteps } from '../../forms/steps'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** 异议 to the published result of an assembly. */
 const props = defineProps<{ assemblyId: string }>()
@@ -27,7 +28,7 @@ async function submit() {
     <form @submit.prevent="submit">
       <label :for="assemblyId">{{ ofAssemblies.objectHow }}</label>
       <textarea :id="assemblyId" v-model="fields.text" class="input" :readonly="sending.busy" required />
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
     </form>
   </details>

@@ -7,6 +7,7 @@ import Turnout from '../../decisions/result/Turnout.vue'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
 import { formatDateTime, formatRelative } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { cast, NotKept, type StoredBallot } from './ballots'
 
 /** One question: read and choose, look at it once more, cast it. */
@@ -62,7 +63,7 @@ async function send() {
       <strong v-for="option in chosen" :key="option">{{ nameOf(option) }}</strong>
     </div>
     <p v-if="!entitlement.co_owner">{{ t.final }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ t.cast }}</button>
     <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ t.chooseAgain }}</button>
   </section>

@@ -4,6 +4,7 @@ import { url } from '../../api/routes'
 import type { OwnMandate, VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
 import { useSteps } from '../../forms/steps'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** 委托投票: who votes for whom. The list is public; any adult of a household can take its `own` mandate back. */
 const props = defineProps<{ vote: VoteView; own: OwnMandate[] }>()
@@ -25,7 +26,7 @@ const retract = (giver: string) =>
       <p><strong>{{ t.mandate(giver_name, holder_name) }}</strong></p>
       <button type="button" class="button" :disabled="sending.busy" @click="retract(giver)">{{ t.retractMandate }}</button>
     </template>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>

@@ -5,9 +5,10 @@ import { ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { useSteps } from '../../forms/steps'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
 const props = defineProps<{ vote: VoteView }>()
@@ -42,7 +43,7 @@ async function submit() {
       <form @submit.prevent="submit">
         <label for="objection">{{ t.objectHow[about] }}</label>
         <textarea id="objection" v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="ObjectToVoteLimits.text" />
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
       </form>
     </details>

@@ -80,7 +80,7 @@ function deliver(kept: StoredBallot, isNew: boolean, isSecond = false): Promise<
 async function post(kept: StoredBallot, { ballot_id, choice, nonce }: Leaf): Promise<Standing> {
   // A key of its own each time: the system keeps nothing of a ballot by which it could answer a repeat.
   const body = { entitlement_id: kept.entitlement, ballot_id, choice, nonce }
-  return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: kept.vote }), { key: uuid(), body })).standing
+  return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: kept.vote }), body)).standing
 }
 
 /** `isSecond`: a co-owner has voted, and there is no ballot if this one is refused. */

@@ -2,11 +2,12 @@
 import { computed } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
 import { account } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 
 type Wish = 'support' | 'follow' | 'urge'
@@ -23,12 +24,12 @@ const isOpen = computed(() => !props.matter.closed_at)
 const sending = useAction()
 const fault = computed(() => sending.error || (reading?.problem.value && errorMessage(reading.problem.value)))
 
-const follow = () => take(url('/nearby/{case_id}/following', of), {})
+const follow = () => api.post(url('/nearby/{case_id}/following', of), {})
 const STEPS: Record<Wish | 'unfollow', () => Promise<unknown>> = {
-  support: () => take(url('/cases/{case_id}/support', of), {}),
+  support: () => api.post(url('/cases/{case_id}/support', of), {}),
   follow,
-  urge: () => follow().then(() => take(url('/cases/{case_id}/urging', of), {})),
-  unfollow: () => take(url('/nearby/{case_id}/following/end', of), {}),
+  urge: () => follow().then(() => api.post(url('/cases/{case_id}/urging', of), {})),
+  unfollow: () => api.post(url('/nearby/{case_id}/following/end', of), {}),
 }
 
 async function ask(step: keyof typeof STEPS) {
@@ -62,6 +63,6 @@ if (wish && account.value) void ask(wish)
     </template>
     <a v-if="own?.follows" class="button" :href="`/cases/${matter.case_id}`">{{ t.whole }}</a>
     <button v-if="own?.may_unfollow" type="button" class="button plain" :disabled="sending.busy" @click="ask('unfollow')">{{ own.affected ? t.takeBack : t.unfollow }}</button>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
   </div>
 </template>

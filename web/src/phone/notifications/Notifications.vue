@@ -5,11 +5,11 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { adviceFor } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 import { id } from '../../router/router'
 import { hasRole } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -61,7 +61,7 @@ async function change(changed: Partial<NotificationSettings>) {
   settings.set({ ...before, ...changed })
   await update(async () => {
     try {
-      settings.set(await api.post('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
+      settings.set(await api.post('/me/notifications', { channels, optional, daily }))
     } catch (error) {
       settings.set(before)
       throw error
@@ -87,7 +87,7 @@ async function comeBack() {
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   history.replaceState(null, '', '/notifications')
   await update(async () => {
-    const linked = await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })
+    const linked = await api.post(path, { authorization_code, state: query.get('state') ?? '' })
     contacts.set(linked)
     mustFollow.value = !!linked.must_follow
   })
@@ -138,7 +138,7 @@ void comeBack()
         <p class="soft">{{ own.always }}</p>
         <p class="soft">{{ t.night }}</p>
       </section>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <p class="soft" role="status">{{ isSaved ? t.saved : '' }}</p>
     </template>
   </Frame>

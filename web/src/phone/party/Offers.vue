@@ -2,11 +2,12 @@
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { MakeOfferLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import { nameOfCode, readNames } from '../../district/names'
 import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { t } from './words'
@@ -21,7 +22,7 @@ void readNames()
 
 const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
   sending.run(async () => {
-    await take<T>(path, body)
+    await api.post<T>(path, body)
     terms.value = blank()
     await reading.refresh()
   })
@@ -57,7 +58,7 @@ const offer = () =>
           </details>
         </template>
       </Listing>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
     </div>
   </Frame>
 </template>

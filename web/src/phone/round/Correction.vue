@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { CorrectEntryLimits } from '../../api/lengths'
 import { isOffline } from '../../api/network'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
 import Household from '../../care/round/Household.vue'
 import { MET, t } from '../../care/round/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { localDay } from '../../time/calendar'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Choices from './Choices.vue'
 import Speaker from './Speaker.vue'
 
@@ -55,7 +56,7 @@ const save = () =>
       ...(promiseBy !== written.promiseBy && { promise_by: promiseBy }),
       ...(written.isKept && !isKept && { reopens: true }),
     }
-    await take(url('/diary/{entry_id}/corrections', entry), changes)
+    await api.post(url('/diary/{entry_id}/corrections', entry), changes)
     close()
     emit('corrected', others.household)
   })
@@ -90,7 +91,7 @@ const save = () =>
       <Speaker v-if="fields.household" v-model="fields.person_id" :household="fields.household" :named="fields.household === entry.household ? entry.speaker : null" :confidential="fields.confidential" />
       <label class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
       <p class="soft">{{ t.earlierStays }}</p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <div class="choice">
         <button class="button" :disabled="sending.busy">{{ t.save }}</button>
         <button type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>

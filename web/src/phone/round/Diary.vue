@@ -11,6 +11,7 @@ import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
 import { storedDiary, storedEntries } from '../../place/offlineLedger'
 import { localDay } from '../../time/calendar'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
@@ -33,7 +34,7 @@ watch(diary.problem, async () => {
   <Frame back="/today">
     <h1>{{ t.diary }}</h1>
     <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
     <template v-if="atHand">
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>

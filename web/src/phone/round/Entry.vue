@@ -10,12 +10,13 @@ import Household from '../../care/round/Household.vue'
 import { reportOf } from '../../care/round/report'
 import { MET, t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { entries, enqueue, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { lastEntries, readHomes, storedDiary } from '../../place/offlineLedger'
 import { navigate, id } from '../../router/router'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -162,7 +163,7 @@ usePageClass('has-sticky-buttons')
         <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </fieldset>
       <p v-if="isConfidential && !promised" class="soft">{{ t.reportedInConfidence }}</p>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <ErrorMessage :error="fault" />
       <div class="last">
         <button class="button main">{{ t.save }}</button>
         <button v-if="!promised" id="report" class="button">{{ t.saveAndReport }}</button>

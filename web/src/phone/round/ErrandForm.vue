@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { TakeErrandLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErrandView } from '../../api/types'
 import Person from '../../care/Person.vue'
 import { t } from '../../care/round/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { enqueue } from '../../outbox/outbox'
 import { readHomes } from '../../place/offlineLedger'
 import { prefilled } from '../../place/prefill'
@@ -63,7 +63,8 @@ async function save() {
   faults.value = faultsOf()
   if (faults.value.length) return
   const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
-  if (taken) return sending.run(() => take(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
+  if (taken)
+    return sending.run(() => api.post(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
   const title = [address.value, body.about].join(' · ')
   await enqueue({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() }, draft: form })
   navigate('/today')

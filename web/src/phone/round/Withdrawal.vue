@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
-import { take } from '../../api/command'
+import { api } from '../../api/client'
 import { WithdrawEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import { isOffline } from '../../api/network'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
 import { t } from '../../care/round/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 
 /** 撤回: says what follows from withdrawing an entry, and asks for the reason. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()
@@ -23,7 +24,7 @@ async function withdraw() {
   fault.value = isTooShort(reason, WithdrawEntryLimits.reason) ? t.needsWhyWithdraw : ''
   if (fault.value) return
   await sending.run(async () => {
-    await take(url('/diary/{entry_id}/withdrawal', entry), { reason })
+    await api.post(url('/diary/{entry_id}/withdrawal', entry), { reason })
     form.clear()
     emit('withdrawn')
   })
@@ -43,7 +44,7 @@ async function withdraw() {
     <p v-if="entry.promise_state === 'open'" class="soft">{{ t.promiseEnds }}</p>
     <p v-if="entry.keeps" class="soft">{{ t.promiseReopens }}</p>
     <p v-if="entry.case_id" class="soft">{{ t.caseGoesOn }}</p>
-    <p v-if="fault || sending.error" class="fault" role="alert">{{ fault || sending.error }}</p>
+    <ErrorMessage :error="fault || sending.error" />
     <div class="choice">
       <button class="button" :disabled="sending.busy">{{ t.reallyWithdraw }}</button>
       <button type="button" class="button plain" @click="form.clear">{{ t.leaveAsItIs }}</button>

@@ -5,6 +5,7 @@ import { url } from '../../api/routes'
 import type { HearingView, RegisterForHearing, Registrations, RegistrationView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 import { useSteps } from '../../forms/steps'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Material from './Material.vue'
 
 /** What a resident can do at a hearing now: sign up, come, speak, hand something in, sign. */
@@ -50,7 +51,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
         <label v-for="(name, code) in t.sides" :key="code"><input v-model="side" class="unseen" type="radio" name="side" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
   </form>
   <section v-else-if="own" class="card" aria-live="polite">
@@ -76,7 +77,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
         <button class="button" :disabled="sending.busy">{{ t.hand }}</button>
       </form>
     </template>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </section>
 </template>
 

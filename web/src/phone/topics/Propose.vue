@@ -4,9 +4,10 @@ import { RaiseTopicLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import type { SubjectView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
-import { draft } from '../../forms/draft'
+import { draft } from '../../forms/legacyDraft'
 import { enqueue } from '../../outbox/outbox'
 import { navigate } from '../../router/router'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 
 /** A resident proposes what the community should decide. It is kept and sent like a report. */
@@ -46,7 +47,7 @@ async function submit() {
       <label for="text">{{ t.why }}</label>
       <textarea id="text" v-model="fields.text" class="input" rows="5" v-bind="RaiseTopicLimits.text" :placeholder="t.whyHow" />
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <ErrorMessage :error="fault" />
     <button class="button main">{{ t.send }}</button>
   </form>
 </template>

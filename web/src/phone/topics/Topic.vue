@@ -9,6 +9,7 @@ import { useSteps } from '../../forms/steps'
 import { id } from '../../router/router'
 import { account, hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -75,7 +76,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
           <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ t.support }}</button>
         </section>
         <Withdraw v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="withdraw" />
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
       </article>
     </Listing>
   </Frame>

@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { DeleteGuestLimits } from '../../api/lengths'
 import { signOut } from '../../session/session'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** A guest deletes their own data. */
@@ -12,8 +13,8 @@ const sending = useAction()
 
 const remove = () =>
   sending.run(async () => {
-    await api.post('/me/deletion', { body: { name: name.value } })
-    await signOut()
+    await api.post('/me/deletion', { name: name.value })
+    await signOut({ ask: false })
   })
 </script>
 
@@ -26,7 +27,7 @@ const remove = () =>
         <label for="deleted-name">{{ t.deletedName }}</label>
         <input id="deleted-name" v-model="name" class="input" v-bind="DeleteGuestLimits.name" autocomplete="off">
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.deleteForGood }}</button>
     </div>
   </details>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import Emergency from '../../ui/Emergency.vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import PhoneSignIn from '../PhoneSignIn.vue'
 import { enterAsGuest } from './session'
@@ -39,7 +40,7 @@ void begin()
       <PhoneSignIn ref="phoneForm" v-model:sent="isSent" focused />
     </template>
     <p v-else-if="!sending.error" role="status">{{ words.sending }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button v-if="asksForPhone" class="button main" :disabled="sending.busy">{{ isSent ? t.confirm : words.sendCode }}</button>
     <button v-if="asksForPhone || sending.error" type="button" class="button" :disabled="sending.busy" @click="asksForPhone ? withoutPhone() : begin()">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
     <Emergency v-if="sending.error" calm :reason="words.dangerUnsent" />

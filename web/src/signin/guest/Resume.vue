@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { callerId, Problem } from '../../api/call'
 import { lookupCodes } from '../../session/erasure'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { beginAnew, enterByLookupCode } from './session'
 import { t } from './words'
 
@@ -25,7 +26,7 @@ if (code) void resume()
 
 <template>
   <div class="stack">
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button type="button" class="button main" :disabled="sending.busy" @click="resume">{{ isLost ? t.beginAnew : t.resume }}</button>
   </div>
 </template>

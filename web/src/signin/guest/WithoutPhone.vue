@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { enterAsGuest } from './session'
 import { t } from './words'
 
@@ -10,6 +11,6 @@ const sending = useAction()
 <template>
   <div class="stack">
     <button type="button" class="button" :disabled="sending.busy" @click="sending.run(enterAsGuest)">{{ t.resume }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
   </div>
 </template>

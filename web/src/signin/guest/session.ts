@@ -9,7 +9,7 @@ import { now } from '../../time/clock'
 
 /** Begin as a guest who leaves no phone number. */
 export async function enterAsGuest(): Promise<void> {
-  const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
+  const opened = await api.post('/sessions/guests', { device: deviceName() })
   remember(opened.account, opened.lookup_code)
   await startSession(opened.account)
 }
@@ -24,7 +24,7 @@ export function renewOnce(): void {
 /** Replace a guest whom the system has lost with a new one, who sends the reports that still wait. */
 export async function beginAnew(): Promise<void> {
   const lost = callerId()
-  const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
+  const opened = await api.post('/sessions/guests', { device: deviceName() })
   const own = (await allEntries()).filter(({ owner }) => owner === lost)
   const reports = own.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
   for (const { key } of own.filter(each => reports.includes(each.after ?? each.key)))
@@ -41,14 +41,14 @@ export async function beginAnew(): Promise<void> {
 }
 
 export async function enterByLookupCode(code: string): Promise<void> {
-  const opened = await api.post('/sessions/lookup', { body: { lookup_code: code, device: deviceName() } })
+  const opened = await api.post('/sessions/lookup', { lookup_code: code, device: deviceName() })
   remember(opened.account, asIssued(code))
   await changeTo(opened.account)
 }
 
 /** Open what a number has reported as a guest, even if it is on the register by now. */
 export async function enterByPhone(sent: SentCode): Promise<void> {
-  const opened = await api.post('/sessions/residents', { body: { ...sent, as_guest: true, device: deviceName() } })
+  const opened = await api.post('/sessions/residents', { ...sent, as_guest: true, device: deviceName() })
   await changeTo(opened.account)
 }
 

@@ -13,7 +13,7 @@ const code = ref('')
 
 async function signIn(): Promise<void> {
   const body = { code: code.value.normalize('NFKC').replace(/[\s-]/g, ''), device: deviceName() }
-  await startSession((await api.post('/sessions/window', { body })).account)
+  await startSession((await api.post('/sessions/window', body)).account)
 }
 defineExpose({ signIn })
 </script>

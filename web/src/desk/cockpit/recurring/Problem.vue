@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt } from '../../../api/types'
 import { inOneLanguage } from '../../../district/title'
@@ -11,6 +11,7 @@ import type { Mark } from '../../../map/source'
 import { navigate } from '../../../router/router'
 import { hasRole } from '../../../session/session'
 import { formatDateTime } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import { localized, words } from '../../../words/words'
 import Work from '../../queue/Work.vue'
@@ -60,13 +61,13 @@ async function finish({ problem_id }: ProblemReceipt) {
   if (problem_id === props.id) await found.refresh()
 }
 const decide = (step: 'referred' | 'dismissed' | 'withdrawn') =>
-  sending.run(() => take(url('/recurring-problems/{problem_id}/decisions', address), { step }).then(finish))
+  sending.run(() => api.post(url('/recurring-problems/{problem_id}/decisions', address), { step }).then(finish))
 const split = () =>
   sending.run(() =>
-    take(url('/recurring-problems/{problem_id}/parts', address), { case_ids: ticked.value }).then(finish),
+    api.post(url('/recurring-problems/{problem_id}/parts', address), { case_ids: ticked.value }).then(finish),
   )
 const rejoin = () =>
-  sending.run(() => take(url('/recurring-problems/{problem_id}/rejoining', address), {}).then(finish))
+  sending.run(() => api.post(url('/recurring-problems/{problem_id}/rejoining', address), {}).then(finish))
 </script>
 
 <template>
@@ -79,7 +80,7 @@ const rejoin = () =>
           <p role="status">{{ problem.effect.stopped ? t.stopped : problem.effect.after ? t.goesOn : t.tooEarly }}</p>
           <p class="soft">{{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>
         </template>
-        <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+        <ErrorMessage :error="sending.error" />
         <RaiseTopic v-if="form === 'topic'" :problem="problem.summary" @done="finish" />
         <template v-else-if="form === 'split'">
           <p>{{ t.splitHow }}</p>

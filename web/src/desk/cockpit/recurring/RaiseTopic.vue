@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { RaiseProblemTopicLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt, ProblemSummary } from '../../../api/types'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import { nameOfProblem, placeOf } from './summary'
 import { t } from './words'
@@ -29,7 +30,7 @@ const sending = useAction()
 
 const raise = () =>
   sending.run(async () => {
-    const receipt = await take(url('/recurring-problems/{problem_id}/topics', { problem_id }), fields.value)
+    const receipt = await api.post(url('/recurring-problems/{problem_id}/topics', { problem_id }), fields.value)
     topicDraft.clear()
     emit('done', receipt)
   })
@@ -45,7 +46,7 @@ const raise = () =>
     </div>
     <div class="field"><label for="topic-title">{{ t.topicTitle }}</label><input id="topic-title" v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseProblemTopicLimits.title" /></div>
     <div class="field"><label for="topic-text">{{ t.topicText }}</label><textarea id="topic-text" v-model="fields.text" class="input" :readonly="sending.busy" rows="4" required v-bind="RaiseProblemTopicLimits.text" /></div>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button type="submit" class="button main" :disabled="sending.busy">{{ t.raise }}</button>
   </form>
 </template>

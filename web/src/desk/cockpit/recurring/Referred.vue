@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { CertifiedReceipt, ProblemSummary } from '../../../api/types'
 import ActionForm from '../../../steps/ActionForm.vue'
@@ -19,7 +19,7 @@ const sending = useAction()
 
 const link = () =>
   sending.run(async () => {
-    await take(url('/recurring-problems/{problem_id}/decisions', { problem_id: open.value }), {
+    await api.post(url('/recurring-problems/{problem_id}/decisions', { problem_id: open.value }), {
       step: 'resolved',
       result_id: result.value,
     })

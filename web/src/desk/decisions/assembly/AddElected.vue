@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { t } from '../../../decisions/assembly/words'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import RowLink from '../RowLink.vue'
 import { countsOf, readRegister } from './entitled'
 
@@ -14,11 +15,11 @@ const isAdded = computed(() => members.value.some(({ vote_id }) => vote_id === p
 const sending = useAction()
 
 const add = () =>
-  sending.run(async () => register.set(await take('/representatives/elected', { vote_id: props.voteId })))
+  sending.run(async () => register.set(await api.post('/representatives/elected', { vote_id: props.voteId })))
 </script>
 
 <template>
   <p v-if="isAdded" role="status">{{ isCommittee ? t.officersAdded : t.electedAdded(countsOf(members)?.reps ?? 0) }} <RowLink to="representatives">{{ t.openRegister }}</RowLink></p>
   <div v-else><button type="button" class="button main" :disabled="sending.busy" @click="add">{{ isCommittee ? t.addOfficers : t.addElected }}</button></div>
-  <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+  <ErrorMessage :error="sending.error" />
 </template>

@@ -4,10 +4,10 @@ import { useAction, errorMessage } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
-import { uuid } from '../../../lib/uuid'
 import { hasRole } from '../../../session/session'
 import { useNow } from '../../../time/clock'
 import { formatDateTime } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import '../decisions.css'
 import ActionForm from '../../../steps/ActionForm.vue'
@@ -85,14 +85,13 @@ async function refresh() {
 }
 
 const move = (step: 'open' | 'close' | 'publish' | 'certify', more = {}) =>
-  api.post(url('/assemblies/{assembly_id}/steps', ids), { key: uuid(), body: { step, ...more } })
+  api.post(url('/assemblies/{assembly_id}/steps', ids), { step, ...more })
 /** The page is read again after a failure too: of two requests, the first may have been carried out. */
 const run = (action: () => Promise<unknown>) => sending.run(() => action().finally(refresh))
 
 const begin = () =>
   run(async () => {
-    if (typed.value !== '')
-      await api.post(url('/assemblies/{assembly_id}/attendance', ids), { key: uuid(), body: { present: typed.value } })
+    if (typed.value !== '') await api.post(url('/assemblies/{assembly_id}/attendance', ids), { present: typed.value })
     await move('open', { as_announced: isEnteredLater.value })
     typed.value = ''
   })
@@ -142,7 +141,7 @@ const publish = () =>
           <TakeObjection :id="assemblyId" to="assembly" @taken="reread" />
         </details>
       </section>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <section>
         <h3>{{ t.agenda }}</h3>
         <ol><Point v-for="each in assembly.agenda" :key="each.point_id" :assembly="assembly" :point="each" :upheld="upheld" @changed="refresh" /></ol>

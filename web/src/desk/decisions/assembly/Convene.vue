@@ -6,11 +6,12 @@ import { isFinal } from '../../../api/call'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import { t } from '../../../decisions/assembly/words'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
 import { uuid } from '../../../lib/uuid'
 import { account } from '../../../session/session'
-import { toLocalMinute, toLocalMinute } from '../../../time/calendar'
+import { toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { withBackground } from '../start/matter'
 import SubjectWarning from '../start/SubjectWarning.vue'
 import { bodyOf, isUnfit, NOTHING_TYPED, useRegistered, type Who } from './entitled'
@@ -64,7 +65,7 @@ async function convene() {
     agenda,
     ...bodyOf(who, typed, registered.value),
   }
-  const receipt = await api.post('/assemblies', { key: nextKey || form.key(), body })
+  const receipt = await api.post('/assemblies', body, { key: nextKey || form.key() })
   form.clear()
   emit('done', receipt.assembly_id)
 }
@@ -101,7 +102,7 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
       <button v-if="at" type="button" class="button plain" @click="fields.agenda.splice(at, 1)">{{ t.removePoint }}</button>
     </div>
     <button type="button" class="button" @click="fields.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy || registered === undefined || isUnfit(fields.who, fields.typed, registered)">{{ t.giveNotice }}</button>
   </form>
 </template>

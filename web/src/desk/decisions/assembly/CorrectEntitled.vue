@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { AssemblyMember, AssemblyView } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { bodyOf, isUnfit, NOTHING_TYPED, readRegister, useRegistered, type Who } from './entitled'
 import EntitledFields from './EntitledFields.vue'
 import Register from './Register.vue'
@@ -35,7 +36,7 @@ const hasChanged = computed(() =>
 
 const correct = () =>
   sending.run(async () => {
-    await take(
+    await api.post(
       url('/assemblies/{assembly_id}/entitled', props.assembly),
       bodyOf(who.value, typed.value, registered.value),
     )
@@ -50,7 +51,7 @@ const correct = () =>
     <h3>{{ t.correctEntitled }}</h3>
     <Register v-if="who === 'representatives'" />
     <EntitledFields v-model="typed" :who="who" :registered="registered" />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div class="buttons">
       <button class="button main" :disabled="sending.busy || isUnfit(who, typed, registered)">{{ t.correctEntitled }}</button>
       <button type="button" class="button plain" @click="isOpen = false">{{ t.close }}</button>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { WriteAssemblyMinutesLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { AssemblyMinutes } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
 import { formatDateTime } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 
 /** 会议记录: what was said. Attendance and results are added on paper by themselves. */
 const props = defineProps<{ assemblyId: string; versions: AssemblyMinutes[]; refresh: () => Promise<unknown> }>()
@@ -24,7 +25,9 @@ function edit() {
 
 const save = () =>
   sending.run(async () => {
-    await take(url('/assemblies/{assembly_id}/minutes', { assembly_id: props.assemblyId }), { text: fields.value.text })
+    await api.post(url('/assemblies/{assembly_id}/minutes', { assembly_id: props.assemblyId }), {
+      text: fields.value.text,
+    })
     await props.refresh()
     clear()
     isEditing.value = false
@@ -38,7 +41,7 @@ const save = () =>
       <div class="field"><label :for="id">{{ t.minutesText }}</label><textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="6" required v-bind="limits.text" /></div>
       <p class="soft">{{ t.minutesHow }}</p>
       <p v-if="fields.text && fields.text !== latest?.text"><strong>{{ t.minutesUnsaved }}</strong></p>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <div class="buttons">
         <button class="button" :disabled="sending.busy">{{ t.saveMinutes }}</button>
         <button v-if="latest" type="button" class="button plain" @click="isEditing = false">{{ t.close }}</button>

@@ -2,9 +2,10 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { refreshAll } from '../../../api/answers'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import type { RegisterEntry, RepresentativeRegister } from '../../../api/types'
 import { formatDate } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
@@ -29,10 +30,10 @@ function show(changed: RepresentativeRegister) {
   refreshAll()
 }
 const add = async (person_id: string) =>
-  show(await take('/representatives', { person_id, seat: isOfficer.value ? 'committee' : 'representative' }))
+  show(await api.post('/representatives', { person_id, seat: isOfficer.value ? 'committee' : 'representative' }))
 const remove = (person_id: string) =>
   confirm(t.reallyRemove(names.name(person_id))) &&
-  sending.run(async () => show(await take('/representatives/removals', { person_id })))
+  sending.run(async () => show(await api.post('/representatives/removals', { person_id })))
 </script>
 
 <template>
@@ -41,7 +42,7 @@ const remove = (person_id: string) =>
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
     <label class="tick"><input v-model="isOfficer" type="checkbox"> {{ t.addOfficer }}</label>
     <PersonField :label="t.addByName" :pick="({ account }) => add(account)" />
-    <p v-if="sending.error || names.fault()" class="fault" role="alert">{{ sending.error || names.fault() }}</p>
+    <ErrorMessage :error="sending.error || names.fault()" />
     <ol class="attendees">
       <li v-for="each in register.members" :key="each.person_id">
         <span><strong>{{ names.name(each.person_id) }}</strong><small class="soft">{{ seatOf(each) }} · {{ names.home(each.person_id) }}</small></span>

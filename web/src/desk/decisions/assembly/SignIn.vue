@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, reactive, ref, useId } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { AssemblyRecord, AssemblyView } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import PersonField from '../../naming/PersonField.vue'
 import type { Names } from './names'
 
@@ -29,7 +30,7 @@ const members = computed(() => matching(props.record.members.map(each => each.pe
 const arrivals = computed(() => matching(props.record.signed_in).slice(-MOST_SHOWN).reverse())
 
 const send = (person_id: string, present = true) =>
-  take(url('/assemblies/{assembly_id}/sign-ins', props.assembly), { person_id, present }).finally(props.refresh)
+  api.post(url('/assemblies/{assembly_id}/sign-ins', props.assembly), { person_id, present }).finally(props.refresh)
 
 async function tick(personId: string, present: boolean) {
   pending.set(personId, present)
@@ -45,7 +46,7 @@ async function tick(personId: string, present: boolean) {
       <label :for="id">{{ record.members.length ? t.findMember : t.findArrival }}</label>
       <input :id="id" v-model="wanted" class="input" type="search" autocomplete="off">
     </div>
-    <p v-if="sending.error || names.fault()" class="fault" role="alert">{{ sending.error || names.fault() }}</p>
+    <ErrorMessage :error="sending.error || names.fault()" />
     <ol v-if="record.members.length" class="attendees ticks">
       <li v-for="each in members" :key="each">
         <label class="tick">

@@ -25,7 +25,7 @@ export function useNames(ids: () => string[]): Names {
     const missing = [...new Set(ids())].filter(id => !known.has(id))
     while (missing.length) {
       const person_ids = missing.splice(0, MOST_AT_ONCE)
-      const { items } = await api.post('/people/names', { body: { person_ids } })
+      const { items } = await api.post('/people/names', { person_ids })
       for (const id of person_ids) known.set(id, items.find(each => each.person_id === id) ?? null)
     }
   }

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { AnnounceSmallHearingLimits as limits } from '../../../api/lengths'
 import { t as shared } from '../../../decisions/courtyard/words'
 import { toTimestamp } from '../../../time/calendar'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { daysAhead } from './days'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
@@ -33,8 +34,8 @@ async function send() {
   const [at, options] = [toTimestamp(form.at), form.options.split('\n').filter(each => each.trim())]
   if (!props.isHearing && options.length < LEAST_OPTIONS) throw new Error(t.needsOptions)
   if (props.isHearing)
-    emit('done', (await take('/small-hearings', { ...about, held_at: at, venue: form.venue })).small_hearing_id)
-  else emit('done', (await take('/consultations', { ...about, closes_at: at, options })).consultation_id)
+    emit('done', (await api.post('/small-hearings', { ...about, held_at: at, venue: form.venue })).small_hearing_id)
+  else emit('done', (await api.post('/consultations', { ...about, closes_at: at, options })).consultation_id)
 }
 </script>
 
@@ -49,7 +50,7 @@ async function send() {
     <label v-else class="field"><span class="label">{{ t.options }}</span><textarea v-model="form.options" class="input" rows="4" required /></label>
     <label class="field"><span class="label">{{ isHearing ? t.when : t.until }}</span><input v-model="form.at" class="input" type="datetime-local" required></label>
     <NumberWarning :texts="[form.title, form.text]" />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { CorrectSmallHearingLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../../api/types'
 import { isConsultation } from '../../../decisions/courtyard/matters'
 import { toLocalMinute, toTimestamp } from '../../../time/calendar'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
@@ -28,12 +29,12 @@ async function change(): Promise<unknown> {
   const [why, moment] = [{ reason: form.reason }, toTimestamp(step === 'end' ? toLocalMinute() : at.value)]
   if (isConsultation(matter))
     return step === 'cancel'
-      ? take(url('/consultations/{consultation_id}/cancellation', matter), why)
-      : take(url('/consultations/{consultation_id}/corrections', matter), { ...form, closes_at: moment })
+      ? api.post(url('/consultations/{consultation_id}/cancellation', matter), why)
+      : api.post(url('/consultations/{consultation_id}/corrections', matter), { ...form, closes_at: moment })
   if (!places.value.length) throw new Error(t.needsPlaces)
   return step === 'cancel'
-    ? take(url('/small-hearings/{small_hearing_id}/cancellation', matter), why)
-    : take(url('/small-hearings/{small_hearing_id}/corrections', matter), {
+    ? api.post(url('/small-hearings/{small_hearing_id}/cancellation', matter), why)
+    : api.post(url('/small-hearings/{small_hearing_id}/corrections', matter), {
         ...form,
         held_at: moment,
         venue: venue.value,
@@ -55,7 +56,7 @@ async function change(): Promise<unknown> {
     <label class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <label v-if="step === 'correct'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.title, form.text, venue, form.reason]" />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { RecordSmallHearingLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { SmallHearingView, WorkItem } from '../../../api/types'
 import { t as shared } from '../../../decisions/courtyard/words'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
 import { lackOfWork } from '../../../steps/form'
 import { t as ofForms } from '../../../steps/words'
 import WorkField from '../../../steps/WorkField.vue'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import NumberWarning from './NumberWarning.vue'
 import { t } from './words'
 
@@ -24,7 +25,7 @@ async function send() {
   const lack = lackOfWork(form.value.actions)
   if (lack) throw new Error(ofForms.workLacks(...lack))
   const body = { ...form.value, attended: form.value.attended! }
-  await take(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)
+  await api.post(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)
   clear()
   emit('done')
 }
@@ -40,7 +41,7 @@ async function send() {
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" :readonly="sending.busy" required v-bind="limits.reason"></label>
     <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.heard, form.agreement, form.reason]" />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>
 </template>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '../../../api/action'
 import type { VoteView } from '../../../api/types'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { repeatTitle, withEnding } from '../vote/titles'
 import { begin, dayIn, MOST_DAYS } from './begin'
 import { t } from './words'
@@ -39,7 +40,7 @@ const submit = () =>
   <form v-if="!vote.followed_by || sending.busy || sending.error" class="election" @submit.prevent="submit">
     <p>{{ vote.run_off ? t.seatsLeft(vote.run_off.seats) : t.decidedNothing }}</p>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(SOONEST_DAYS)" :max="dayIn(MOST_DAYS)" required></label>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div><button class="button main" :disabled="sending.busy">{{ vote.run_off ? t.beginRunOff : t.beginAgain }}</button></div>
   </form>
 </template>

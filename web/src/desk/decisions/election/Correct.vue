@@ -4,6 +4,7 @@ import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { correct, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
 import { postOf, withPost } from './posts'
 import { t } from './words'
@@ -33,7 +34,7 @@ const submit = () =>
     <label class="asked">{{ t.text }}<textarea v-model.trim="form.text" class="input" v-bind="DraftVoteLimits.text" required /></label>
     <label class="asked">{{ t.seats }}<input v-model.number="form.seats" class="input" type="number" min="1" :max="MOST_SEATS[vote.office ?? 'committee']" required></label>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(rollDays + 1)" :max="dayIn(MOST_DAYS)" required></label>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div class="wrap">
       <button class="button main" :disabled="sending.busy">{{ t.correctAndPublish }}</button>
       <button type="button" class="button plain" @click="emit('done')">{{ t.leaveAsItIs }}</button>

@@ -6,6 +6,7 @@ import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
 import { account, isOffered, places } from '../../../session/session'
 import { formatDate } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import RowLink from '../RowLink.vue'
 import Concerned from '../start/Concerned.vue'
@@ -127,7 +128,7 @@ const submit = () =>
     <ol class="people" :aria-label="t.timetable">
       <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
     </ol>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div><button class="button main" :disabled="sending.busy">{{ t.begin }}</button></div>
   </form>
 </template>

@@ -4,10 +4,11 @@ import { useAction, errorMessage } from '../../../api/action'
 import { url } from '../../../api/routes'
 import type { CandidateView, DecisionAction, VoteView } from '../../../api/types'
 import { hasRole } from '../../../session/session'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Again from './Again.vue'
 import Correct from './Correct.vue'
 import './election.css'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { BEFORE_NOTICE } from '../vote/announcing'
 import Mandates from './Mandates.vue'
 import Members from './Members.vue'
@@ -53,7 +54,7 @@ function named() {
 const withdraw = ({ code, name }: CandidateView) =>
   confirm(t.reallyWithdraw(name)) &&
   sending.run(async () => {
-    await take(url('/votes/{vote_id}/candidates/withdrawals', props.vote), { candidate: code })
+    await api.post(url('/votes/{vote_id}/candidates/withdrawals', props.vote), { candidate: code })
     emit('changed')
   })
 </script>
@@ -83,7 +84,7 @@ const withdraw = ({ code, name }: CandidateView) =>
           </div>
         </li>
       </ol>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <div v-if="offers('name_candidates') && !isCorrecting && vote.subject === 'election'"><button type="button" class="button" @click="isCorrecting = true">{{ t.correct }}</button></div>
     </section>
     <details v-if="offers('give_mandate') || (vote.opens_at && offers('revoke_mandate'))">

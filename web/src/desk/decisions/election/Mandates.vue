@@ -6,9 +6,10 @@ import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import Letterhead from '../../../district/Letterhead.vue'
 import PrintOut from '../../../print/PrintOut.vue'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { hashOf } from '../papers/scans'
 import './election.css'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { takesMandates } from './mandates'
@@ -35,7 +36,7 @@ function give() {
   if (!giver || !holder) return void (sending.error = t.pickBoth)
   void sending.run(async () => {
     const file = scan.value!.files?.[0]
-    await take(url('/votes/{vote_id}/mandates', props.vote), {
+    await api.post(url('/votes/{vote_id}/mandates', props.vote), {
       giver: giver.account,
       holder: holder.account,
       giver_name: giver.name,
@@ -50,7 +51,7 @@ function give() {
 const revoke = ({ account, name }: Elector) =>
   confirm(t.reallyRevoke(name)) &&
   sending.run(async () => {
-    await take(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
+    await api.post(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
     await changed()
   })
 </script>
@@ -87,7 +88,7 @@ const revoke = ({ account, name }: Elector) =>
         </PrintOut>
       </div>
     </form>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
   </section>
 </template>

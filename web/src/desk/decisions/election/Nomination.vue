@@ -3,10 +3,11 @@ import { computed, ref, watch } from 'vue'
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { Problem } from '../../../api/call'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { markOf } from './labels'
@@ -77,7 +78,7 @@ function lack(): string {
 const keep = () =>
   sending.run(
     async () => {
-      await take(url('/votes/{vote_id}/candidates', props.vote), { candidates: [] })
+      await api.post(url('/votes/{vote_id}/candidates', props.vote), { candidates: [] })
       emit('done')
     },
     error => {
@@ -91,7 +92,7 @@ function submit() {
   if (sending.error) return
   void sending.run(
     async () => {
-      await take(url('/votes/{vote_id}/candidates', props.vote), { candidates: candidates() })
+      await api.post(url('/votes/{vote_id}/candidates', props.vote), { candidates: candidates() })
       emit('done')
     },
     error => {
@@ -137,7 +138,7 @@ function submit() {
       <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="add(nominees, { ...$event, nominators: [] })" />
       <p v-if="twice" role="status">{{ twice }}</p>
     </template>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <div><button class="button main" :disabled="sending.busy">{{ t.publishCandidates }}</button></div>
   </form>
 </template>

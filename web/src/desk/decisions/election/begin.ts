@@ -1,4 +1,4 @@
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import { toLocalMinute } from '../../../time/calendar'
@@ -30,14 +30,14 @@ export const dayIn = (days: number): string => toLocalMinute(now() + days * DAY_
  * its page offers whichever of these steps is still missing.
  */
 export async function begin(draft: ElectionDraft, rule: string, day: string): Promise<string> {
-  const vote = await take('/votes', { ...draft, mode: 'secret', automatic: true })
+  const vote = await api.post('/votes', { ...draft, mode: 'secret', automatic: true })
   await askForRoll(vote.vote_id, rule, day).catch(() => undefined)
   return vote.vote_id
 }
 
 async function askForRoll(vote_id: string, rule: string, day: string): Promise<void> {
-  await take(url('/votes/{vote_id}/rule', { vote_id }), { rule })
-  await take(url('/votes/{vote_id}/roll', { vote_id }), { as_of: day })
+  await api.post(url('/votes/{vote_id}/rule', { vote_id }), { rule })
+  await api.post(url('/votes/{vote_id}/roll', { vote_id }), { as_of: day })
 }
 
 /** Replace the seats, the day or the words of an election before its notice. Its roll is made and published anew. */
@@ -49,6 +49,6 @@ export async function correct(
   const { vote_id, place, places = [], roll_kind, mode, important, automatic = false, office, repeats } = vote
   const kept = { place, places, roll_kind, mode, important, automatic, repeats, ...(office && { office }) }
   await backToDraft(vote_id)
-  await take(url('/votes/{vote_id}/draft', { vote_id }), { ...kept, ...changed, subject: 'election' })
+  await api.post(url('/votes/{vote_id}/draft', { vote_id }), { ...kept, ...changed, subject: 'election' })
   await askForRoll(vote_id, vote.rule_data?.code ?? ELECTION_RULE, day)
 }

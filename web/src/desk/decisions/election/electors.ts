@@ -15,7 +15,8 @@ export async function isOnRoll(rollId: string, { household: place, name }: Resid
 /** Return an elector with the full name. The look at it is recorded with its reason, and the elector can see that. */
 export async function revealed(elector: Elector, reason: string): Promise<Elector> {
   const { name } = await api.post(url('/people/{person_id}/reveal', { person_id: elector.account }), {
-    body: { fields: ['name'], reason },
+    fields: ['name'],
+    reason,
   })
   return { ...elector, name: name ?? elector.name }
 }

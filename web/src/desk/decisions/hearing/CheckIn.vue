@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView } from '../../../api/types'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import SearchField from '../../../ui/SearchField.vue'
 import type { Participant } from './participants'
 import { t } from './words'
@@ -18,8 +19,8 @@ const shown = computed(() => expected.value.filter(({ name }) => name.includes(s
 
 const toggle = ({ registration_id, present }: Participant) =>
   sending.run(async () => {
-    if (present) await take(url('/hearings/{hearing_id}/check-ins/withdrawal', props.hearing), { registration_id })
-    else await take(url('/hearings/{hearing_id}/check-ins', props.hearing), { registration_id })
+    if (present) await api.post(url('/hearings/{hearing_id}/check-ins/withdrawal', props.hearing), { registration_id })
+    else await api.post(url('/hearings/{hearing_id}/check-ins', props.hearing), { registration_id })
     emit('changed')
   })
 </script>
@@ -28,7 +29,7 @@ const toggle = ({ registration_id, present }: Participant) =>
   <section v-if="expected.length" class="participants" :aria-label="t.checkIn">
     <h3>{{ hearing.state === 'open' ? t.late : t.present(hearing.present, hearing.panel) }}</h3>
     <SearchField v-model="search" :label="t.findName" is-local />
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <p v-if="!shown.length" role="status">{{ t.notOnPanel }}</p>
     <ul>
       <li v-for="each in shown" :key="each.registration_id">

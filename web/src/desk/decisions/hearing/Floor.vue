@@ -4,7 +4,7 @@ import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { MoveHearing, SpeechView } from '../../../api/types'
-import { uuid } from '../../../lib/uuid'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { minutesAndSeconds } from './floor'
 import { followHearing } from './liveHearing'
 import type { Participant } from './participants'
@@ -28,22 +28,18 @@ const nameOf = ({ seat: number, side }: SpeechView) =>
 const chair = (action: () => Promise<unknown>) =>
   sending.run(() => action().finally(() => reading.refresh().then(() => emit('changed'))))
 
-const move = (step: MoveHearing['step']) =>
-  api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
+const move = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', ids.value), { step })
 const step = (name: MoveHearing['step']) => chair(() => move(name))
 const personOn = (number: number) => ({ registration_id: onSeat(number)!.registration_id })
 
 const give = ({ seat: number }: SpeechView) =>
   chair(async () => {
     if (speaking.value) await move('end_speech')
-    await api.post(url('/hearings/{hearing_id}/floor', ids.value), { key: uuid(), body: personOn(number) })
+    await api.post(url('/hearings/{hearing_id}/floor', ids.value), personOn(number))
   })
 const ask = () =>
   chair(async () => {
-    await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), {
-      key: uuid(),
-      body: personOn(Number(seat.value)),
-    })
+    await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), personOn(Number(seat.value)))
     seat.value = ''
   })
 /** Once a speaker's time is up, the hearing can be closed. */
@@ -68,7 +64,7 @@ watch(
           <button type="button" class="button" :disabled="sending.busy" @click="step('end_speech')">{{ t.end }}</button>
         </template>
       </div>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
     </div>
     <div>
       <h3>{{ t.waiting }}</h3>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { AnnounceHearingLimits as limits } from '../../../api/lengths'
 import type { HearingReceipt, TopicView } from '../../../api/types'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
 import { formOf } from '../../../steps/form'
-import { toLocalMinute, toLocalMinute } from '../../../time/calendar'
+import { toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { givenForHearing } from '../defaults'
 import { dayAndTime, t } from './words'
 
@@ -44,7 +45,7 @@ const dates = computed(() => {
 const sending = useAction()
 const submit = () =>
   sending.run(async () => {
-    const receipt = await take('/hearings/announcements', {
+    const receipt = await api.post('/hearings/announcements', {
       ...fields.value,
       ...dates.value,
       topic_id: props.topic.topic_id,
@@ -68,7 +69,7 @@ const submit = () =>
       <p>{{ t.closes(dayAndTime(dates.registration_until)) }} {{ t.seating(fields.seats) }}</p>
       <p>{{ t.meets(dayAndTime(dates.held_at)) }}</p>
     </section>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <button class="button main" :disabled="sending.busy">{{ t.announce }}</button>
   </form>
 </template>

@@ -2,11 +2,12 @@
 import { computed, ref, useId } from 'vue'
 import { useAction } from '../../../api/action'
 import { Problem } from '../../../api/call'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView, RegisterForHearing } from '../../../api/types'
 import { t as ofPhones } from '../../../decisions/topics/words'
 import { useNow } from '../../../time/clock'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import PersonField from '../../naming/PersonField.vue'
 import type { Resident } from '../../naming/residents'
 import type { Participant } from './participants'
@@ -40,7 +41,7 @@ const register = () =>
   sending.run(
     async () => {
       const body = { ...chosen.value!.who, capacity: capacity.value, side: side.value! }
-      await take(url('/hearings/{hearing_id}/registrations', props.hearing), body)
+      await api.post(url('/hearings/{hearing_id}/registrations', props.hearing), body)
       ;[chosen.value, side.value] = [undefined, undefined]
       emit('changed')
     },
@@ -50,7 +51,7 @@ const withdraw = ({ registration_id, name }: Participant) =>
   confirm(t.reallyWithdraw(name)) &&
   sending.run(async () => {
     const ids = { hearing_id: props.hearing.hearing_id, registration_id }
-    await take(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', ids), {})
+    await api.post(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', ids), {})
     emit('changed')
   })
 </script>
@@ -70,7 +71,7 @@ const withdraw = ({ registration_id, name }: Participant) =>
       </fieldset>
       <div><button class="button main" :disabled="sending.busy">{{ t.register }}</button></div>
     </form>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <ul>
       <li v-for="each in people" :key="each.registration_id">
         <span>{{ each.name }} <span class="soft">{{ ofPhones.capacities[each.capacity] }} · {{ t.sides[each.side] }}</span></span>

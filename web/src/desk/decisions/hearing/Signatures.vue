@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { SignMinutesLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { HearingView, SignMinutes } from '../../../api/types'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import type { Participant, Participants } from './participants'
 import { signatureOf, t } from './words'
 
@@ -23,7 +24,7 @@ const present = computed(() => props.panel.filter(each => each.present))
 const record = ({ registration_id }: Participant, answer: Omit<SignMinutes, 'registration_id'>) =>
   sending.run(async () => {
     const body = { ...answer, registration_id, minutes_sha256: props.minutes.sha256 }
-    await take(url('/hearings/{hearing_id}/signatures', props.hearing), body).finally(() => emit('changed'))
+    await api.post(url('/hearings/{hearing_id}/signatures', props.hearing), body).finally(() => emit('changed'))
     if (refusing.value === registration_id) refusing.value = reason.value = ''
   })
 function sign(one: Participant) {
@@ -37,7 +38,7 @@ function sign(one: Participant) {
     <h3>{{ t.signatures }}</h3>
     <p class="card text">{{ minutes.text }}</p>
     <p class="soft">{{ t.signaturesHow }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <ul>
       <li v-for="each in present" :key="each.registration_id">
         <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }} {{ each.mark }}</span> <strong>{{ signatureOf(each) }}</strong></span>

@@ -64,7 +64,7 @@ export function readParticipants(id: string, state: () => HearingView['state'] |
   const maskedName = async (person_id: string) => describe(await api.get(url('/people/{person_id}', { person_id })))
   async function fullName(person_id: string) {
     const body = { fields: ['name' as const], reason: t.revealReason }
-    return (await api.post(url('/people/{person_id}/reveal', { person_id }), { body })).name ?? ''
+    return (await api.post(url('/people/{person_id}/reveal', { person_id }), body)).name ?? ''
   }
 
   /** One after the other, so that no name is revealed twice. */

@@ -4,8 +4,8 @@ import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { Slips } from '../../../api/types'
-import { uuid } from '../../../lib/uuid'
 import { hasRole } from '../../../session/session'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** How many paper ballots were handed out and have come back, and how far they have been entered. */
@@ -25,10 +25,7 @@ const counts = computed(() => [
 async function record() {
   await sending.run(
     async () => {
-      await api.post(url('/votes/{vote_id}/hand-outs', props.slips), {
-        key: uuid(),
-        body: { handed_out: Number(typed.value) },
-      })
+      await api.post(url('/votes/{vote_id}/hand-outs', props.slips), { handed_out: Number(typed.value) })
       isOpen.value = false
       emit('recorded')
     },
@@ -50,7 +47,7 @@ async function record() {
         <button class="button">{{ t.save }}</button>
       </form>
       <button v-else type="button" class="button plain" @click="isOpen = true">{{ t.record }}</button>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
     </template>
   </section>
 </template>

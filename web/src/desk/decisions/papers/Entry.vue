@@ -3,6 +3,7 @@ import { computed, nextTick, ref, shallowRef, watch } from 'vue'
 import { errorMessage } from '../../../api/action'
 import type { Reading } from '../../../api/answers'
 import type { Slips, VoteView } from '../../../api/types'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import KeyCap from '../../../ui/KeyCap.vue'
 import { chosenBy, choiceName, optionName } from './choices'
 import type { Envelope } from './envelopes'
@@ -120,7 +121,7 @@ function goBack(event: KeyboardEvent) {
           <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" :aria-label="t.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
           <output for="choice">{{ preview }}</output>
         </form>
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+        <ErrorMessage :error="fault" />
         <p id="choice-how" class="soft">{{ t.keysHow }}</p>
         <button type="button" class="button" @click="submit">{{ t.enterThis }}</button>
         <button v-if="numbers.length > 1" type="button" class="button" @click="skip">{{ t.skip }}</button>
@@ -128,7 +129,7 @@ function goBack(event: KeyboardEvent) {
       </div>
     </div>
     <template v-else>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <ErrorMessage :error="fault" />
       <div v-if="!numbers.length" class="done">
         <h3>{{ isSending ? t.stillSending : t.allEntered }}</h3>
         <p class="soft">{{ t.allEnteredHow }}</p>

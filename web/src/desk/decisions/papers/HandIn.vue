@@ -7,6 +7,7 @@ import { CorrectHandInLimits, HomeSearchLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { find, type Matches, type OnRoll } from '../onRoll'
 import { t } from './words'
 
@@ -48,10 +49,11 @@ async function register(entry: OnRoll) {
     const sought = address.value
     if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
     try {
-      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), {
-        key: pending.key,
-        body: { entitlement_id: id, channel: channel.value },
-      })
+      await api.post(
+        url('/votes/{vote_id}/hand-ins', props.vote),
+        { entitlement_id: id, channel: channel.value },
+        { key: pending.key },
+      )
     } catch (error) {
       last.value = error instanceof Problem && error.code === 'participated' ? entry : null
       throw last.value ? new Error(t.hasVoted(labelOf(entry))) : error
@@ -70,8 +72,8 @@ const undo = () =>
   run(async () => {
     const { id } = last.value!
     await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), {
-      key: uuid(),
-      body: { entitlement_id: id, reason: reason.value },
+      entitlement_id: id,
+      reason: reason.value,
     })
     ;[last.value, reason.value, notice.value] = [null, '', t.undone(labelOf(last.value!))]
     emit('registered')
@@ -90,7 +92,7 @@ const undo = () =>
       <button class="button main" :disabled="sending.busy">{{ t.find }}</button>
     </form>
     <p v-if="notice" class="told" role="status">{{ notice }}</p>
-    <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+    <ErrorMessage :error="sending.error" />
     <details v-if="last" :key="last.id">
       <summary>{{ t.wrong(labelOf(last)) }}</summary>
       <form @submit.prevent="undo">

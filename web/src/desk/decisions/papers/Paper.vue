@@ -3,6 +3,7 @@ import { computed, onScopeDispose, shallowRef, watch } from 'vue'
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import { takesMandates } from '../election/mandates'
 import Mandates from '../election/Mandates.vue'
@@ -61,7 +62,7 @@ onScopeDispose(() => clearInterval(polling))
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
     <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
     <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
-    <p v-if="naming.error" class="fault" role="alert">{{ naming.error }}</p>
+    <ErrorMessage :error="naming.error" />
     <details v-if="isOpen && vote.subject !== 'question'">
       <summary>{{ ofElections.mandates }}</summary>
       <Mandates :vote="vote" />

@@ -128,10 +128,11 @@ export function useEntering(vote: VoteView, slips: Reading<Slips>, envelopes?: r
   async function deliver(line: Line): Promise<void> {
     const { key, resolves } = line
     try {
-      await api.post(url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', vote), {
-        key,
-        body: await bodyOf(line),
-      })
+      await api.post(
+        url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', vote),
+        await bodyOf(line),
+        { key },
+      )
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error

@@ -7,6 +7,7 @@ import type { PlaceView } from '../../../api/types'
 import { readOwnPlaces } from '../../../decisions/courtyard/buildings'
 import { account } from '../../../session/session'
 import PickField from '../../../steps/PickField.vue'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import { t } from './words'
 
@@ -66,7 +67,7 @@ watchEffect(() =>
           <label v-for="each in doorways.get(building.code)" :key="each.code" class="tick"><input v-model="ticked" type="checkbox" :value="each.code">{{ nameOf(each) }}</label>
         </fieldset>
       </template>
-      <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
+      <ErrorMessage :error="loading.error" />
     </template>
   </fieldset>
 </template>

@@ -2,14 +2,15 @@
 import { computed, defineAsyncComponent, ref, useId, watch } from 'vue'
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
-import { take } from '../../../api/command'
+import { api } from '../../../api/client'
 import { RaiseTopicLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { TopicView, VoteReceipt } from '../../../api/types'
-import { draft } from '../../../forms/draft'
+import { draft } from '../../../forms/legacyDraft'
 import { inThisTab } from '../../../forms/tab'
 import { account } from '../../../session/session'
 import ActionForm from '../../../steps/ActionForm.vue'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import Concerned from './Concerned.vue'
 import { ELECTION, obstacle, PROCEDURES, proposal, withBackground, type Matter, type Procedure } from './matter'
@@ -77,8 +78,8 @@ let raised = ''
 async function goOn() {
   if (!places.value.length) throw new Error(t.needsPlaces)
   if (!beginsAsTopic.value) return void (isBegun.value = true)
-  raised ||= (await take('/topics', { ...fields.value, text: fields.value.text || fields.value.title })).topic_id
-  await take(url('/topics/{topic_id}/admission', { topic_id: raised }), { reason: t.raisedByUs })
+  raised ||= (await api.post('/topics', { ...fields.value, text: fields.value.text || fields.value.title })).topic_id
+  await api.post(url('/topics/{topic_id}/admission', { topic_id: raised }), { reason: t.raisedByUs })
   done(raised)
   raised = ''
 }
@@ -109,7 +110,7 @@ async function goOn() {
           <span>{{ t.procedures[each] }} <strong v-if="each === proposed">{{ t.proposed }}</strong><small v-if="isBarred || each === procedure" class="soft">{{ sentence }}</small></span>
         </label>
       </fieldset>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button class="button main" :disabled="sending.busy">{{ beginsAsTopic ? t.publish : t.next }}</button>
     </form>
     <template v-if="isBegun">

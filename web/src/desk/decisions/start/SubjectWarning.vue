@@ -22,7 +22,7 @@ watch(
   ([text, subject], _, onCleanup) => {
     let isCurrent = true
     const timer = setTimeout(async () => {
-      const answer = await api.post('/topics/subjects/search', { body: { text, subject } }).catch(() => null)
+      const answer = await api.post('/topics/subjects/search', { text, subject }).catch(() => null)
       if (isCurrent && answer) found.value = answer.items
     }, PAUSE_MS)
     onCleanup(() => {

@@ -9,6 +9,7 @@ import { supportNeeded, turnoutNeeded } from '../../../decisions/result/wording'
 import { account } from '../../../session/session'
 import { toLocalMinute } from '../../../time/calendar'
 import { now } from '../../../time/clock'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { withBackground } from '../start/matter'
 import SubjectWarning from '../start/SubjectWarning.vue'
 import { announcer } from './announcing'
@@ -128,7 +129,7 @@ const submit = () =>
       <p v-if="rule">{{ turnoutNeeded(rule, chosen.kind, size) }} {{ supportNeeded(rule, chosen.kind) }}</p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>
-    <p v-if="obstacle || sending.error" class="fault" role="alert">{{ obstacle || sending.error }}</p>
+    <ErrorMessage :error="obstacle || sending.error" />
     <button class="button main" :disabled="sending.busy || !!obstacle">{{ sending.busy ? t.announcing : t.announce }}</button>
   </form>
 </template>

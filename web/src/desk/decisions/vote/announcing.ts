@@ -1,7 +1,6 @@
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { uuid } from '../../../lib/uuid'
 import { toLocalMinute } from '../../../time/calendar'
 import { t } from './words'
 
@@ -37,7 +36,7 @@ async function awaitRoll(voteId: string): Promise<void> {
 export async function backToDraft(vote_id: string): Promise<boolean> {
   let { state } = await look(vote_id)
   while (BEFORE_NOTICE.includes(state))
-    ({ state } = await api.post(url('/votes/{vote_id}/taking-back', { vote_id }), { key: uuid(), body: {} }))
+    ({ state } = await api.post(url('/votes/{vote_id}/taking-back', { vote_id }), {}))
   return state === 'draft'
 }
 
@@ -46,21 +45,17 @@ export function announcer(): (plan: Plan) => Promise<string> {
   let vote_id = ''
   return async ({ draft, rule, study, opens, closes }) => {
     const body = { ...draft, automatic: true }
-    if (!vote_id) ({ vote_id } = await api.post('/votes', { key: uuid(), body }))
-    else if (await backToDraft(vote_id))
-      await api.post(url('/votes/{vote_id}/draft', { vote_id }), { key: uuid(), body })
+    if (!vote_id) ({ vote_id } = await api.post('/votes', body))
+    else if (await backToDraft(vote_id)) await api.post(url('/votes/{vote_id}/draft', { vote_id }), body)
     else return vote_id
-    if (draft.important) await api.post(url('/votes/{vote_id}/study', { vote_id }), { key: uuid(), body: study })
-    await api.post(url('/votes/{vote_id}/rule', { vote_id }), { key: uuid(), body: { rule } })
-    await api.post(url('/votes/{vote_id}/roll', { vote_id }), {
-      key: uuid(),
-      body: { as_of: toLocalMinute().slice(0, DATE) },
-    })
+    if (draft.important) await api.post(url('/votes/{vote_id}/study', { vote_id }), study)
+    await api.post(url('/votes/{vote_id}/rule', { vote_id }), { rule })
+    await api.post(url('/votes/{vote_id}/roll', { vote_id }), { as_of: toLocalMinute().slice(0, DATE) })
     await awaitRoll(vote_id)
-    await api.post(url('/votes/{vote_id}/roll/freeze', { vote_id }), { key: uuid(), body: {} })
+    await api.post(url('/votes/{vote_id}/roll/freeze', { vote_id }), {})
     await api.post(url('/votes/{vote_id}/notice', { vote_id }), {
-      key: uuid(),
-      body: { opens_at: `${opens}:00+08:00`, closes_at: `${closes}:00+08:00` },
+      opens_at: `${opens}:00+08:00`,
+      closes_at: `${closes}:00+08:00`,
     })
     return vote_id
   }
