@@ -28,10 +28,16 @@ describe('a request', () => {
   test('carries its method, key, account and body', async () => {
     const server = fakeServer(() => json({ note_id: 'n1' }, 201))
     callAs('anna')
-    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), { text: 'hello' }, { key: 'k1' })
+    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), { text: 'hello' })
     expect(receipt).toEqual({ note_id: 'n1' })
     expect(server.received).toEqual([
-      { method: 'POST', path: '/cases/c1/notes', key: 'k1', account: 'anna', body: { text: 'hello' } },
+      {
+        method: 'POST',
+        path: '/cases/c1/notes',
+        key: expect.stringMatching(/^[0-9a-f-]{36}$/),
+        account: 'anna',
+        body: { text: 'hello' },
+      },
     ])
   })
 
@@ -76,7 +82,7 @@ describe('a request', () => {
   })
 })
 
-describe('attempt', () => {
+describe('useAction', () => {
   const deferred = () => {
     let finish = (): void => {}
     return { promise: new Promise<void>(resolve => (finish = resolve)), finish }
@@ -86,7 +92,7 @@ describe('attempt', () => {
     fakeServer(() => refusal(422, 'too_short', 'Line 3 is empty.'))
     const sending = useAction()
     await sending.run(() => api.get('/me'))
-    expect(sending).toMatchObject({ busy: false, fault: 'Title of too_short. Line 3 is empty.' })
+    expect(sending).toMatchObject({ busy: false, error: 'Title of too_short. Line 3 is empty.' })
     await sending.run(() => {})
     expect(sending.error).toBe('')
   })

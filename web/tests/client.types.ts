@@ -8,7 +8,6 @@ import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
 import { enqueue } from '../src/outbox/outbox'
 
-const key = 'key'
 const notes = url('/cases/{case_id}/notes', { case_id: 'id' })
 
 export async function paths(computed: string) {
@@ -43,19 +42,15 @@ export async function queries() {
 }
 
 export async function bodies() {
-  await api.post(notes, { text: 'a note' }, { key })
-  // @ts-expect-error `text` is missing.
-  await api.post(notes, {}, { key })
-  // @ts-expect-error There is no such field.
-  await api.post(notes, { text: 'a note', colour: 'red' }, { key })
-  // @ts-expect-error The body is missing.
-  await api.post(notes, undefined, { key })
-  // @ts-expect-error The idempotency key is missing.
-  await api.post(notes, { text: 'a note' })
-
   await api.post(notes, { text: 'a note' })
   // @ts-expect-error `text` is missing.
   await api.post(notes, {})
+  // @ts-expect-error There is no such field.
+  await api.post(notes, { text: 'a note', colour: 'red' })
+  // @ts-expect-error The body is missing.
+  await api.post(notes)
+  // @ts-expect-error The client makes the idempotency key.
+  await api.post(notes, { text: 'a note' }, { key: 'key' })
 
   await enqueue({ kind: 'report', path: '/cases', title: '', body: { channel: 'app' } })
   // @ts-expect-error `channel` is missing.

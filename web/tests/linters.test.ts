@@ -17,6 +17,12 @@ test.each([
   ['/(?<=a)b/.test("ab")', ['es-x/no-regexp-lookbehind-assertions']],
   ['structuredClone({})', ['compat/compat']],
   ["import { call } from '../api/call'", ['no-restricted-imports']],
+  ["import { uuid } from '../lib/uuid'", ['no-restricted-imports']],
+  ["import { postWithKey } from '../api/client'", ['no-restricted-imports']],
+  ['crypto.randomUUID()', ['no-restricted-syntax']],
+  ["fetch('/', { headers: { 'Idempotency-Key': '1' } })", ['no-restricted-syntax']],
+  ['window.print()', ['no-restricted-syntax']],
+  ['Math.abs(86_400_000)', ['no-restricted-syntax']],
 ])('ESLint answers %s with %j', { timeout }, async (script, rules) => {
   const [result] = await eslint.lintText(component(script), { filePath: FILE })
   const broken = result!.messages.map(({ ruleId }) => ruleId)
@@ -30,4 +36,9 @@ test.each([
   ['p { height: 100dvh; }', true],
 ])('Stylelint refuses %s: %s', { timeout }, async (style, isRefused) => {
   expect((await stylelint.lint({ code: component('', style), codeFilename: FILE })).errored).toBe(isRefused)
+})
+
+test('ESLint refuses a raw form', { timeout }, async () => {
+  const [result] = await eslint.lintText('<template><form /></template>\n', { filePath: FILE })
+  expect(result!.messages.map(({ ruleId }) => ruleId)).toEqual(['vue/no-restricted-html-elements'])
 })

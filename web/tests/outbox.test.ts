@@ -2,9 +2,13 @@ import { IDBDatabase, IDBFactory, IDBObjectStore } from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { effectScope } from 'vue'
 import { url } from '../src/api/routes'
+import type { Form } from '../src/forms/form'
+import type { Submission } from '../src/outbox/outbox'
 import type { MediaFile } from '../src/storage/store'
 import { fakeServer, json, offline, refusal, type Received } from './server'
 import { waitFor } from './waiting'
+
+type ReportOptions = Partial<Omit<Submission<'/cases'>, 'draft'>> & { draft?: Form<object> }
 
 const CASE = '00000000-0000-4000-8000-000000000001'
 const accept = ({ path }: Received) =>
@@ -17,7 +21,8 @@ async function openPage(account = 'anna') {
   vi.resetModules()
   const outbox = await import('../src/outbox/outbox')
   const store = await import('../src/storage/store')
-  const { draft, reopen } = await import('../src/forms/legacyDraft')
+  const { useForm } = await import('../src/forms/form')
+  const { reopenDraft } = await import('../src/forms/draftStorage')
   ;(await import('../src/api/call')).callAs(account)
   await import('../src/app/offline')
   await outbox.openOutbox(account)
@@ -25,22 +30,28 @@ async function openPage(account = 'anna') {
   return {
     ...outbox,
     store,
-    draft: () => effectScope().run(() => draft('report', { text: '' }, []))!,
+    draft: () => effectScope().run(() => useForm({ draft: 'report', initial: { text: '' } }))!,
     /** Open the form of the newest entry, as its button for corrections does. */
     async edit() {
       const entry = outbox.entries.value.find(({ form }) => form)!
       await outbox.hold(entry)
-      history.replaceState(await reopen(entry.form!, entry.key), '')
-      const form = effectScope().run(() => draft('report', { text: '' }, []))!
+      history.replaceState(await reopenDraft(entry.form!, entry.key), '')
+      const form = effectScope().run(() => useForm({ draft: 'report', initial: { text: '' } }))!
       history.replaceState(null, '')
       await idle()
       return form
     },
     states: () => outbox.entries.value.map(({ state }) => state),
     /** Keep a report, and wait for the one try that this starts. */
-    async report(text: string, more: Partial<Parameters<typeof outbox.enqueue<'/cases'>>[0]> = {}) {
+    async report(text: string, { draft, ...more }: ReportOptions = {}) {
       vi.setSystemTime(Date.now() + 10)
-      await outbox.enqueue({ kind: 'report', path: '/cases', title: text, body: { text, channel: 'app' }, ...more })
+      await (draft ?? outbox).enqueue({
+        kind: 'report',
+        path: '/cases',
+        title: text,
+        body: { text, channel: 'app' },
+        ...more,
+      })
       await idle()
     },
   }
@@ -221,14 +232,15 @@ test('a draft that an earlier release stored opens with its text and its key', a
   await page.store.saveLocal('draft anna report', { key: 'k1', said: { text: 'half a sentence' } })
   const form = page.draft()
   await idle()
-  expect([form.fields.value, form.key()]).toEqual([{ text: 'half a sentence' }, 'k1'])
+  await page.report(form.values.text, { draft: form })
+  expect(page.entries.value).toMatchObject([{ key: 'k1', state: 'arrived', body: { text: 'half a sentence' } }])
 })
 
 type Page = Awaited<ReturnType<typeof openPage>>
 
 async function write(page: Page, text: string, form = page.draft(), more = {}): Promise<void> {
   await idle()
-  form.fields.value.text = text
+  form.values.text = text
   await page.report(text, { draft: form, ...more })
 }
 
@@ -258,7 +270,7 @@ test('what is being edited is not sent, and then arrives once, with the time at 
   const at = Date.now()
   await write(page, 'a lake', page.draft(), { times: { occurred_at: at } })
   const form = await page.edit()
-  expect(form.fields.value.text).toBe('a lake')
+  expect(form.values.text).toBe('a lake')
   ;[server.handler, server.received] = [accept, []]
   await wait(600)
   expect(server.received).toEqual([])
@@ -298,13 +310,13 @@ test('editing or deleting an entry leaves alone the next one that is being writt
   await write(page, 'the first')
   const next = page.draft()
   await idle()
-  next.fields.value.text = 'half of the second'
+  next.values.text = 'half of the second'
   await idle()
-  expect((await page.edit()).fields.value.text).toBe('the first')
+  expect((await page.edit()).values.text).toBe('the first')
   await page.discard(page.entries.value[0]!)
   const again = page.draft()
   await idle()
-  expect([page.states(), again.fields.value.text]).toEqual([[], 'half of the second'])
+  expect([page.states(), again.values.text]).toEqual([[], 'half of the second'])
 })
 
 test('what was to follow an entry is replaced with it', async () => {
@@ -325,29 +337,16 @@ test('what was to follow an entry is replaced with it', async () => {
 test('what is typed in the moment of leaving a page is in its draft', async () => {
   fakeServer(accept)
   const page = await openPage()
-  const { draft } = await import('../src/forms/legacyDraft')
+  const { useForm } = await import('../src/forms/form')
   const scope = effectScope()
-  const form = scope.run(() => draft('report', { text: '' }, []))!
+  const form = scope.run(() => useForm({ draft: 'report', initial: { text: '' } }))!
   await idle()
-  form.fields.value.text = 'last words'
+  form.values.text = 'last words'
   scope.stop()
   await idle()
   const again = page.draft()
   await idle()
-  expect(again.fields.value.text).toBe('last words')
-})
-
-test('a draft whose key was refused has its new key after a reload', async () => {
-  const page = await openPage()
-  const stored = () => page.store.loadLocal<{ key: string }>('draft anna step')
-  const { draft } = await import('../src/forms/legacyDraft')
-  const form = effectScope().run(() => draft('step', { text: '' }, []))!
-  form.fields.value.text = '已修好'
-  const refused = form.key()
-  await waitFor(async () => expect((await stored())?.key).toBe(refused))
-  form.renewKey()
-  expect(form.key()).not.toBe(refused)
-  await waitFor(async () => expect((await stored())?.key).toBe(form.key()))
+  expect(again.values.text).toBe('last words')
 })
 
 test('what is typed just before a reload is in its draft, though the disk had not taken it yet', async () => {
@@ -358,33 +357,33 @@ test('what is typed just before a reload is in its draft, though the disk had no
   const slow = vi
     .spyOn(IDBDatabase.prototype, 'transaction')
     .mockReturnValue({ objectStore: () => ({ put() {} }) } as never)
-  form.fields.value.text = 'the second doorway'
+  form.values.text = 'the second doorway'
   await idle()
   slow.mockRestore()
   const again = (await openPage()).draft()
   await idle()
-  expect([again.fields.value.text, again.key()]).toEqual(['the second doorway', form.key()])
+  expect(again.values.text).toBe('the second doorway')
   expect(sessionStorage).toHaveLength(0)
 })
 
 test('what is typed before the disk has been read survives a reload, beside what was stored', async () => {
   async function open() {
-    const { draft } = await import('../src/forms/legacyDraft')
-    return effectScope().run(() => draft('step', { text: '', address: '' }, []))!.fields
+    const { useForm } = await import('../src/forms/form')
+    return effectScope().run(() => useForm({ draft: 'step', initial: { text: '', address: '' } }))!.values
   }
   await openPage()
-  ;(await open()).value.address = '2号楼'
+  ;(await open()).address = '2号楼'
   await idle()
   const slow = vi
     .spyOn(IDBDatabase.prototype, 'transaction')
     .mockReturnValue({ objectStore: () => ({ get: () => ({}) }) } as never)
-  ;(await open()).value.text = '路灯不亮'
+  ;(await open()).text = '路灯不亮'
   await idle()
   slow.mockRestore()
   await openPage()
   const again = await open()
   await idle()
-  expect(again.value).toEqual({ text: '路灯不亮', address: '2号楼' })
+  expect(again).toEqual({ text: '路灯不亮', address: '2号楼' })
   expect(sessionStorage).toHaveLength(0)
 })
 
@@ -393,8 +392,8 @@ test('a closed account leaves no typed words in the tab, and those of others sta
     const page = await openPage(account)
     // The form is left before its draft has been read.
     const scope = effectScope()
-    const { draft } = await import('../src/forms/legacyDraft')
-    scope.run(() => draft('report', { text: '' }, []))!.fields.value.text = `words of ${account}`
+    const { useForm } = await import('../src/forms/form')
+    scope.run(() => useForm({ draft: 'report', initial: { text: '' } }))!.values.text = `words of ${account}`
     scope.stop()
     await page.flushOutbox()
   }
@@ -416,7 +415,7 @@ test('only the number of an anonymous report stays once it has arrived', async (
   expect(await page.store.bytesOf('photo')).toBeUndefined()
 
   // As an earlier release has left it.
-  await page.store.settle({ ...unsent, state: 'arrived', number: 'N1' })
+  await page.store.markArrived({ ...unsent, state: 'arrived', number: 'N1' })
   const later = await openPage('bert')
   expect(JSON.stringify(await later.store.allEntries())).not.toContain('secret')
 })

@@ -3,21 +3,21 @@ import { syncClock } from '../time/clock'
 import { words } from '../words/words'
 
 let caller = ''
-/** The session has ended, or another tab has signed somebody else in. What waits is sent once its owner is back. */
+/** True once the session has ended, or another tab has signed in as somebody else. */
 export const signedOut = shallowRef(false)
-/** Why the system has ended the session, if it says so: the person was signed out everywhere, or the account is closed. */
+/** Why the server revoked the session: the person was signed out everywhere, or the account was closed. */
 export const endReason = shallowRef<'signed_out' | 'closed' | null>(null)
 
-/** Speak for an account from now on: the system refuses what a session of somebody else would carry out. */
+/** Send all requests as this account. The server refuses them if the session cookie belongs to another. */
 export function callAs(account: string): void {
   caller = account
   signedOut.value = false
 }
 
-/** Return the account that this page speaks for. */
+/** Return the id of the account that requests are sent as. */
 export const callerId = (): string => caller
 
-/** One thing that is wrong with what was sent, by the field's name. */
+/** Validation errors by field name. */
 export type Faults = Record<string, string>
 
 /** The gateway refused, and said why. `code` is stable; `title` and `detail` are in the reader's language. */
@@ -73,8 +73,8 @@ export async function send(path: string, options: Options = {}): Promise<Respons
   const headers = new Headers({ 'Accept-Language': document.documentElement.lang, ...options.headers })
   if (key) headers.set('Idempotency-Key', key)
   if (options.version) headers.set('If-Match', `"v${options.version}"`)
-  const spokenFor = caller
-  if (spokenFor) headers.set('Qiaotou-Account', spokenFor)
+  const account = caller
+  if (account) headers.set('Qiaotou-Account', account)
   const isRaw = body instanceof FormData || body instanceof Blob
   if (body && !isRaw) headers.set('Content-Type', 'application/json')
 
@@ -89,10 +89,10 @@ export async function send(path: string, options: Options = {}): Promise<Respons
       ...(body && { body: isRaw ? body : JSON.stringify(body) }),
     })
     syncClock(response.headers.get('Qiaotou-Time'))
-    const reason = spokenFor && response.status === 401 ? await reasonOf(response) : null
-    if (spokenFor && spokenFor === caller) {
+    const reason = account && response.status === 401 ? await readEndReason(response) : null
+    if (account && account === caller) {
       endReason.value ??= reason
-      heardOf(response.status, path, sentAt)
+      trackSession(response.status, path, sentAt)
     }
     return response
   } catch (error) {
@@ -102,7 +102,7 @@ export async function send(path: string, options: Options = {}): Promise<Respons
   }
 }
 
-const reasonOf = (response: Response): Promise<typeof endReason.value> =>
+const readEndReason = (response: Response): Promise<typeof endReason.value> =>
   response
     .clone()
     .json()
@@ -111,17 +111,16 @@ const reasonOf = (response: Response): Promise<typeof endReason.value> =>
       () => null,
     )
 
-/** When the system last answered that nobody is signed in. */
-let endedAt = -1
+let lastUnauthorizedAt = -1
 
-function heardOf(status: number, path: string, sentAt: number): void {
+function trackSession(status: number, path: string, sentAt: number): void {
   // A mistyped code does not end the present session.
   if ((status === 401 && !/^\/sessions\/(lookup|residents)/.test(path)) || endReason.value) {
     signedOut.value = true
-    endedAt = performance.now()
+    lastUnauthorizedAt = performance.now()
   }
-  // What is public is answered without a session too, and what was sent before it ended says nothing.
-  else if (status < 300 && sentAt > endedAt && !/^\/(reference|healthz|directory|cards)/.test(path))
+  // A success proves a valid session, unless the path is public or the request predates the last 401.
+  else if (status < 300 && sentAt > lastUnauthorizedAt && !/^\/(reference|healthz|directory|cards)/.test(path))
     signedOut.value = false
 }
 

@@ -10,18 +10,16 @@ export type WithBody<M extends Method, O = RequestOptions> = <T extends Target<M
   ...rest: BodyAnd<O, NoInfer<T>, M>
 ) => Promise<Answer<T, M>>
 
-const post = (path: string, body?: object, options?: Options) => sendCommand(path, body, options)
-
 /** Each of these sends a request and returns the response's body. Throws: Problem, Unreachable. */
 export const api = {
   get: call as WithoutBody<'get'>,
-  post: post as WithBody<'post'>,
+  post: sendCommand as unknown as WithBody<'post'>,
   put: ((path: string, body?: object) => sendCommand(path, body, { method: 'PUT' })) as WithBody<'put', never>,
   delete: ((path: string, options?: Options) => call(path, { ...options, method: 'DELETE' })) as WithoutBody<'delete'>,
 }
 
 /** Send a command from a queue that stores its own idempotency keys. Pages use `api.post` or `useForm`. */
-export const postWithKey = post as WithBody<'post', RequestOptions & { key: string }>
+export const postWithKey = sendCommand as unknown as WithBody<'post', RequestOptions & { key: string }>
 
 /** Send a GET request and return the response, whatever its status and type. Throws: Unreachable. */
 export const getResponse: (target: Target<'get'>) => Promise<Response> = send

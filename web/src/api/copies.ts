@@ -1,39 +1,40 @@
-/** The answers that stay on the device, so that pages open without a network. */
+/** A cache of API responses on the device, so that pages open offline. */
 import { erase, loadLocal, localKeys, saveLocal } from '../storage/store'
+import { HOUR_MS } from '../time/clock'
 import { callerId, signedOut } from './call'
 
 export interface Copy<Value> {
   answer: Value
-  /** When the system gave it, by this device's clock. */
+  /** When it was received, by the device's clock. */
   at: number
 }
 
-/** A phone without a network never hears that its account is closed, or that it was lost. */
-const KEPT_MS = 72 * 3_600_000
+/** Copies expire because an offline phone never learns that its account was closed. */
+const MAX_AGE_MS = 72 * HOUR_MS
 
-const nameOf = (address: string): string => `answer ${callerId()} ${address}`
-/** Setting the clock back does not prolong a copy for long. */
+const storageKey = (address: string): string => `answer ${callerId()} ${address}`
+/** The absolute value stops a clock that is set back from keeping a copy alive. */
 export const ageOf = ({ at }: { at: number }): number => Math.abs(Date.now() - at)
 
-export const isExpired = (copy: { at: number }): boolean => ageOf(copy) > KEPT_MS
+export const isExpired = (copy: { at: number }): boolean => ageOf(copy) > MAX_AGE_MS
 
 /** Return the caller's copy of an address, unless it has expired. */
 export async function loadCopy<Value>(address: string): Promise<Copy<Value> | undefined> {
-  const copy = await loadLocal<Copy<Value>>(nameOf(address))
+  const copy = await loadLocal<Copy<Value>>(storageKey(address))
   if (!copy || !isExpired(copy)) return copy
   await eraseExpiredCopies()
   return undefined
 }
 
 export async function saveCopy(address: string, answer: unknown): Promise<void> {
-  if (!signedOut.value) await saveLocal(nameOf(address), { answer, at: Date.now() })
+  if (!signedOut.value) await saveLocal(storageKey(address), { answer, at: Date.now() })
 }
 
-export const dropCopy = (address: string): Promise<void> => saveLocal(nameOf(address), undefined)
+export const dropCopy = (address: string): Promise<void> => saveLocal(storageKey(address), undefined)
 
-/** Return the addresses that begin so, of which the caller has a copy. */
+/** Return the current account's cached addresses that start with a prefix. */
 export const copiesAt = async (prefix: string): Promise<string[]> =>
-  (await localKeys(nameOf(prefix))).map(name => name.slice(nameOf('').length))
+  (await localKeys(storageKey(prefix))).map(name => name.slice(storageKey('').length))
 
 /** Delete everybody's copies that have expired. */
 export async function eraseExpiredCopies(): Promise<void> {

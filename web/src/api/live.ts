@@ -4,82 +4,83 @@ import { api } from './client'
 import { href, url } from './routes'
 import type { Overview } from './types'
 
-/** Several steps of one case come together; one look is enough for them. */
-const TOGETHER_MS = 400
-/** While changes come without pause, how often to look. */
-const MEANWHILE_MS = 1000
-const AGAIN_AFTER_MS = 30_000
-/** A cockpit is given its numbers; what else stands on the page can wait. */
-const BESIDE_THE_OVERVIEW_MS = 60_000
+/** Events for one case arrive in bursts, and need only one refresh. */
+const DEBOUNCE_MS = 400
+/** The interval between refreshes while events keep arriving. */
+const THROTTLE_MS = 1000
+const RECONNECT_MS = 30_000
+/** The cockpit's figures are pushed, so its other data can refresh rarely. */
+const COCKPIT_REFRESH_MS = 60_000
 
-/** What a community decides many look at: their pages do not all ask in the same moment. */
-const SPREAD_MS = 3000
+/** Many residents watch the same vote. A random delay spreads their requests. */
+const JITTER_MS = 3000
 
 let source: EventSource | null = null
-let timer: ReturnType<typeof setTimeout> | undefined
-let heardAt = 0
-let again: ReturnType<typeof setTimeout> | undefined
-let following = false
-let reconnected = (): void => {}
-let takeOverview: ((overview: Overview) => void) | null = null
+let refreshTimer: ReturnType<typeof setTimeout> | undefined
+let lastEventAt = 0
+let reconnectTimer: ReturnType<typeof setTimeout> | undefined
+let isEnabled = false
+let notifyReconnected = (): void => {}
+let overviewListener: ((overview: Overview) => void) | null = null
 
-function changed(): void {
-  heardAt = Date.now()
-  timer ??= setTimeout(look, takeOverview ? BESIDE_THE_OVERVIEW_MS : TOGETHER_MS)
+function scheduleRefresh(): void {
+  lastEventAt = Date.now()
+  refreshTimer ??= setTimeout(refresh, overviewListener ? COCKPIT_REFRESH_MS : DEBOUNCE_MS)
 }
 
-function look(): void {
-  // What came a moment ago may not be in the answers yet.
-  timer = Date.now() - heardAt < TOGETHER_MS ? setTimeout(look, MEANWHILE_MS) : undefined
+function refresh(): void {
+  // The response may not reflect a very recent event, so refresh once more.
+  refreshTimer = Date.now() - lastEventAt < DEBOUNCE_MS ? setTimeout(refresh, THROTTLE_MS) : undefined
   refreshAll()
 }
 
-/** Something that the community decides has taken a step. A page about something else stays as it is. */
-function decided({ data }: MessageEvent<string>): void {
-  const [, kind, of] = location.pathname.split('/')
-  if (kind === 'desk' || !of || of === JSON.parse(data).decision_id) setTimeout(changed, Math.random() * SPREAD_MS)
+/** Refresh after a vote, hearing or topic changes, unless the page shows a different one. */
+function onDecisionChanged({ data }: MessageEvent<string>): void {
+  const [, kind, openId] = location.pathname.split('/')
+  if (kind === 'desk' || !openId || openId === JSON.parse(data).decision_id)
+    setTimeout(scheduleRefresh, Math.random() * JITTER_MS)
 }
 
-/** Also be given how the district stands, after each change, until the returned function is called. */
-export function watchOverview(take: (overview: Overview) => void): () => void {
-  const connectAgain = (): void => {
-    clearTimeout(timer)
-    timer = undefined
+/** Subscribe to the district's live figures. Return a function that unsubscribes. */
+export function watchOverview(listener: (overview: Overview) => void): () => void {
+  const reconnect = (): void => {
+    clearTimeout(refreshTimer)
+    refreshTimer = undefined
     source?.close()
     source = null
-    if (following) listen()
+    if (isEnabled) listen()
   }
-  takeOverview = take
-  connectAgain()
+  overviewListener = listener
+  reconnect()
   return () => {
-    if (takeOverview !== take) return
-    takeOverview = null
-    connectAgain()
+    if (overviewListener !== listener) return
+    overviewListener = null
+    reconnect()
   }
 }
 
-/** Hear of changes while the page is seen. A browser connects again by itself, unless the system has refused it. */
+/** Open the event stream while the page is visible, and close it while it is hidden. */
 function listen(): void {
-  clearTimeout(again)
+  clearTimeout(reconnectTimer)
   const isVisible = document.visibilityState === 'visible'
   if (isVisible && (!source || source.readyState === EventSource.CLOSED)) {
-    const opened = (source = new EventSource(href(takeOverview ? url('/changes', { overview: true }) : '/changes')))
-    opened.addEventListener('overview', ({ data }) => takeOverview?.(JSON.parse(data)))
-    opened.addEventListener('decision', decided)
-    opened.addEventListener('told', () => setTimeout(changed, Math.random() * MEANWHILE_MS))
-    let before = false
-    opened.onmessage = changed
-    // What happened between two connections was told to nobody.
-    opened.onopen = () => {
-      if (!before) return void (before = true)
-      changed()
-      reconnected()
+    const stream = (source = new EventSource(href(overviewListener ? url('/changes', { overview: true }) : '/changes')))
+    stream.addEventListener('overview', ({ data }) => overviewListener?.(JSON.parse(data)))
+    stream.addEventListener('decision', onDecisionChanged)
+    stream.addEventListener('told', () => setTimeout(scheduleRefresh, Math.random() * THROTTLE_MS))
+    let hasConnected = false
+    stream.onmessage = scheduleRefresh
+    // Events are lost between connections.
+    stream.onopen = () => {
+      if (!hasConnected) return void (hasConnected = true)
+      scheduleRefresh()
+      notifyReconnected()
     }
-    opened.onerror = () => {
-      if (opened.readyState !== EventSource.CLOSED || opened !== source) return
-      // The browser does not say why. If the session has ended, this answer does.
+    stream.onerror = () => {
+      if (stream.readyState !== EventSource.CLOSED || stream !== source) return
+      // EventSource hides the status code. This request detects an ended session.
       if (!signedOut.value) void api.get('/me').catch(() => {})
-      again = setTimeout(listen, AGAIN_AFTER_MS)
+      reconnectTimer = setTimeout(listen, RECONNECT_MS)
     }
   } else if (!isVisible) {
     source?.close()
@@ -88,16 +89,16 @@ function listen(): void {
 }
 
 document.addEventListener('visibilitychange', () => {
-  if (!following) return
+  if (!isEnabled) return
   listen()
   if (!source) return
-  changed()
-  reconnected()
+  scheduleRefresh()
+  notifyReconnected()
 })
 
-/** Keep what is shown up to date from now on, also after somebody has signed in again. A stream ends when its account changes. */
+/** Start live updates. The server drops the stream when the account changes, which triggers `onReconnection`. */
 export function follow(onReconnection: () => void): void {
-  reconnected = onReconnection
-  following = true
+  notifyReconnected = onReconnection
+  isEnabled = true
   listen()
 }

@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 
-/** The device knows that it has no network. A system on the same machine is reached even so: warn, but let people try. */
+/** The browser reports no network. A local server is still reachable, so warn but do not block. */
 export const isOffline = shallowRef(!navigator.onLine)
 
 for (const change of ['online', 'offline']) addEventListener(change, () => (isOffline.value = !navigator.onLine))

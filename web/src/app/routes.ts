@@ -1,7 +1,7 @@
 import { computed, type Component } from 'vue'
 import { hasDesk, lazyPage, pathSegments, wide, type Page } from '../router/router'
 
-/** The addresses of the phone; `:id` stands for one thing's id. A page's code is fetched when it is first opened. */
+/** The phone's routes. Pages load lazily. */
 const PHONE: Record<string, Page> = {
   '/': () => import('../pages/Home.vue'),
   '/report': () => import('../phone/Report.vue'),
@@ -29,7 +29,7 @@ const PHONE: Record<string, Page> = {
   '/notifications/:id': () => import('../phone/notifications/Notifications.vue'),
   '/data': () => import('../phone/data/OwnData.vue'),
 }
-/** One page that knows the addresses of all desks, so that no phone loads their names. */
+/** The desks have their own routing, so that phones do not load it. */
 const desk: Page = () => import('../pages/Desk.vue')
 const nearby: Page = () => import('../phone/nearby/Page.vue')
 const PAGES: Record<string, Page> = {
@@ -59,10 +59,10 @@ const PAGES: Record<string, Page> = {
   '/recount': () => import('../decisions/recount/Recount.vue'),
   '/recount/:id': () => import('../decisions/recount/Recount.vue'),
 }
-/** What staff with a desk see at the phone's addresses if the window is wide enough. */
+/** Routes that differ for desk staff on a wide screen. */
 const WIDE: Record<string, Page> = { '/': desk }
-/** What somebody opens who cannot sign in yet, or does not have to. */
-const FOR_ANYBODY = [
+/** Pages that need no sign-in. */
+const PUBLIC_PATHS = [
   'invitation',
   'second-factor',
   'signed-in',
@@ -76,18 +76,18 @@ const FOR_ANYBODY = [
 
 const components = new Map<Page, Component>()
 
-/** The component of the address; an unknown address is the first page. */
+/** The current route's component. Unknown paths show the home page. */
 export const page = computed(() => {
-  const known = pathSegments.value.length > 2 ? `/${pathSegments.value[1]}/:id` : `/${pathSegments.value[1] ?? ''}`
-  const name = PAGES[known] ? known : '/'
+  const pattern = pathSegments.value.length > 2 ? `/${pathSegments.value[1]}/:id` : `/${pathSegments.value[1] ?? ''}`
+  const name = PAGES[pattern] ? pattern : '/'
   const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
   if (!components.has(load)) components.set(load, lazyPage(load))
   return components.get(load)!
 })
 
-export const isForAnybody = computed(() => FOR_ANYBODY.includes(pathSegments.value[1] ?? ''))
+export const isForAnybody = computed(() => PUBLIC_PATHS.includes(pathSegments.value[1] ?? ''))
 
-/** Fetch the code of the phone's pages soon, where no service worker keeps it for the time without a network. */
+/** Preload the phone's pages for offline use where there is no service worker. */
 export function preloadPhonePages(): void {
   setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
 }

@@ -20,11 +20,11 @@ const DISPLAYS = ['/cockpit/wall', '/desk/floor']
 const people = shallowRef<DemoLogin[] | null>(null)
 const switching = useAction()
 const toggleRoles = () => switching.run(async () => (people.value = people.value ? null : await offeredLogins()))
-/** Of these there are many. If the visitor's own report waits for one of them, that one is meant. */
-const OF_UNITS = ['grid_worker', 'department', 'clerk']
+/** These roles have many accounts. Prefer the one that the visitor's report is waiting for. */
+const PER_UNIT_ROLES = ['grid_worker', 'department', 'clerk']
 const choose = ({ login, role }: DemoLogin) =>
   switching.run(async () => {
-    const stage = OF_UNITS.includes(role) ? await stageOfLastReport() : null
+    const stage = PER_UNIT_ROLES.includes(role) ? await stageOfLastReport() : null
     await (stage?.role === role ? switchTo(loginOf(stage), stage.address) : switchTo(login))
   })
 const open = (stage: Stage) =>
@@ -45,8 +45,8 @@ function start() {
   <aside v-if="!DISPLAYS.includes(path)" class="unprinted" :aria-label="t.demo">
     <div class="controls">
       <p><strong>{{ t.demo }}</strong><span class="soft">{{ t.invented }}</span></p>
-      <button v-if="!tour && !isAtSignIn" type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
-      <button v-else-if="tour?.isPaused" type="button" class="button main" @click="resume">{{ t.resume }}</button>
+      <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <button v-else-if="tour?.isPaused" type="button" class="button" @click="resume">{{ t.resume }}</button>
       <button v-else-if="tour" type="button" class="button plain" @click="leave">{{ t.leave }}</button>
       <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>
     </div>

@@ -16,9 +16,9 @@ interface Tour {
   token?: string
 }
 
-const stored = (): Tour | null => JSON.parse(localStorage.tour ?? 'null')
+const loadTour = (): Tour | null => JSON.parse(localStorage.tour ?? 'null')
 
-export const tour = shallowRef(stored())
+export const tour = shallowRef(loadTour())
 export const stage = shallowRef<Stage | null>(null)
 
 function save(next: Tour | null): void {
@@ -39,7 +39,7 @@ async function dispatcherToken(device: string): Promise<string> {
   return (await request<SessionOpened>('/sessions', { method: 'POST', body })).token
 }
 
-/** By the name of its device, demo/auto_replies.py knows to leave the case's order to the visitor. */
+/** The session's device name tells demo/auto_replies.py to leave this case to the visitor. */
 async function openSession(number: string): Promise<void> {
   const token = await dispatcherToken(`tour ${number}`)
   if (tour.value?.report?.number === number) save({ ...tour.value, token })
@@ -66,9 +66,11 @@ export function leave(): void {
 export const resume = (): void => save(tour.value && { ...tour.value, isPaused: false })
 
 async function readStage(caseId: string, token: string | undefined): Promise<Stage | null> {
-  const of = { case_id: caseId }
-  const view = await request<CaseView>(url('/cases/{case_id}', of), {}, token)
-  const orders = view.lead ? await request<{ items: OrderView[] }>(url('/cases/{case_id}/orders', of), {}, token) : null
+  const ids = { case_id: caseId }
+  const view = await request<CaseView>(url('/cases/{case_id}', ids), {}, token)
+  const orders = view.lead
+    ? await request<{ items: OrderView[] }>(url('/cases/{case_id}/orders', ids), {}, token)
+    : null
   return stageOf(view, orders?.items ?? [])
 }
 
@@ -82,7 +84,7 @@ export async function stageOfLastReport(): Promise<Stage | null> {
   return found
 }
 
-/** Find out where the case stands. Throws if the system does not say. */
+/** Reload the tour's stage from its case. Throws if the request fails. */
 export async function refreshStage(): Promise<void> {
   const report = tour.value?.report
   if (!report) return void (stage.value = FIRST_STAGE)
@@ -118,4 +120,4 @@ watch(
   },
   { immediate: true },
 )
-addEventListener('storage', ({ key }) => key === 'tour' && (tour.value = stored()))
+addEventListener('storage', ({ key }) => key === 'tour' && (tour.value = loadTour()))

@@ -1,5 +1,6 @@
 import { api } from '../api/client'
 import type { DemoLogin } from '../api/types'
+import { sleep } from '../lib/async'
 import { flushOutbox } from '../outbox/outbox'
 import { deviceName } from '../session/device'
 import { leaveAccount, hasRole } from '../session/session'
@@ -19,7 +20,7 @@ async function sendPending(): Promise<void> {
   const decisions = await import('../case/centre/triageDecisions')
   for (let pauses = 0; decisions.waiting.size && pauses < MOST_PAUSES; pauses++) {
     decisions.send(true)
-    await new Promise(done => setTimeout(done, PAUSE_MS))
+    await sleep(PAUSE_MS)
   }
 }
 

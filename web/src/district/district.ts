@@ -3,20 +3,20 @@ import { api } from '../api/client'
 import { href } from '../api/routes'
 import type { DistrictView } from '../api/types'
 
-/** Who the district is, as last read; null before that. */
+/** The district's name, emblem and phone numbers; null until loaded. */
 export const district = shallowRef<DistrictView | null>(null)
 
-let reading: Promise<DistrictView> | undefined
+let pendingRequest: Promise<DistrictView> | undefined
 
-/** Read the district; those who ask meanwhile share the request. */
+/** Load the district's profile. Concurrent callers share one request. */
 export function readDistrict(): Promise<DistrictView> {
-  reading ??= api
+  pendingRequest ??= api
     .get('/district')
     .then(found => (district.value = found))
-    .finally(() => (reading = undefined))
-  return reading
+    .finally(() => (pendingRequest = undefined))
+  return pendingRequest
 }
 
 /** Return the address of the district's emblem, which changes with it; empty if there is none. */
-export const emblemOf = (of: DistrictView | null): string =>
-  of?.emblem ? `${href('/district/emblem')}?v=${of.emblem}` : ''
+export const emblemOf = (profile: DistrictView | null): string =>
+  profile?.emblem ? `${href('/district/emblem')}?v=${profile.emblem}` : ''

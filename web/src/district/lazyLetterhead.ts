@@ -1,4 +1,4 @@
 import { defineAsyncComponent } from 'vue'
 
-/** The letterhead, which no page waits for. */
+/** The letterhead, loaded lazily. */
 export const Letterhead = defineAsyncComponent(() => import('./Letterhead.vue'))

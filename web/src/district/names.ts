@@ -6,31 +6,31 @@ import { categories, isOffered, places } from '../session/session'
 import { nameOf } from '../words/words'
 import { t } from './words'
 
-/** The figures' group of the cases that have no category. */
+/** The code under which statistics group cases without a category. */
 export const UNCLASSIFIED = '-'
 
 export const communities = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
 
-let isRead = false
+let isLoaded = false
 
-/** Learn what communities and departments are called: once, or `anew`. */
-export async function readNames(anew = false): Promise<void> {
-  if (isRead && !anew) return
-  isRead = true
+/** Load the communities and departments, once unless forced. */
+export async function readNames(force = false): Promise<void> {
+  if (isLoaded && !force) return
+  isLoaded = true
   try {
-    const [found, bodies] = await Promise.all([
+    const [communityList, departmentList] = await Promise.all([
       api.get(url('/reference/places', { tier: 'community', ended: true })),
       api.get('/reference/departments'),
     ])
-    communities.value = found.items
-    departments.value = bodies.items
+    communities.value = communityList.items
+    departments.value = departmentList.items
   } catch {
-    isRead = false
+    isLoaded = false
   }
 }
 
-const named = computed(
+const itemsByCode = computed(
   () =>
     new Map(
       [...categories.value, ...places.value, ...communities.value, ...departments.value].map(each => [each.code, each]),
@@ -39,7 +39,7 @@ const named = computed(
 
 /** Return the name of a category, a place or a department; its code while nothing else is known. */
 export const nameOfCode = (code: string | null | undefined): string =>
-  code === UNCLASSIFIED ? t.noCategory : code ? nameOf(named.value.get(code)) || code : ''
+  code === UNCLASSIFIED ? t.noCategory : code ? nameOf(itemsByCode.value.get(code)) || code : ''
 
 /** The street offices that communities belong to, by name. */
 export const streets = computed(() => [

@@ -2,14 +2,14 @@ import { shallowRef } from 'vue'
 import { categories } from '../session/session'
 import { inChinese, nameOf, words } from '../words/words'
 
-/** Few pages show one, so they are loaded when a text first looks like it. */
-const stored = shallowRef<string[]>()
+/** The server's bilingual sentences. They are rare, so they load on first use. */
+const fixedSentences = shallowRef<string[]>()
 
-/** Return a sentence of the system, or a list's excerpt of one, in the reader's language. Any other text stays as it is. */
-export function inOneLanguage(text: string, sentences = stored.value): string {
+/** If a text is one of the server's bilingual sentences, or its start, return the reader's half. */
+export function inOneLanguage(text: string, sentences = fixedSentences.value): string {
   const end = text.indexOf('。 ') + 1
   if (!end) return text
-  if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (stored.value = SENTENCES))
+  if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (fixedSentences.value = SENTENCES))
   const whole = sentences?.find(each => each.startsWith(text))
   if (!whole) return text
   return inChinese() ? whole.slice(0, end) : whole.slice(end + 1)

@@ -1,12 +1,14 @@
-/** A tab that has crashed never gives its number back. */
-const HELD_MS = 12 * 3_600_000
-let own: number | undefined
+import { HOUR_MS } from '../time/clock'
 
-const isHeld = (tab: number): boolean => Date.now() - Number(localStorage.getItem(`tab ${tab}`)) < HELD_MS
-const hold = (): void => localStorage.setItem(`tab ${own}`, String(Date.now()))
+/** Tab numbers are leased, because a crashed tab never releases its own. */
+const LEASE_MS = 12 * HOUR_MS
+let ownNumber: number | undefined
+
+const isHeld = (tab: number): boolean => Date.now() - Number(localStorage.getItem(`tab ${tab}`)) < LEASE_MS
+const hold = (): void => localStorage.setItem(`tab ${ownNumber}`, String(Date.now()))
 
 /** Return this tab's earlier number, or the next free one: a duplicated tab inherits a number that is in use. */
-function choose(): number {
+function chooseTabNumber(): number {
   let tab = Number(sessionStorage.tab ?? 0)
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   // eslint-disable-next-line compat/compat -- read only where it exists
@@ -18,12 +20,12 @@ function choose(): number {
 
 /** Return a draft's title that no other open tab uses. A later tab takes over the draft of one that was closed. */
 export function inThisTab(title: string): string {
-  if (own === undefined) {
-    own = choose()
-    sessionStorage.tab = String(own)
-    addEventListener('pagehide', () => localStorage.removeItem(`tab ${own}`))
+  if (ownNumber === undefined) {
+    ownNumber = chooseTabNumber()
+    sessionStorage.tab = String(ownNumber)
+    addEventListener('pagehide', () => localStorage.removeItem(`tab ${ownNumber}`))
     addEventListener('pageshow', hold)
   }
   hold()
-  return own ? `${title}tab ${own}` : title
+  return ownNumber ? `${title}tab ${ownNumber}` : title
 }

@@ -1,13 +1,10 @@
 import { defineAsyncComponent, shallowRef, type Component, type ShallowRef } from 'vue'
 
-/**
- * A component that is fetched at once, though the page does not wait for it. Once fetched it is drawn without delay, so
- * that a dialog which opens with it can give it the focus.
- */
+/** Load a component in the background. Once loaded it renders synchronously, so that a dialog can focus it. */
 export function preloadComponent<T extends Component>(load: () => Promise<{ default: T }>): ShallowRef<T> {
   const component = shallowRef(defineAsyncComponent(load)) as ShallowRef<T>
   load().then(
-    found => (component.value = found.default),
+    loaded => (component.value = loaded.default),
     () => {},
   )
   return component

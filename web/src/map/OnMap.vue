@@ -4,7 +4,7 @@ import type { Point } from '../api/types'
 import { words } from '../words/words'
 import { PlaceMap } from './placeMap'
 
-/** Where something is, for those who want to see it. */
+/** A collapsed map of a point or a grid, loaded when it is opened. */
 defineProps<{ point?: Point | null; grid?: string | null }>()
 const isOpen = ref(false)
 </script>

@@ -16,7 +16,7 @@ export interface NamedOutline {
 
 /** Outlines with their names, over the tiles of a map service if there is one. Of names that collide, the earlier shows. */
 const props = defineProps<{ outlines: NamedOutline[]; label: string }>()
-const MOST = 19
+const MAX_ZOOM = 19
 const CHARACTER_PX = 14
 
 const frame = ref<HTMLElement>()
@@ -25,7 +25,7 @@ let tiles: Tiles | undefined
 
 onMounted(async () => {
   tiles = await readTiles().catch(() => undefined)
-  if (frame.value) map = drawn(frame.value, tiles)
+  if (frame.value) map = createMap(frame.value, tiles)
 })
 watch(
   () => props.outlines,
@@ -34,29 +34,29 @@ watch(
     const centre = map.getCenter()
     const zoom = map.getZoom()
     map.remove()
-    map = drawn(frame.value, tiles).setView(centre, zoom, { animate: false })
+    map = createMap(frame.value, tiles).setView(centre, zoom, { animate: false })
   },
 )
 onUnmounted(() => map?.remove())
 
-function drawn(element: HTMLElement, source: Tiles | undefined): L.Map {
+function createMap(element: HTMLElement, source: Tiles | undefined): L.Map {
   const at = (position: Pair) => L.latLng([...(source?.onMap(position) ?? position)].reverse() as Pair)
-  const leaflet = L.map(element, { maxZoom: MOST, zoomSnap: 0.25, zoomControl: false, attributionControl: false })
+  const leaflet = L.map(element, { maxZoom: MAX_ZOOM, zoomSnap: 0.25, zoomControl: false, attributionControl: false })
   L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
   L.control.scale({ imperial: false }).addTo(leaflet)
   if (source?.tiles.credit)
-    L.control.attribution({ prefix: false }).addAttribution(textOf(source.tiles.credit).innerHTML).addTo(leaflet)
+    L.control.attribution({ prefix: false }).addAttribution(textElement(source.tiles.credit).innerHTML).addTo(leaflet)
 
   const areas = L.featureGroup(
     [...props.outlines].reverse().map(({ name, kind, polygons }) =>
       L.polygon(
         polygons.map(rings => rings.map(ring => ring.map(at))),
         { className: kind },
-      ).bindTooltip(textOf(name), { sticky: true }),
+      ).bindTooltip(textElement(name), { sticky: true }),
     ),
   )
   leaflet.fitBounds(areas.getBounds(), { padding: [CHARACTER_PX, CHARACTER_PX] })
-  if (source) addTiles(leaflet, source.tiles, MOST)
+  if (source) addTiles(leaflet, source.tiles, MAX_ZOOM)
   areas.addTo(leaflet)
 
   const spots = props.outlines.map(each => ({ ...each, spot: at(middleOf(each.polygons).at) }))
@@ -69,7 +69,7 @@ function drawn(element: HTMLElement, source: Tiles | undefined): L.Map {
       const box = L.bounds(leaflet.project(spot).subtract(half), leaflet.project(spot).add(half))
       if (taken.some(other => other.intersects(box))) continue
       taken.push(box)
-      const icon = L.divIcon({ html: textOf(name), className: `name ${kind}`, iconSize: [0, 0] })
+      const icon = L.divIcon({ html: textElement(name), className: `name ${kind}`, iconSize: [0, 0] })
       L.marker(spot, { icon, interactive: false, keyboard: false }).addTo(names)
     }
   }
@@ -77,8 +77,8 @@ function drawn(element: HTMLElement, source: Tiles | undefined): L.Map {
   return leaflet.on('zoomend', showNames)
 }
 
-/** Leaflet takes a string for HTML. */
-const textOf = (textContent: string) => Object.assign(document.createElement('span'), { textContent })
+/** Leaflet treats strings as HTML, so text is passed as an element. */
+const textElement = (textContent: string) => Object.assign(document.createElement('span'), { textContent })
 </script>
 
 <template>

@@ -18,9 +18,8 @@ interface Reach {
 }
 
 /**
- * A map that can be moved: of the district's outlines and buildings, over the tiles of its map service if it has one. It
- * shows a point; or it `chooses` one, which is always the middle, so that a finger covers nothing and arrow keys do as well.
- * With `marks` it shows all of them. `known` are the places for a reader who is not signed in.
+ * An interactive map of the district that shows a `point` or `marks`. With `chooses`, the user picks a point by moving
+ * the map under a fixed pin. `known` supplies the places for visitors who are not signed in.
  */
 const props = defineProps<{
   point?: Point | null | undefined
@@ -31,13 +30,13 @@ const props = defineProps<{
   known?: PlaceView[]
 }>()
 const emit = defineEmits<{ moved: [point: Point, grid: string | null]; chosen: [code: string] }>()
-const CLOSE = 17
-/** Names of grids and buildings would lie upon each other on a map of more. */
-const NAMED_FROM = 16
-const MOST = 19
+const STREET_ZOOM = 17
+/** Labels would overlap when zoomed out further. */
+const MIN_LABEL_ZOOM = 16
+const MAX_ZOOM = 19
 const MARK_PX = 40
-/** How many degrees a name covers on a close map: of two that would lie upon each other, one is left out. */
-const NAME = { wide: 0.0014, high: 0.0002 }
+/** The approximate size of a label, used to skip overlapping ones. */
+const LABEL_DEGREES = { wide: 0.0014, high: 0.0002 }
 /** What a map shows of a district that has neither outlines nor positions. */
 const CHINA: L.LatLngTuple[] = [
   [18, 73],
@@ -45,68 +44,68 @@ const CHINA: L.LatLngTuple[] = [
 ]
 
 const frame = ref<HTMLElement>()
-const fault = ref('')
+const error = ref('')
 let map: L.Map | undefined
-let show: ((point: Point) => void) | undefined
-let mark: (() => void) | undefined
-const offered = () => (props.known ?? places.value).filter(isOffered)
+let centreOn: ((point: Point) => void) | undefined
+let redrawMarks: (() => void) | undefined
+const currentPlaces = () => (props.known ?? places.value).filter(isOffered)
 
 onMounted(async () => {
   try {
     const source = await readSource()
-    if (!source.tiles.tiles && !source.outlines.features.length) fault.value = words.noMap
-    else if (frame.value) map = drawn(frame.value, source)
+    if (!source.tiles.tiles && !source.outlines.features.length) error.value = words.noMap
+    else if (frame.value) map = createMap(frame.value, source)
   } catch {
-    fault.value = words.noMapNow
+    error.value = words.noMapNow
   }
 })
 onUnmounted(() => map?.remove())
-// An answer that says the same again moves nothing.
+// Compare by value, so that a refresh does not move the map.
 watch(
   () => props.point && pairOf(props.point).join(),
-  () => props.point && show?.(props.point),
+  () => props.point && centreOn?.(props.point),
 )
 
 watch(
   () => JSON.stringify(props.marks),
-  () => mark?.(),
+  () => redrawMarks?.(),
 )
 
-function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSource): L.Map {
-  const at = (point: Point) => L.latLng(onMap(pairOf(point)).reverse() as [number, number])
-  const leaflet = L.map(element, { maxZoom: MOST, zoomControl: false, attributionControl: !!tiles.credit })
+function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSource): L.Map {
+  const toLatLng = (point: Point) => L.latLng(onMap(pairOf(point)).reverse() as [number, number])
+  const leaflet = L.map(element, { maxZoom: MAX_ZOOM, zoomControl: false, attributionControl: !!tiles.credit })
   L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
-  leaflet.attributionControl?.setPrefix(false).addAttribution(escaped(tiles.credit))
+  leaflet.attributionControl?.setPrefix(false).addAttribution(escapeHtml(tiles.credit))
 
   const outlined = L.geoJSON(outlines as GeoJsonObject, {
-    coordsToLatLng: ([longitude, latitude]) => at(pointOf([longitude!, latitude!])),
+    coordsToLatLng: ([longitude, latitude]) => toLatLng(pointOf([longitude!, latitude!])),
     interactive: false,
     style: feature => ({
       className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}`,
     }),
   })
-  const meant = outlined.getLayers().find(each => String((each as L.Path).options.className).endsWith('meant')) as
-    | L.Polygon
-    | undefined
-  leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < NAMED_FROM))
-  if (props.chooses) leaflet.on('moveend', tell)
-  show = point => void leaflet.setView(at(point), CLOSE)
-  if (props.point) show(props.point)
+  const selectedOutline = outlined
+    .getLayers()
+    .find(each => String((each as L.Path).options.className).endsWith('meant')) as L.Polygon | undefined
+  leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < MIN_LABEL_ZOOM))
+  if (props.chooses) leaflet.on('moveend', emitCentre)
+  centreOn = point => void leaflet.setView(toLatLng(point), STREET_ZOOM)
+  if (props.point) centreOn(props.point)
   else if (props.marks?.length)
-    leaflet.fitBounds(L.latLngBounds(props.marks.map(each => at(each.point))), {
-      maxZoom: CLOSE,
+    leaflet.fitBounds(L.latLngBounds(props.marks.map(each => toLatLng(each.point))), {
+      maxZoom: STREET_ZOOM,
       padding: [MARK_PX, MARK_PX],
     })
-  else leaflet.fitBounds(outlines.features.length ? (meant ?? outlined).getBounds() : boundsOfPlaces())
+  else leaflet.fitBounds(outlines.features.length ? (selectedOutline ?? outlined).getBounds() : boundsOfPlaces())
 
-  addTiles(leaflet, tiles, MOST)
+  addTiles(leaflet, tiles, MAX_ZOOM)
   outlined.addTo(leaflet)
   for (const each of props.reach?.around ?? [])
-    L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
-  const named: L.LatLng[] = []
-  for (const place of offered().sort((one, other) => other.tier.localeCompare(one.tier))) {
+    L.circle(toLatLng(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
+  const labelled: L.LatLng[] = []
+  for (const place of currentPlaces().sort((one, other) => other.tier.localeCompare(one.tier))) {
     if (place.longitude_deg == null || place.latitude_deg == null) continue
-    const spot = at(place as Point)
+    const spot = toLatLng(place as Point)
     if (props.reach?.tooFar.includes(place.code))
       L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
     const isBuilding = place.tier === 'building'
@@ -116,10 +115,13 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
       interactive: false,
     })
     if (
-      !named.some(other => Math.abs(other.lat - spot.lat) < NAME.high && Math.abs(other.lng - spot.lng) < NAME.wide)
+      !labelled.some(
+        other =>
+          Math.abs(other.lat - spot.lat) < LABEL_DEGREES.high && Math.abs(other.lng - spot.lng) < LABEL_DEGREES.wide,
+      )
     ) {
-      named.push(spot)
-      marker.bindTooltip(escaped(nameOf(place)), {
+      labelled.push(spot)
+      marker.bindTooltip(escapeHtml(nameOf(place)), {
         permanent: true,
         direction: isBuilding ? 'right' : 'center',
         className: 'place',
@@ -129,22 +131,22 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   }
 
   if (props.point && !props.chooses)
-    L.marker(at(props.point), {
+    L.marker(toLatLng(props.point), {
       icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }),
       interactive: false,
       keyboard: false,
     }).addTo(leaflet)
   const marked = L.layerGroup().addTo(leaflet)
-  mark = drawMarks
+  redrawMarks = drawMarks
   leaflet.on('zoomend', drawMarks)
   drawMarks()
   return leaflet
 
-  /** Marks that would lie upon each other become one, which comes apart when it is chosen. */
+  /** Overlapping marks are clustered. Clicking a cluster zooms in. */
   function drawMarks() {
     marked.clearLayers()
     const groups: Mark[][] = []
-    const pixel = (each: Mark) => leaflet.project(at(each.point))
+    const pixel = (each: Mark) => leaflet.project(toLatLng(each.point))
     for (const each of props.marks ?? []) {
       const near = groups.find(([first]) => pixel(first!).distanceTo(pixel(each)) < MARK_PX * Math.SQRT2)
       if (near) near.push(each)
@@ -154,10 +156,10 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
       const count = group.reduce((sum, each) => sum + each.count, 0)
       const icon = L.divIcon({ html: `${count}`, className: 'mark', iconSize: [MARK_PX, MARK_PX] })
       const choose = () =>
-        group.length > 1 && leaflet.getZoom() < MOST
-          ? leaflet.setView(at(group[0]!.point), leaflet.getZoom() + 2)
+        group.length > 1 && leaflet.getZoom() < MAX_ZOOM
+          ? leaflet.setView(toLatLng(group[0]!.point), leaflet.getZoom() + 2)
           : emit('chosen', group[0]!.code)
-      L.marker(at(group[0]!.point), { icon, title: group.map(each => each.label).join('\n') })
+      L.marker(toLatLng(group[0]!.point), { icon, title: group.map(each => each.label).join('\n') })
         .on('click', choose)
         .on('keypress', ({ originalEvent }) => /^(Enter| )$/.test(originalEvent.key) && choose())
         .addTo(marked)
@@ -165,11 +167,11 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   }
 
   function boundsOfPlaces() {
-    const spots = offered().filter(each => each.longitude_deg != null)
-    return L.latLngBounds(spots.length ? spots.map(each => at(each as Point)) : CHINA)
+    const spots = currentPlaces().filter(each => each.longitude_deg != null)
+    return L.latLngBounds(spots.length ? spots.map(each => toLatLng(each as Point)) : CHINA)
   }
 
-  function tell() {
+  function emitCentre() {
     const { lng, lat } = leaflet.getCenter()
     const here = stored([lng, lat])
     const within = outlines.features.find(
@@ -179,12 +181,12 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   }
 }
 
-/** Leaflet takes HTML. */
-const escaped = (text: string) => text.replace(/[&<>]/g, each => `&#${each.charCodeAt(0)};`)
+/** Leaflet treats strings as HTML. */
+const escapeHtml = (text: string) => text.replace(/[&<>]/g, each => `&#${each.charCodeAt(0)};`)
 </script>
 
 <template>
-  <p v-if="fault" class="soft" role="status">{{ fault }}</p>
+  <p v-if="error" class="soft" role="status">{{ error }}</p>
   <div v-else class="frame">
     <div ref="frame" class="map far" role="group" :aria-label="chooses ? words.mapHow : words.onMap" />
     <i v-if="chooses" class="pin" aria-hidden="true" />

@@ -1,6 +1,6 @@
 import type { Outline, Outlines } from '../api/types'
 
-/** Longitude and latitude in degrees, or their place on a drawing: from the left, from above. */
+/** Longitude and latitude, or x and y on a drawing. */
 type Pair = [number, number]
 type Polygon = Pair[][]
 
@@ -8,9 +8,9 @@ type Polygon = Pair[][]
 export interface Shape {
   code: string
   path: string
-  /** A point within it, for a number. */
+  /** A point inside the shape, where its count is drawn. */
   at: Pair
-  /** How wide it is there. */
+  /** The shape's width at that point. */
   room: number
   polygons: Polygon[]
 }
@@ -22,7 +22,9 @@ export interface Drawing {
 }
 
 export const WIDTH = 1000
-const TRIED = [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9]
+const CANDIDATE_FRACTIONS = [
+  0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9,
+]
 
 const isCommunity = ({ properties }: Outline) => properties.tier === 'community'
 const edgesOf = (ring: Pair[]) => ring.slice(1).map((to, n) => [ring[n]!, to] as const)
@@ -40,7 +42,7 @@ const crossings = (polygon: Polygon, y: number): number[] =>
 export const isWithin = ([x, y]: Pair, polygons: Polygon[]): boolean =>
   polygons.some(polygon => crossings(polygon, y).filter(each => each < x).length % 2 === 1)
 
-function boxOf(polygons: Polygon[]) {
+function boundingBox(polygons: Polygon[]) {
   const points = polygons.flat(2)
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
   return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
@@ -48,7 +50,7 @@ function boxOf(polygons: Polygon[]) {
 
 /** Return the middle of the widest part at half the height, which is within any shape. */
 export function middleOf(polygons: Polygon[]): { at: Pair; room: number } {
-  const { top, bottom } = boxOf(polygons)
+  const { top, bottom } = boundingBox(polygons)
   const y = (top + bottom) / 2
   const crossed = polygons.flatMap(polygon => crossings(polygon, y))
   const spans = crossed.filter((_, n) => n % 2 === 0).map((from, n) => ({ from, to: crossed[2 * n + 1]! }))
@@ -65,35 +67,41 @@ export interface Label {
   half: Pair
 }
 
-/** Return where a name covers least: of `labels` above all, then of numbers and of its shape's edge. */
+/** Choose a label position that avoids other labels and, where possible, the counts and the shape's edge. */
 export function placeForName({ polygons }: Shape, half: Pair, numbers: Pair[], labels: Label[]): Pair {
-  const { left, right, top, bottom } = boxOf(polygons)
+  const { left, right, top, bottom } = boundingBox(polygons)
   const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
-  const [wide, high] = half
-  const near = numbers.filter(([x, y]) => x > left - wide && x < right + wide && y > top - high && y < bottom + high)
-  const covered = ([x, y]: Pair) =>
-    near.filter(other => Math.abs(other[0] - x) < wide + high && Math.abs(other[1] - y) < 2 * high).length
-  const collides = ([x, y]: Pair) =>
-    labels.some(({ at, half: other }) => Math.abs(at[0] - x) < wide + other[0] && Math.abs(at[1] - y) < high + other[1])
-  const outside = ([x, y]: Pair) =>
-    [-1, 0, 1]
-      .flatMap(across => [-1, 1].map((down): Pair => [x + across * wide, y + down * high]))
-      .filter(corner => !isWithin(corner, polygons)).length
-  const away = ([x, y]: Pair) => Math.hypot(x - middle[0], y - middle[1]) / (right - left + bottom - top)
-  const tried = TRIED.flatMap(down =>
-    TRIED.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]),
+  const [halfWidth, halfHeight] = half
+  const near = numbers.filter(
+    ([x, y]) => x > left - halfWidth && x < right + halfWidth && y > top - halfHeight && y < bottom + halfHeight,
   )
-  const free = tried.filter(point => !collides(point) && isWithin(point, polygons))
-  const costs = (free.length ? free : tried).map(point => ({
+  const coveredNumbers = ([x, y]: Pair) =>
+    near.filter(other => Math.abs(other[0] - x) < halfWidth + halfHeight && Math.abs(other[1] - y) < 2 * halfHeight)
+      .length
+  const collides = ([x, y]: Pair) =>
+    labels.some(
+      ({ at, half: other }) =>
+        Math.abs(at[0] - x) < halfWidth + other[0] && Math.abs(at[1] - y) < halfHeight + other[1],
+    )
+  const cornersOutside = ([x, y]: Pair) =>
+    [-1, 0, 1]
+      .flatMap(across => [-1, 1].map((down): Pair => [x + across * halfWidth, y + down * halfHeight]))
+      .filter(corner => !isWithin(corner, polygons)).length
+  const distanceFromMiddle = ([x, y]: Pair) => Math.hypot(x - middle[0], y - middle[1]) / (right - left + bottom - top)
+  const candidates = CANDIDATE_FRACTIONS.flatMap(down =>
+    CANDIDATE_FRACTIONS.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]),
+  )
+  const free = candidates.filter(point => !collides(point) && isWithin(point, polygons))
+  const costs = (free.length ? free : candidates).map(point => ({
     point,
-    cost: 2 * covered(point) + outside(point) + away(point),
+    cost: 2 * coveredNumbers(point) + cornersOutside(point) + distanceFromMiddle(point),
   }))
   return costs.reduce((one, other) => (other.cost < one.cost ? other : one)).point
 }
 
 /** Draw a district: over so short a way the Earth is flat. */
 export function drawn({ features }: Outlines): Drawing {
-  const { left, right, top, bottom } = boxOf(features.flatMap(({ geometry }) => geometry.coordinates))
+  const { left, right, top, bottom } = boundingBox(features.flatMap(({ geometry }) => geometry.coordinates))
   const across = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
   const scale = WIDTH / ((right - left) * across)
   const height = (bottom - top) * scale

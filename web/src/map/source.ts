@@ -11,12 +11,12 @@ export interface Tiles {
   onMap: Convert
   stored: Convert
 }
-/** What maps show. */
+/** The outlines and tile settings that a map needs. */
 export interface MapSource extends Tiles {
   outlines: Outlines
 }
 
-/** A number at a place, which can be chosen. */
+/** A clickable marker with a count. */
 export interface Mark {
   code: string
   point: Point
@@ -24,9 +24,9 @@ export interface Mark {
   label: string
 }
 
-const same: Convert = position => position
+const identity: Convert = position => position
 
-/** Read what maps show. Throws: Unreachable. */
+/** Throws: Unreachable. */
 export async function readSource(): Promise<MapSource> {
   const [outlines, tiles] = await Promise.all([api.get('/reference/outlines'), readTiles()])
   return { outlines, ...tiles }
@@ -35,7 +35,7 @@ export async function readSource(): Promise<MapSource> {
 /** Read which tiles lie under maps. Throws: Unreachable. */
 export async function readTiles(): Promise<Tiles> {
   const tiles = await api.get('/reference/map')
-  if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { tiles, onMap: same, stored: same }
+  if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { tiles, onMap: identity, stored: identity }
   const { default: gcoord } = await import('gcoord')
   const { WGS84, GCJ02 } = gcoord
   return {

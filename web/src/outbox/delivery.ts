@@ -8,8 +8,8 @@ import { words } from '../words/words'
 import { resume } from './resumable'
 
 const PHOTO_TIMEOUT_S = 300
-/** A larger file is sent in pieces, of which none is sent twice. */
-const LARGEST_AT_ONCE = 4 * 1024 * 1024
+/** Larger files use a resumable upload. */
+const MAX_SINGLE_UPLOAD_BYTES = 4 * 1024 * 1024
 
 interface Receipt {
   case_id?: string
@@ -18,26 +18,24 @@ interface Receipt {
   repeated?: boolean
 }
 
-/**
- * Send one entry, its files first, and note the answer. Throws what no change of the entry would help: no network, a
- * server that is away, a session that has ended.
- */
+/** Upload an entry's files, send it and record the outcome. Throws temporary failures, such as a lost network. */
 export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
   const hasSentFiles = (await store.find(key))?.attachments.some(({ mediaId }) => mediaId)
   try {
     const entry = await prepare(key)
     if (entry?.state !== 'waiting' || !entry.sent) return
-    const version = { path: await pathOf(entry), body: entry.sent! }
-    // A device that knows that it has no network sends nothing.
-    if (navigator.onLine) await store.updateEntry(key, kept => ({ unanswered: including(kept.unanswered, version) }))
-    await store.markArrived(arrived(entry, await send(entry, version)))
+    const version = { path: await resolvePath(entry), body: entry.sent! }
+    // Offline, the request cannot have arrived.
+    if (navigator.onLine)
+      await store.updateEntry(key, kept => ({ unanswered: appendVersion(kept.unanswered, version) }))
+    await store.markArrived(toArrivedEntry(entry, await send(entry, version)))
   } catch (error) {
     if (!isFinal(error)) throw error
     const { code, message: title, detail } = error
-    // The system deletes files that no request has named for a week.
+    // The server deletes uploads that stay unused for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
     if (code === 'place_unclear' && (await guessPlace(key))) return deliver({ key })
-    if (code === 'key_reused' && (await settleEarlierVersion(key))) return
+    if (code === 'key_reused' && (await recoverEarlierVersion(key))) return
     await store.updateEntry(key, () => ({
       state: 'refused',
       sent: null,
@@ -50,15 +48,15 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
 const send = ({ key, requestKey }: Entry, { path, body }: Version): Promise<Receipt> =>
   call(path, { key: requestKey ?? key, body })
 
-const including = (versions: Version[] = [], version: Version): Version[] => [
+const appendVersion = (versions: Version[] = [], version: Version): Version[] => [
   ...versions.filter(each => JSON.stringify(each) !== JSON.stringify(version)),
   version,
 ]
 
-/** What is about a household stays on the device only until it has arrived. */
-const OF_HOUSEHOLDS: Kind[] = ['diary', 'visits', 'errand']
+/** The content of these entries is deleted from the device once they have arrived. */
+const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand']
 
-/** Whoever holds the phone next must not learn what was reported anonymously. */
+/** Return the changes that strip an anonymous report's content, so that the phone's next user cannot read it. */
 export const withoutWords = ({ kind, attachments }: Entry): Partial<Entry> => ({
   title: words.entryKinds[kind],
   body: { anonymous: true },
@@ -67,12 +65,12 @@ export const withoutWords = ({ kind, attachments }: Entry): Partial<Entry> => ({
   attachments: attachments.map(each => ({ ...each, preview: '', mediaId: null })),
 })
 
-function arrived(entry: Entry, receipt: Receipt | undefined): Entry {
-  const isOfHousehold = OF_HOUSEHOLDS.includes(entry.kind) || !!entry.form?.address.startsWith('/diary')
+function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
+  const isAboutHousehold = HOUSEHOLD_KINDS.includes(entry.kind) || !!entry.form?.address.startsWith('/diary')
   return {
     ...entry,
-    ...((entry.isPrivate || isOfHousehold) && { body: {}, sent: null, form: null }),
-    ...(isOfHousehold && { title: words.entryKinds[entry.kind] }),
+    ...((entry.isPrivate || isAboutHousehold) && { body: {}, sent: null, form: null }),
+    ...(isAboutHousehold && { title: words.entryKinds[entry.kind] }),
     ...(!!entry.body.anonymous && withoutWords(entry)),
     state: 'arrived',
     problem: null,
@@ -85,32 +83,32 @@ function arrived(entry: Entry, receipt: Receipt | undefined): Entry {
 }
 
 /**
- * An entry was changed when it had arrived already, though its answer had not. Find the version that did, and keep the
- * changed one for its owner to decide on. Return whether there was one.
+ * Handle an entry that was edited after an unanswered version had reached the server. Mark that version as arrived,
+ * and keep the edit as a refused entry for the user to review. Return whether such a version was found.
  */
-async function settleEarlierVersion(key: string): Promise<boolean> {
+async function recoverEarlierVersion(key: string): Promise<boolean> {
   const entry = await store.find(key)
   for (const version of entry?.unanswered ?? []) {
     const receipt = await send(entry!, version).catch(error => (isFinal(error) ? null : Promise.reject(error)))
     if (receipt === null) continue
     const problem = { code: 'key_reused', title: words.arrivedUnchanged, detail: words.arrivedUnchangedHow }
-    const own = uuid()
+    const newKey = uuid()
     const form = entry!.form && {
       ...entry!.form,
-      name: entry!.form.name.replace(key, own),
-      address: entry!.form.address.replace(key, own),
+      name: entry!.form.name.replace(key, newKey),
+      address: entry!.form.address.replace(key, newKey),
     }
     const changed: Entry = {
       ...entry!,
-      key: own,
-      requestKey: own,
+      key: newKey,
+      requestKey: newKey,
       state: 'refused',
       sent: null,
       unanswered: [],
       problem,
       form,
     }
-    await store.saveEntries([{ ...arrived(entry!, receipt), attachments: [] }, changed], [], undefined)
+    await store.saveEntries([{ ...toArrivedEntry(entry!, receipt), attachments: [] }, changed], [], undefined)
     return true
   }
   return false
@@ -122,7 +120,7 @@ let placeGuesser: PlaceGuesser | undefined
 /** Register the function that finds a grid for an emergency report that the server could not place. */
 export const setPlaceGuesser = (guesser: PlaceGuesser): void => void (placeGuesser = guesser)
 
-/** Give a grid to a danger that has none, under a new key: the system remembers its refusal. Return whether it is one. */
+/** Assign a likely grid and a new key to an emergency report without a place. Return false for other reports. */
 async function guessPlace(key: string): Promise<boolean> {
   const body = (await store.find(key))?.body
   const place = body && !body.grid && (await placeGuesser?.(body))
@@ -144,7 +142,7 @@ async function sendFilesAgain(key: string): Promise<void> {
   if (entry) await deliver(entry)
 }
 
-/** Send the files of an entry, and settle what is sent, which is the same from each tab and at each repeat. */
+/** Upload an entry's files and freeze its request body, so that every retry and tab sends the same one. */
 async function prepare(key: string): Promise<Entry | undefined> {
   let entry = await store.find(key)
   for (const { key: file, mediaId } of entry?.attachments ?? []) {
@@ -158,16 +156,15 @@ async function prepare(key: string): Promise<Entry | undefined> {
   }
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
-  return store.updateEntry(key, kept => (isReady(kept) ? { sent: kept.sent ?? bodyOf(kept) } : {}))
+  return store.updateEntry(key, kept => (isReady(kept) ? { sent: kept.sent ?? buildBody(kept) } : {}))
 }
 
-/** It may have been held back, or been given other files, while its files were sent. */
+/** The user may have paused the entry or changed its files during the upload. */
 const isReady = ({ state, attachments }: Entry): boolean =>
   state === 'waiting' && attachments.every(each => each.mediaId)
 
-/** Return whether the same request would be answered alike again. */
-/** Return what is sent: with the names of the files, and times by the system's clock. */
-function bodyOf({ body, times, attachments }: Entry): Record<string, unknown> {
+/** Build the request body: add the media ids, and convert times to the server's clock. */
+function buildBody({ body, times, attachments }: Entry): Record<string, unknown> {
   const sent = { ...body }
   for (const [path, ms] of Object.entries(times)) {
     const [field, inner] = path.split('.') as [string, string?]
@@ -180,20 +177,20 @@ function bodyOf({ body, times, attachments }: Entry): Record<string, unknown> {
   return sent
 }
 
-async function pathOf({ path, after, caseId }: Entry): Promise<string> {
+async function resolvePath({ path, after, caseId }: Entry): Promise<string> {
   const id = after ? (await store.find(after))?.caseId : caseId
   return path.replace('{case_id}', id ?? '')
 }
 
-/** Send a file that is kept on this device, or whose bytes are at hand, and return its id. A repeat gives the same one. */
+/** Upload a file from memory or from storage, and return its media id. Idempotent. */
 export async function upload(
   file: Pick<Attachment, 'key' | 'type'>,
-  atHand: ArrayBuffer | null = null,
+  bytesInMemory: ArrayBuffer | null = null,
 ): Promise<string> {
-  const bytes = atHand ?? (await store.bytesOf(file.key))?.bytes
+  const bytes = bytesInMemory ?? (await store.bytesOf(file.key))?.bytes
   if (!bytes) throw new Problem(422, 'file_lost', words.fileLost)
   const blob = new Blob([bytes], { type: file.type })
-  if (blob.size > LARGEST_AT_ONCE) return resume(file.key, blob)
+  if (blob.size > MAX_SINGLE_UPLOAD_BYTES) return resume(file.key, blob)
   const form = new FormData()
   form.set('file', blob, 'file')
   const stored = await postWithKey('/media', form, { key: file.key, timeoutS: PHOTO_TIMEOUT_S })

@@ -8,23 +8,23 @@ export type Progress = 'idle' | 'sending' | 'unreachable'
 
 const FIRST_PAUSE_S = 5
 const LONGEST_PAUSE_S = 300
-/** Whoever has heard nothing of the sending tab for so long tries it too: that tab may be gone. */
-const SILENCE_S = 60
+/** If the sending tab is silent this long, it may have been closed, and this tab takes over. */
+const TAKEOVER_AFTER_S = 60
 
 interface Queue {
   /** Return the entry to send next. */
-  next: (without: Entry[]) => Promise<Entry | undefined>
+  next: (skipped: Entry[]) => Promise<Entry | undefined>
   changed: () => Promise<void>
 }
 
 /**
- * Sends one entry after the other, oldest first. Only one tab sends, and tells the others how it goes. Without TLS there
- * are no locks, and the keys make a repeat harmless.
+ * Sends entries one at a time, oldest first. A lock lets only one tab send. Without TLS there are no locks, and
+ * idempotency keys make duplicates harmless.
  */
 export class Lane {
   readonly progress = shallowRef<Progress>('idle')
   private readonly otherTabs: BroadcastChannel | null
-  private turn: Promise<void> = Promise.resolve()
+  private currentRun: Promise<void> = Promise.resolve()
   private timer: ReturnType<typeof setTimeout> | undefined
   private pauseS = FIRST_PAUSE_S
 
@@ -36,14 +36,14 @@ export class Lane {
     this.otherTabs?.addEventListener('message', ({ data }) => {
       this.progress.value = data as Progress
       if (data === 'idle') clearTimeout(this.timer)
-      else this.sendIn(SILENCE_S)
+      else this.sendIn(TAKEOVER_AFTER_S)
     })
   }
 
   send(): Promise<void> {
     clearTimeout(this.timer)
     const send = (): Promise<void> => this.sendAll()
-    return (this.turn = this.turn.then(
+    return (this.currentRun = this.currentRun.then(
       () => navigator.locks?.request(`outbox ${this.name}`, send).catch(send) ?? send(),
     ))
   }
@@ -52,32 +52,32 @@ export class Lane {
     const failed: Entry[] = []
     try {
       for (let next = await this.queue.next(failed); next; next = await this.queue.next(failed)) {
-        this.say('sending')
+        this.setProgress('sending')
         await deliver(next).catch(error => {
-          if (!isItsOwn(error)) throw error
+          if (!affectsOnlyThisEntry(error)) throw error
           failed.push(next!)
         })
         await this.queue.changed()
         refreshAll()
       }
-      this.say('idle')
-      if (failed.length) this.rest(null)
+      this.setProgress('idle')
+      if (failed.length) this.backOff(null)
       else this.pauseS = FIRST_PAUSE_S
     } catch (error) {
-      // The session has ended: signing in begins again.
+      // No retry is scheduled: signing in restarts the outbox.
       const isSignedOut = error instanceof Problem && error.status === 401
-      this.say(isSignedOut ? 'idle' : 'unreachable')
-      if (!isSignedOut) this.rest(error)
+      this.setProgress(isSignedOut ? 'idle' : 'unreachable')
+      if (!isSignedOut) this.backOff(error)
     }
   }
 
-  private say(progress: Progress): void {
+  private setProgress(progress: Progress): void {
     if (this.progress.value === progress) return
     this.progress.value = progress
     this.otherTabs?.postMessage(progress)
   }
 
-  private rest(error: unknown): void {
+  private backOff(error: unknown): void {
     const retryAfterS = error instanceof Problem ? error.retryAfterS : null
     this.sendIn((retryAfterS ?? this.pauseS) * (1 + Math.random() / 4))
     this.pauseS = Math.min(2 * this.pauseS, LONGEST_PAUSE_S)
@@ -89,6 +89,5 @@ export class Lane {
   }
 }
 
-/** Return whether the fault lies with this one entry: the others are sent all the same. */
-const isItsOwn = (error: unknown): boolean =>
+const affectsOnlyThisEntry = (error: unknown): boolean =>
   error instanceof Problem && (error.code === 'internal' || error.status === 413)

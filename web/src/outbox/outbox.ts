@@ -5,15 +5,16 @@ import { uuid } from '../lib/uuid'
 import type { MediaFile } from '../storage/store'
 import * as store from '../storage/store'
 import type { Attachment, Entry, FormSnapshot, Kind } from '../storage/store'
+import { DAY_MS } from '../time/clock'
 import { withoutWords } from './delivery'
 import { Lane, type Progress } from './lane'
 
-/** Everything that this account has made on this device, newest first. */
+/** The current account's outbox entries, newest first. */
 export const entries = shallowRef<Entry[]>([])
 export const waiting = computed(() => entries.value.filter(({ state }) => state === 'waiting'))
 export const refused = computed(() => entries.value.filter(({ state }) => state === 'refused'))
 
-const KEPT_DAYS = 30
+const HISTORY_DAYS = 30
 
 let owner: string | null = null
 
@@ -23,16 +24,16 @@ interface Request {
   path: string
   title: string
   body: Record<string, unknown>
-  /** Fields of the body that are times by this device's clock; `contact.at` is one within another. */
+  /** Body fields that hold device times. A nested field is written `contact.at`. */
   times?: Record<string, number>
   /** The files of each field of the request. */
   shots?: Record<string, MediaFile[]>
   caseId?: string | null
-  /** Its words stay on this device only until they have arrived. */
+  /** Delete the content from the device once it has arrived. */
   isPrivate?: boolean
-  /** The form that it was made with, which begins anew. */
+  /** The draft that it came from, which is cleared. */
   draft?: { key: () => string; form: () => FormSnapshot | null; clear: () => void }
-  /** What is sent once this has arrived; `{case_id}` in a path stands for the case that this makes. */
+  /** Follow-up requests. `{case_id}` in their paths is the case that this request creates. */
   next?: Request[]
 }
 
@@ -55,11 +56,11 @@ export interface Submission<T> extends Omit<Request, 'path' | 'body' | 'next'> {
 export const pendingCaseUrl = <Step extends 'diary' | 'evidence'>(step: Step) =>
   `/cases/{case_id}/${step}` as Url<`/cases/{case_id}/${Step}`>
 
-/** Two lanes send at the same time: requests, and files that take minutes. */
-const isFile = ({ kind }: Entry): boolean => kind === 'evidence'
-const files = new Lane('files', { next: without => next(isFile, without), changed })
+/** Slow uploads have their own lane, so that they do not block other requests. */
+const isFileUpload = ({ kind }: Entry): boolean => kind === 'evidence'
+const files = new Lane('files', { next: failed => next(isFileUpload, failed), changed })
 const requests = new Lane('requests', {
-  next: without => next(entry => !isFile(entry), without),
+  next: failed => next(entry => !isFileUpload(entry), failed),
   async changed() {
     await changed()
     // A file may have waited for its report.
@@ -74,10 +75,10 @@ export const connection = computed((): Progress | 'signed-out' => {
   return both.find(each => each === 'unreachable') ?? both.find(each => each === 'sending') ?? 'idle'
 })
 
-/** Look after the outbox of an account from now on. */
+/** Load an account's outbox and start sending it. */
 export async function openOutbox(account: string): Promise<void> {
   owner = account
-  // Earlier releases kept these words.
+  // Earlier releases kept the text of anonymous reports.
   for (const { key, state, body, sent } of await store.allEntries())
     if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.updateEntry(key, withoutWords)
   await refresh()
@@ -85,39 +86,39 @@ export async function openOutbox(account: string): Promise<void> {
   void flushOutbox()
 }
 
-let keeping: Promise<unknown> = Promise.resolve()
+let lastEnqueue: Promise<unknown> = Promise.resolve()
 
-/** Keep something to be sent: once this is done, only its owner can delete it. */
+/** Store a request durably and start sending it. */
 export function enqueue<T extends Target<'post'>>(submission: Submission<T>): Promise<void>
 export function enqueue(submission: Request): Promise<void> {
   const [key, form] = [submission.draft?.key() ?? uuid(), submission.draft?.form() ?? null]
-  // One after the other: the second tap of a double tap finds what the first one has kept.
-  const kept = keeping.then(() => keepNow(submission, key, form))
-  keeping = kept.catch(() => {})
-  return kept
+  // Serialised, so that the second tap of a double tap finds the first one's entry.
+  const stored = lastEnqueue.then(() => storeSubmission(submission, key, form))
+  lastEnqueue = stored.catch(() => {})
+  return stored
 }
 
-async function keepNow(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
+async function storeSubmission(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
   const earlier = form
     ? await store.find(key)
     : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
-  // Another tab can have the same form open: what is the same is sent once.
-  if (!earlier || corrected || !isSame(earlier.form, form)) {
+  // Another tab may have submitted the same draft already.
+  if (!earlier || corrected || !hasSameValues(earlier.form, form)) {
     const entry = {
-      ...entryOf(submission, owner, earlier && !corrected ? uuid() : key, form),
-      ...(corrected && inPlaceOf(corrected)),
-      times: timesOf(submission, corrected),
+      ...createEntry(submission, owner, earlier && !corrected ? uuid() : key, form),
+      ...(corrected && correctionFields(corrected)),
+      times: submissionTimes(submission, corrected),
     }
-    const [parts, files] = withFiles(entry, submission.shots ?? {}, corrected)
+    const [parts, files] = attachFiles(entry, submission.shots ?? {}, corrected)
     const next = (submission.next ?? []).map((each, index) => ({
-      ...entryOf(each, entry.owner, uuid(), null),
+      ...createEntry(each, entry.owner, uuid(), null),
       after: entry.key,
-      times: timesOf(each, corrected),
+      times: submissionTimes(each, corrected),
       keptAt: entry.keptAt + 1 + index,
     }))
-    const replaced = corrected ? (await followersOf(corrected)).filter(each => !isFile(each)) : []
+    const replaced = corrected ? (await dependentEntries(corrected)).filter(each => !isFileUpload(each)) : []
     await store.saveEntries([...parts, ...next], files, form?.name, replaced)
   }
   submission.draft?.clear()
@@ -125,26 +126,26 @@ async function keepNow(submission: Request, key: string, form: FormSnapshot | nu
   void flushOutbox()
 }
 
-/** What was only held back keeps its key, so that it arrives once even if an earlier version got through. */
-const inPlaceOf = ({ key, requestKey = key, keptAt, problem, unanswered = [] }: Entry): Partial<Entry> => ({
+/** A refused entry needs a new key. A paused one keeps its key, since an earlier version may have arrived. */
+const correctionFields = ({ key, requestKey = key, keptAt, problem, unanswered = [] }: Entry): Partial<Entry> => ({
   keptAt,
   requestKey: problem ? uuid() : requestKey,
   unanswered,
 })
 
-/** What is changed while it waits was still done when it was first kept. */
-function timesOf({ times = {} }: Request, corrected: Entry | undefined): Record<string, number> {
+/** Editing a waiting entry does not move its times forward. */
+function submissionTimes({ times = {} }: Request, corrected: Entry | undefined): Record<string, number> {
   const first = corrected && !corrected.problem ? corrected.keptAt : Infinity
   return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, first)]))
 }
 
-const followersOf = async ({ key }: Entry): Promise<Entry[]> =>
+const dependentEntries = async ({ key }: Entry): Promise<Entry[]> =>
   (await store.allEntries()).filter(({ after }) => after === key)
 
-const isSame = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
+const hasSameValues = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
   JSON.stringify(one?.said) === JSON.stringify(other?.said)
 
-function withFiles(
+function attachFiles(
   entry: Entry,
   shots: Record<string, MediaFile[]>,
   corrected: Entry | undefined,
@@ -152,17 +153,21 @@ function withFiles(
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
   // Nothing can be added to an anonymous report afterwards, and one of videos alone would be refused without them.
   const { anonymous, text, danger } = entry.body
-  const isWhole = anonymous || (entry.kind === 'report' && !text && !danger && all.every(({ shot }) => isVideo(shot)))
-  const slow = entry.kind === 'evidence' || isWhole ? [] : all.filter(({ shot }) => isVideo(shot))
-  // A correction is made without the videos that follow by themselves.
-  const kept = entry.form?.shots ?? {}
-  if (slow.length) for (const field in kept) kept[field] = kept[field]!.filter(shot => !isVideo(shot))
+  const mustSendTogether =
+    anonymous || (entry.kind === 'report' && !text && !danger && all.every(({ shot }) => isVideo(shot)))
+  const deferredVideos = entry.kind === 'evidence' || mustSendTogether ? [] : all.filter(({ shot }) => isVideo(shot))
+  // Videos that are sent separately are left out of a correction.
+  const stored = entry.form?.shots ?? {}
+  if (deferredVideos.length) for (const field in stored) stored[field] = stored[field]!.filter(shot => !isVideo(shot))
   entry.attachments = all
-    .filter(each => !slow.includes(each))
-    .map(({ field, shot }) => attachmentOf(field, shot, corrected))
-  // A video follows by itself, so that its upload holds nothing up.
-  const later = slow.map(({ shot }) => laterOf(entry, shot))
-  return [[entry, ...later], all.flatMap(({ shot }) => (shot.bytes ? [{ key: shot.key, bytes: shot.bytes }] : []))]
+    .filter(each => !deferredVideos.includes(each))
+    .map(({ field, shot }) => toAttachment(field, shot, corrected))
+  // Videos are sent separately, so that they do not delay the report.
+  const videoEntries = deferredVideos.map(({ shot }) => createVideoEntry(entry, shot))
+  return [
+    [entry, ...videoEntries],
+    all.flatMap(({ shot }) => (shot.bytes ? [{ key: shot.key, bytes: shot.bytes }] : [])),
+  ]
 }
 
 /** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
@@ -172,7 +177,7 @@ export async function hold({ key }: Entry): Promise<boolean> {
   return held?.state === 'refused'
 }
 
-/** Send what was held back as it is. */
+/** Resume sending a paused entry unchanged. */
 export async function release({ key, form }: Entry): Promise<void> {
   await store.updateEntry(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
   if (form?.name.endsWith(key)) await store.saveEntries([], [], form.name)
@@ -180,29 +185,29 @@ export async function release({ key, form }: Entry): Promise<void> {
   void flushOutbox()
 }
 
-/** Whoever only looked at what waits, and changed nothing, still wants it sent. */
+/** Resume an entry whose correction form was closed without changes. */
 export function releaseIfUnchanged(key: string, form: FormSnapshot): void {
   const entry = entries.value.find(each => each.key === key)
-  if (entry?.form && !entry.problem && isSame(entry.form, form) && shotKeys(entry.form) === shotKeys(form))
+  if (entry?.form && !entry.problem && hasSameValues(entry.form, form) && fileKeys(entry.form) === fileKeys(form))
     void release(entry)
 }
 
-const shotKeys = ({ shots }: FormSnapshot): string =>
+const fileKeys = ({ shots }: FormSnapshot): string =>
   Object.values(shots)
     .flat()
     .map(({ key }) => key)
     .join()
 
-/** Delete an entry, and what was to follow it. */
+/** Delete an entry and its follow-up requests. */
 export async function discard(entry: Entry): Promise<void> {
-  await store.discard([entry, ...(await followersOf(entry))])
+  await store.discard([entry, ...(await dependentEntries(entry))])
   await changed()
 }
 
 const isVideo = (shot: MediaFile): boolean => shot.type.startsWith('video/')
 
-/** What the system has already is not sent again. */
-const attachmentOf = (field: string, { key, type, preview, size }: MediaFile, old?: Entry): Attachment => ({
+/** Reuses the media id of a file that was already uploaded. */
+const toAttachment = (field: string, { key, type, preview, size }: MediaFile, old?: Entry): Attachment => ({
   key,
   field,
   type,
@@ -211,7 +216,7 @@ const attachmentOf = (field: string, { key, type, preview, size }: MediaFile, ol
   mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
 })
 
-function entryOf(submission: Request, account: string, key: string, form: FormSnapshot | null): Entry {
+function createEntry(submission: Request, account: string, key: string, form: FormSnapshot | null): Entry {
   return {
     key,
     owner: account,
@@ -229,21 +234,21 @@ function entryOf(submission: Request, account: string, key: string, form: FormSn
     state: 'waiting',
     problem: null,
     number: null,
-    form: form && formOf(form, key),
+    form: form && correctionForm(form, key),
     ...(submission.isPrivate && { isPrivate: true }),
   }
 }
 
 /** Return the form for a correction. */
-function formOf(form: FormSnapshot, key: string): FormSnapshot {
+function correctionForm(form: FormSnapshot, key: string): FormSnapshot {
   // A correction has a draft of its own: the form may hold the next report or entry by then.
   const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
   const address = ['/', '/report'].includes(form.address) ? `/reports/${key}` : form.address
   return { ...form, shots: { ...form.shots }, name, address }
 }
 
-const laterOf = (first: Entry, shot: MediaFile): Entry => ({
-  ...entryOf(
+const createVideoEntry = (first: Entry, shot: MediaFile): Entry => ({
+  ...createEntry(
     { kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} },
     first.owner,
     uuid(),
@@ -251,30 +256,30 @@ const laterOf = (first: Entry, shot: MediaFile): Entry => ({
   ),
   after: first.key,
   caseId: first.caseId,
-  attachments: [attachmentOf('evidence', shot)],
+  attachments: [toAttachment('evidence', shot)],
   keptAt: first.keptAt + 1,
 })
 
-/** Send all that waits. */
+/** Send all waiting entries. */
 export async function flushOutbox(): Promise<void> {
   if (!owner) return
   await requests.send()
   void files.send()
 }
 
-/** Return the oldest entry that can be sent now, but none about the same thing as one of `without`. */
-async function next(takes: (entry: Entry) => boolean, without: Entry[]): Promise<Entry | undefined> {
-  const kept = await store.allEntries()
-  const arrived = new Set(kept.filter(({ state }) => state === 'arrived').map(({ key }) => key))
-  const held = new Set(without.map(subjectOf))
-  return kept
-    .filter(entry => entry.owner === owner && entry.state === 'waiting' && takes(entry))
-    .filter(entry => (entry.after === null || arrived.has(entry.after)) && !held.has(subjectOf(entry)))
+/** Return the oldest entry that is ready. Entries for the same resource as a failed one wait behind it. */
+async function next(belongsToLane: (entry: Entry) => boolean, failed: Entry[]): Promise<Entry | undefined> {
+  const stored = await store.allEntries()
+  const arrived = new Set(stored.filter(({ state }) => state === 'arrived').map(({ key }) => key))
+  const held = new Set(failed.map(resourceId))
+  return stored
+    .filter(entry => entry.owner === owner && entry.state === 'waiting' && belongsToLane(entry))
+    .filter(entry => (entry.after === null || arrived.has(entry.after)) && !held.has(resourceId(entry)))
     .sort((a, b) => a.keptAt - b.keptAt)[0]
 }
 
-/** What an entry is about: an order's signature comes before its completion. */
-const subjectOf = ({ path, key }: Entry): string => /[0-9a-f-]{36}/.exec(path)?.[0] ?? key
+/** The id in an entry's path. Entries for one resource are sent in order. */
+const resourceId = ({ path, key }: Entry): string => /[0-9a-f-]{36}/.exec(path)?.[0] ?? key
 
 const otherTabs = 'BroadcastChannel' in self ? new BroadcastChannel('outbox') : null
 
@@ -284,18 +289,18 @@ async function changed(): Promise<void> {
 }
 
 async function refresh(): Promise<void> {
-  const kept = (await store.allEntries()).filter(entry => entry.owner === owner)
-  entries.value = kept.sort((a, b) => b.keptAt - a.keptAt)
+  const stored = (await store.allEntries()).filter(entry => entry.owner === owner)
+  entries.value = stored.sort((a, b) => b.keptAt - a.keptAt)
 }
 
-/** Forget what arrived long ago, and files that nobody needs. */
+/** Delete old delivered entries and orphaned files. */
 async function prune(): Promise<void> {
   const awaited = new Set(waiting.value.map(({ after }) => after))
-  const old = Date.now() - KEPT_DAYS * 86_400_000
-  const forgotten = entries.value.filter(
+  const old = Date.now() - HISTORY_DAYS * DAY_MS
+  const expired = entries.value.filter(
     ({ key, state, keptAt }) => state === 'arrived' && keptAt < old && !awaited.has(key),
   )
-  if (forgotten.length) await store.discard(forgotten)
+  if (expired.length) await store.discard(expired)
   await store.deleteOrphanedFiles()
 }
 
@@ -303,7 +308,7 @@ otherTabs?.addEventListener('message', refresh)
 addEventListener('online', flushOutbox)
 document.addEventListener('visibilitychange', () => {
   if (document.visibilityState !== 'visible') return
-  // An old browser's tabs cannot tell each other.
+  // Old browsers lack BroadcastChannel, so another tab may have changed the outbox.
   void refresh()
   void flushOutbox()
 })

@@ -4,31 +4,31 @@ import type { UploadState } from '../api/types'
 
 const TUS = { 'Tus-Resumable': '1.0.0' }
 /** Small enough that a weak line loses little, large enough that a good one is not slowed down. */
-const PIECE = 1024 * 1024
-const PIECE_TIMEOUT_S = 120
-const LAST_PIECE_TIMEOUT_S = 600
+const CHUNK_BYTES = 1024 * 1024
+const CHUNK_TIMEOUT_S = 120
+const LAST_CHUNK_TIMEOUT_S = 600
 
-/** Send a file in pieces by the tus protocol, from where it was broken off, and return its id. Throws: Problem, Unreachable. */
+/** Upload a file in chunks (tus), resuming an interrupted upload. Return its id. Throws: Problem, Unreachable. */
 export async function resume(key: string, file: Blob): Promise<string> {
-  // The same key gives the same upload, wherever it stands.
-  const begun = await send('/uploads', {
+  // The same key returns the existing upload and its offset.
+  const created = await send('/uploads', {
     method: 'POST',
     key,
     headers: { ...TUS, 'Upload-Length': String(file.size) },
   })
-  if (!begun.ok) throw await problemOf(begun)
-  const { upload_id: id, media, offset_bytes } = (await begun.json()) as UploadState
+  if (!created.ok) throw await problemOf(created)
+  const { upload_id: id, media, offset_bytes } = (await created.json()) as UploadState
   let [mediaId, offset] = [media?.media_id ?? null, offset_bytes]
   while (!mediaId) {
-    const piece = file.slice(offset, offset + PIECE, 'application/offset+octet-stream')
+    const chunk = file.slice(offset, offset + CHUNK_BYTES, 'application/offset+octet-stream')
     const answer = await send(url('/uploads/{upload_id}', { upload_id: id }), {
       method: 'PATCH',
       headers: { ...TUS, 'Upload-Offset': String(offset), 'Content-Type': 'application/offset+octet-stream' },
-      body: piece,
+      body: chunk,
       // The last piece is answered once the file has been converted.
-      timeoutS: offset + PIECE >= file.size ? LAST_PIECE_TIMEOUT_S : PIECE_TIMEOUT_S,
+      timeoutS: offset + CHUNK_BYTES >= file.size ? LAST_CHUNK_TIMEOUT_S : CHUNK_TIMEOUT_S,
     })
-    // What was on its way when the line broke arrives late, or the upload has expired: it is asked for anew.
+    // A delayed chunk moved the offset, or the upload expired. The next attempt asks for its state.
     if ([404, 409].includes(answer.status)) throw new Unreachable('the upload stands elsewhere')
     if (!answer.ok) throw await problemOf(answer)
     mediaId = answer.headers.get('Media-Id')

@@ -1,6 +1,6 @@
 import { allEntries, erase, loadLocal, localKeys } from '../storage/store'
 
-/** Delete what an account has read and sent: the system has all of it. Unsent work and ballot receipts stay. */
+/** Delete an account's cached responses and delivered entries. Unsent work and ballot receipts stay. */
 export async function eraseCopies(account: string): Promise<void> {
   const own = (await allEntries()).filter(({ owner }) => owner === account)
   const awaited = new Set(own.filter(({ state }) => state !== 'arrived').map(({ after }) => after))
@@ -23,7 +23,7 @@ export async function eraseLookupCodes(): Promise<void> {
 /** Delete everything of an account; return how many unsent entries were among it. */
 export async function eraseAll(account: string): Promise<number> {
   const own = (await allEntries()).filter(({ owner }) => owner === account)
-  // The second word of a name is its account, on the disk and in the tab.
+  // Storage keys have the form `kind account …`.
   const isOwn = (name: string) => name.split(' ')[1] === account
   for (const name of Object.keys(sessionStorage).filter(isOwn)) sessionStorage.removeItem(name)
   await erase(own, (await localKeys('')).filter(isOwn))

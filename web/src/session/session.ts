@@ -9,40 +9,43 @@ import type { Account, CategoryView, PlaceView } from '../api/types'
 import { openOutbox } from '../outbox/outbox'
 import { navigate, hasDesk, path } from '../router/router'
 import { loadLocal, saveLocal } from '../storage/store'
-import { now } from '../time/clock'
+import { startOfDay } from '../time/calendar'
+import { HOUR_MS, now } from '../time/clock'
 import { words } from '../words/words'
 import { deviceName } from './device'
 import { eraseAll, eraseCopies, eraseDrafts, eraseLookupCodes, hasDrafts } from './erasure'
 
 export const account = shallowRef<Account | null>(null)
-/** Somebody is signing in again; what they have kept stays. */
+/** True while the dialog for signing in again is open. */
 export const renewing = shallowRef(false)
-/** Who has to set up a second factor before signing in. */
+/** The credentials of a user who must set up a second factor before signing in. */
 export const pendingSignIn = shallowRef<{ login: string; password: string } | null>(null)
 export const categories = shallowRef<CategoryView[]>([])
 export const places = shallowRef<PlaceView[]>([])
 
-/** While the system starts. */
+/** The retry interval while the server is starting. */
 export const TRIED_AGAIN_AFTER_MS = 3000
 
-/** Return whether the account has a role. It only chooses what is offered: the system decides what is allowed. */
+/** Return whether the account has a role. This only selects what is shown; the server enforces access. */
 export const hasRole = (role: string): boolean => account.value?.roles.includes(role) ?? false
 
-/** Find out who is using this. What the device remembers is enough: a session that has ended shows at the first answer. */
+/** Restore the account from storage, or ask the server. An expired session shows at the first request. */
 export async function restoreSession(): Promise<void> {
-  const remembered = await loadLocal<Account>('account')
-  if (remembered) await startSession(remembered)
+  const stored = await loadLocal<Account>('account')
+  if (stored) await startSession(stored)
   else
     await api.get('/me').then(
       me => startSession(me.account),
-      error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS),
+      error => isDefiniteRefusal(error) || setTimeout(retryRestore, TRIED_AGAIN_AFTER_MS),
     )
 }
 
-/** Nobody is signed in, or the system does not say who. */
-const isAnswered = (error: unknown): boolean => isFinal(error) || (error instanceof Problem && error.status === 401)
+const isDefiniteRefusal = (error: unknown): boolean =>
+  isFinal(error) || (error instanceof Problem && error.status === 401)
 
-const recallAgain = (): void => void (account.value || restoreSession())
+function retryRestore(): void {
+  if (!account.value) void restoreSession()
+}
 
 export async function signIn(login: string, password: string, code = ''): Promise<void> {
   try {
@@ -69,7 +72,7 @@ export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: s
 
 let hasLeft = false
 
-/** Store whom the next page starts with, if anybody. Late answers to this page no longer replace it. */
+/** Store the account, if any, for the next page load. Late responses to this page cannot overwrite it. */
 export function leaveAccount(next?: Account): Promise<void> {
   hasLeft = true
   return saveLocal('account', next)
@@ -97,16 +100,16 @@ export interface SignOutNotice {
   lost: number
 }
 
-// A session may have expired before its account was closed, and then nobody says so. The open page keeps what it shows.
+// Clear the cache on plain expiry too: the account may have been closed since.
 watch(signedOut, hasEnded => hasEnded && !endReason.value && void eraseCopies(callerId()))
 
-const gridsOf = ({ grid, further_grids: further = [] }: Account): (string | null)[] => [grid, ...further]
+const assignedGrids = ({ grid, further_grids: further = [] }: Account): (string | null)[] => [grid, ...further]
 
 // After a transfer, the diary and the residents of the former grid do not stay on the device.
 watch(account, (present, former) => {
   if (!present || !former || present.account_id !== former.account_id) return
   const keepsAll =
-    present.community === former.community && gridsOf(former).every(grid => gridsOf(present).includes(grid))
+    present.community === former.community && assignedGrids(former).every(grid => assignedGrids(present).includes(grid))
   if (!keepsAll) void eraseCopies(present.account_id).then(refreshAll)
 })
 
@@ -125,15 +128,15 @@ watch(endReason, async reason => {
   location.replace('/')
 })
 
-/** They report and check where something is wrong, on whatever screen. */
-const WITHOUT_DESK = ['resident', 'grid_worker']
+/** These roles get the phone's pages on any screen. */
+const ROLES_WITHOUT_DESK = ['resident', 'grid_worker']
 
 export async function startSession(who: Account): Promise<void> {
   callAs(who.account_id)
   await restoreReferenceData()
   account.value = who
-  hasDesk.value = !who.roles.some(role => WITHOUT_DESK.includes(role))
-  // Whoever only runs the system has nothing to report.
+  hasDesk.value = !who.roles.some(role => ROLES_WITHOUT_DESK.includes(role))
+  // An operator has no use for the report form.
   if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) navigate('/desk')
   renewing.value = false
   sessionStorage.removeItem('farewell')
@@ -143,7 +146,7 @@ export async function startSession(who: Account): Promise<void> {
   void refreshReferenceData()
   void afterPageLoads().then(eraseExpiredCopies)
   if (!who.by_window_code && who.guest !== 'lookup_code') follow(refreshAccount)
-  // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
+  // Protects the outbox from eviction. Firefox prompts for it, so it waits until sign-in.
   void navigator.storage?.persist?.()
 }
 
@@ -155,13 +158,13 @@ async function refreshAccount(): Promise<void> {
   if (!hasLeft) await saveLocal('account', me.account)
 }
 
-/** Whether a category or a place is still offered. Ended ones name what was there. */
+/** Return whether a category or place can still be chosen. Ended ones only label old records. */
 export const isOffered = ({ valid_to }: { valid_to?: string | null }): boolean =>
-  !valid_to || Date.parse(`${valid_to}T00:00+08:00`) > now()
+  !valid_to || startOfDay(valid_to) > now()
 
-const REMEMBERED_MS = 3_600_000
+const REFERENCE_MAX_AGE_MS = HOUR_MS
 
-/** Ask again for what is remembered for an hour: something that was chosen from it has been refused. */
+/** Reload reference data, bypassing the cache, after the server has refused a value from it. */
 export const reloadReferenceData = (): Promise<void> => saveLocal('learntAt', undefined).then(refreshReferenceData)
 
 async function restoreReferenceData(): Promise<void> {
@@ -169,11 +172,11 @@ async function restoreReferenceData(): Promise<void> {
   places.value = (await loadLocal('places')) ?? []
 }
 
-/** Learn anew what changes a few times a year: the roles of the account, the names of categories and places. */
+/** Load the account's roles, the categories and the places, unless the cache is fresh. */
 export async function refreshReferenceData(): Promise<void> {
   if (!account.value) await restoreReferenceData()
   const age = Date.now() - ((await loadLocal<number>('learntAt')) ?? 0)
-  if (places.value.length && age >= 0 && age < REMEMBERED_MS) return
+  if (places.value.length && age >= 0 && age < REFERENCE_MAX_AGE_MS) return
   try {
     const [me, kinds, ...units] = await Promise.all([
       account.value && api.get('/me'),
@@ -183,14 +186,14 @@ export async function refreshReferenceData(): Promise<void> {
     if (me) account.value = me.account
     categories.value = kinds.items
     places.value = units.flatMap(({ items }) => items)
-    const learnt = {
+    const cached = {
       ...(me && !hasLeft && { account: me.account }),
       categories: kinds.items,
       places: places.value,
       learntAt: Date.now(),
     }
-    await Promise.all(Object.entries(learnt).map(([name, value]) => saveLocal(name, value)))
+    await Promise.all(Object.entries(cached).map(([name, value]) => saveLocal(name, value)))
   } catch {
-    // What was learnt before will do.
+    // Keep using the cached data.
   }
 }

@@ -1,28 +1,25 @@
 import { shallowReactive } from 'vue'
 
-export type Name = 'entries' | 'bytes' | 'facts'
+export type StoreName = 'entries' | 'bytes' | 'facts'
 
 /** One row to write; without a value it is deleted. */
 export interface Change {
-  store: Name
+  store: StoreName
   key: string
   value?: unknown
 }
 
-const NAMES: Name[] = ['entries', 'bytes', 'facts']
+const STORES: StoreName[] = ['entries', 'bytes', 'facts']
 
-/**
- * What this device did not take: its storage is full, or the browser allows none. It works from memory until the page is
- * closed, and is written as soon as there is room.
- */
+/** Changes that could not be written because storage is full or blocked. They are served from memory and retried. */
 export const unwritten = shallowReactive(new Map<string, Change>())
 
-const TRIED_AGAIN_AFTER_MS = 10_000
+const RETRY_INTERVAL_MS = 10_000
 
-let opened: Promise<IDBDatabase> | undefined
+let connection: Promise<IDBDatabase> | undefined
 
 function open(): Promise<IDBDatabase> {
-  return (opened ??= new Promise<IDBDatabase>((resolve, reject) => {
+  return (connection ??= new Promise<IDBDatabase>((resolve, reject) => {
     const request = indexedDB.open('qiaotou', 1)
     request.onupgradeneeded = () => {
       request.result.createObjectStore('entries', { keyPath: 'key' })
@@ -33,13 +30,13 @@ function open(): Promise<IDBDatabase> {
       // Another tab needs a newer version: close, and open again when asked.
       request.result.onversionchange = request.result.onclose = () => {
         request.result.close()
-        opened = undefined
+        connection = undefined
       }
       resolve(request.result)
     }
     request.onerror = () => reject(request.error)
   }).catch(error => {
-    opened = undefined
+    connection = undefined
     throw error
   }))
 }
@@ -47,16 +44,16 @@ function open(): Promise<IDBDatabase> {
 /** Begin a transaction. iOS can end a connection without telling the page: then it is opened once more. */
 async function begin(mode: IDBTransactionMode): Promise<IDBTransaction> {
   // `strict`: it survives a battery that falls out. Chrome is `relaxed` by default.
-  const transaction = async () => (await open()).transaction(NAMES, mode, { durability: 'strict' })
+  const transaction = async () => (await open()).transaction(STORES, mode, { durability: 'strict' })
   return transaction().catch(() => {
-    opened = undefined
+    connection = undefined
     return transaction()
   })
 }
 
-async function ask<T>(act: (transaction: IDBTransaction) => IDBRequest<T>): Promise<T | undefined> {
+async function query<T>(makeRequest: (transaction: IDBTransaction) => IDBRequest<T>): Promise<T | undefined> {
   try {
-    const request = act(await begin('readonly'))
+    const request = makeRequest(await begin('readonly'))
     return await new Promise((resolve, reject) => {
       request.onsuccess = () => resolve(request.result)
       request.onerror = () => reject(request.error)
@@ -67,18 +64,18 @@ async function ask<T>(act: (transaction: IDBTransaction) => IDBRequest<T>): Prom
   }
 }
 
-const nameOf = ({ store, key }: Change): string => `${store} ${key}`
+const changeId = ({ store, key }: Change): string => `${store} ${key}`
 
-export async function get<T>(store: Name, key: string): Promise<T | undefined> {
-  const newer = unwritten.get(nameOf({ store, key }))
+export async function get<T>(store: StoreName, key: string): Promise<T | undefined> {
+  const newer = unwritten.get(changeId({ store, key }))
   return newer
     ? (newer.value as T | undefined)
-    : ask(transaction => transaction.objectStore(store).get(key) as IDBRequest<T>)
+    : query(transaction => transaction.objectStore(store).get(key) as IDBRequest<T>)
 }
 
 /** Return the keys of all rows. */
-export async function keys(store: Name): Promise<string[]> {
-  const written = (await ask(transaction => transaction.objectStore(store).getAllKeys())) ?? []
+export async function keys(store: StoreName): Promise<string[]> {
+  const written = (await query(transaction => transaction.objectStore(store).getAllKeys())) ?? []
   const found = new Set(written.map(String))
   for (const change of unwritten.values()) {
     if (change.store !== store) continue
@@ -88,9 +85,9 @@ export async function keys(store: Name): Promise<string[]> {
   return [...found]
 }
 
-/** Return all rows that have their key in them. */
-export async function all<T extends { key: string }>(store: Name): Promise<T[]> {
-  const written = (await ask(transaction => transaction.objectStore(store).getAll() as IDBRequest<T[]>)) ?? []
+/** Return all rows of a store whose rows contain their key. */
+export async function all<T extends { key: string }>(store: StoreName): Promise<T[]> {
+  const written = (await query(transaction => transaction.objectStore(store).getAll() as IDBRequest<T[]>)) ?? []
   const found = new Map(written.map(row => [row.key, row]))
   for (const { store: name, key, value } of unwritten.values()) {
     if (name !== store) continue
@@ -100,22 +97,22 @@ export async function all<T extends { key: string }>(store: Name): Promise<T[]> 
   return [...found.values()]
 }
 
-let turn: Promise<void> = Promise.resolve()
+let lastWrite: Promise<void> = Promise.resolve()
 
-/** Make all changes or none: afterwards they are on the disk, or else `unwritten`. */
+/** Write changes atomically and in order. If storage fails, they are buffered in `unwritten`. */
 export function write(changes: Change[]): Promise<void> {
-  const written = turn.then(() => writeOrRemember(changes))
-  turn = written.catch(() => {})
+  const written = lastWrite.then(() => writeOrBuffer(changes))
+  lastWrite = written.catch(() => {})
   return written
 }
 
 /** Change a row in one transaction, so that no tab undoes what another one has done; return what it is now. */
 export async function update<T extends { key: string }>(
-  store: Exclude<Name, 'facts'>,
+  store: Exclude<StoreName, 'facts'>,
   key: string,
   change: (row: T) => T,
 ): Promise<T | undefined> {
-  if (!unwritten.has(nameOf({ store, key }))) {
+  if (!unwritten.has(changeId({ store, key }))) {
     try {
       return await updateNow(await begin('readwrite'), store, key, change)
     } catch {
@@ -131,7 +128,7 @@ export async function update<T extends { key: string }>(
 
 const updateNow = <T>(
   transaction: IDBTransaction,
-  store: Name,
+  store: StoreName,
   key: string,
   change: (row: T) => T,
 ): Promise<T | undefined> =>
@@ -148,7 +145,7 @@ const updateNow = <T>(
     transaction.onabort = () => reject(transaction.error)
   })
 
-/** Write a fact unless there is one; return what is there now. Throws if this device does not take it. */
+/** Store a value unless its key exists, and return the stored value. Throws if storage fails. */
 export async function claim<T>(key: string, value: T): Promise<T> {
   const transaction = await begin('readwrite')
   return new Promise((resolve, reject) => {
@@ -160,22 +157,22 @@ export async function claim<T>(key: string, value: T): Promise<T> {
   })
 }
 
-let triedAt = 0
+let lastRetryAt = 0
 
-async function writeOrRemember(changes: Change[]): Promise<void> {
-  if (!(await isWritten(changes))) {
-    for (const change of changes) unwritten.set(nameOf(change), change)
+async function writeOrBuffer(changes: Change[]): Promise<void> {
+  if (!(await tryWrite(changes))) {
+    for (const change of changes) unwritten.set(changeId(change), change)
     return
   }
-  for (const change of changes) unwritten.delete(nameOf(change))
-  // Not each time: a video is copied for every attempt.
-  if (!unwritten.size || performance.now() - triedAt < TRIED_AGAIN_AFTER_MS) return
-  triedAt = performance.now()
-  if (await isWritten([...unwritten.values()])) unwritten.clear()
+  for (const change of changes) unwritten.delete(changeId(change))
+  // Retries are throttled, because each one copies any buffered video.
+  if (!unwritten.size || performance.now() - lastRetryAt < RETRY_INTERVAL_MS) return
+  lastRetryAt = performance.now()
+  if (await tryWrite([...unwritten.values()])) unwritten.clear()
 }
 
-/** Return whether the device has taken the changes. Throws what is wrong with the changes themselves. */
-async function isWritten(changes: Change[]): Promise<boolean> {
+/** Return whether the write succeeded. Throws only if a value cannot be cloned. */
+async function tryWrite(changes: Change[]): Promise<boolean> {
   try {
     await commit(await begin('readwrite'), changes)
     return true

@@ -10,7 +10,7 @@ import { all, get, keys, unwritten, update, write, type Change } from './databas
  */
 export type State = 'waiting' | 'refused' | 'arrived'
 
-/** What kinds of work can be done without a network. */
+/** The kinds of request that can be made offline. */
 export type Kind =
   | 'report'
   | 'settle'
@@ -38,7 +38,7 @@ export interface MediaFile {
   key: string
   type: string
   size: number
-  /** Gone once the entry that it belongs to is kept. */
+  /** Null once the bytes are in storage. */
   bytes: ArrayBuffer | null
   /** A small picture as a data address; empty where this device cannot show the file. */
   preview: string
@@ -53,36 +53,36 @@ export interface Attachment {
   /** A small picture for lists, as a data address. */
   preview: string
   bytes: number
-  /** What the system calls it, once it has it. */
+  /** The server's id for the file, once uploaded. */
   mediaId: string | null
 }
 
-/** One request that is sent until the system has answered it. */
+/** A request in the outbox, which is retried until the server answers. */
 export interface Entry {
-  /** Its name on this device, and its Idempotency-Key unless there is a `requestKey`. */
+  /** The storage key, and also the Idempotency-Key unless `requestKey` is set. */
   key: string
-  /** The key of a correction: the system may have carried out a part of what it refused under the first one. */
+  /** A correction's new Idempotency-Key: the server may have executed part of the refused request. */
   requestKey?: string
   /** The versions that have left this device under the present key without an answer: one may have arrived. */
   unanswered?: Version[]
   /** The account that made it. It is never sent for anybody else. */
   owner: string
   kind: Kind
-  /** Where it goes; `{case_id}` stands for the case that the entry `after` has made. */
+  /** The API path. `{case_id}` is the case that the entry `after` created. */
   path: string
   after: string | null
   body: Record<string, unknown>
   /** The fields of the body that are times by this device's clock, in milliseconds. */
   times: Record<string, number>
-  /** The body as it was first sent, so that a repeat is the same to the letter. */
+  /** The body as first sent, so that retries are identical. */
   sent: Record<string, unknown> | null
   attachments: Attachment[]
-  /** What a person recognises it by. */
+  /** The title shown in lists. */
   title: string
   caseId: string | null
   keptAt: number
   state: State
-  /** Why the system has refused it; null if it was held back. */
+  /** The server's refusal; null if the user paused the entry. */
   problem: { code: string; title: string; detail: string } | null
   number: string | null
   /** The system has answered that a life may be in danger. */
@@ -91,7 +91,7 @@ export interface Entry {
   isRepeat?: boolean
   /** The form it was made with, so that it can be corrected. */
   form: FormSnapshot | null
-  /** Its words stay on this device only until they have arrived. */
+  /** Delete the content from the device once it has arrived. */
   isPrivate?: boolean
 }
 
@@ -107,7 +107,7 @@ export interface Bytes {
   bytes: ArrayBuffer
 }
 
-/** A form as it stands, and where it is. */
+/** A form's draft name, page address and content. */
 export interface FormSnapshot {
   name: string
   address: string
@@ -116,13 +116,14 @@ export interface FormSnapshot {
   shots: Record<string, MediaFile[]>
 }
 
-const entry = (each: Entry): Change => ({ store: 'entries', key: each.key, value: each })
-const fileOf = ({ key }: { key: string }): Change => ({ store: 'bytes', key })
-const factOf = (name: string, value?: unknown): Change => ({ store: 'facts', key: name, value })
+const putEntry = (each: Entry): Change => ({ store: 'entries', key: each.key, value: each })
+const fileRow = ({ key }: { key: string }): Change => ({ store: 'bytes', key })
+const valueRow = (name: string, value?: unknown): Change => ({ store: 'facts', key: name, value })
 
-const draftOf = (name: string | undefined): Change[] => (name ? [factOf(`draft ${name}`), factOf(`files ${name}`)] : [])
+const deleteDraft = (name: string | undefined): Change[] =>
+  name ? [valueRow(`draft ${name}`), valueRow(`files ${name}`)] : []
 
-/** Whether something that a person has made would be lost with this page. */
+/** Whether unsent work exists only in memory, and would be lost by closing the page. */
 export const isAtRisk = computed(() =>
   [...unwritten.values()].some(({ store, key, value }) => {
     if (value === undefined) return false
@@ -130,7 +131,7 @@ export const isAtRisk = computed(() =>
   }),
 )
 
-// The browser asks in its own words.
+// Makes the browser ask before leaving.
 addEventListener('beforeunload', event => isAtRisk.value && event.preventDefault())
 
 export const allEntries = (): Promise<Entry[]> => all<Entry>('entries')
@@ -138,12 +139,12 @@ export const allEntries = (): Promise<Entry[]> => all<Entry>('entries')
 export const find = (key: string): Promise<Entry | undefined> => get('entries', key)
 
 /** Change some fields of an entry, and return it as it is then; undefined if it has been deleted. */
-export const updateEntry = (key: string, fields: (kept: Entry) => Partial<Entry>): Promise<Entry | undefined> =>
-  update<Entry>('entries', key, kept => ({ ...kept, ...fields(kept) }))
+export const updateEntry = (key: string, fields: (stored: Entry) => Partial<Entry>): Promise<Entry | undefined> =>
+  update<Entry>('entries', key, stored => ({ ...stored, ...fields(stored) }))
 
 export const bytesOf = (key: string): Promise<Bytes | undefined> => get('bytes', key)
 
-/** Keep entries with those of their files that are not kept yet; the draft and the `replaced` are gone at the same time. */
+/** In one transaction, store entries and new files, and delete the draft and the `replaced` entries. */
 export const saveEntries = (
   entries: Entry[],
   files: Bytes[],
@@ -152,49 +153,51 @@ export const saveEntries = (
 ): Promise<void> =>
   write([
     ...replaced.map(({ key }) => ({ store: 'entries' as const, key })),
-    ...entries.map(entry),
-    ...files.map(file => ({ ...fileOf(file), value: file })),
-    ...draftOf(draft),
+    ...entries.map(putEntry),
+    ...files.map(file => ({ ...fileRow(file), value: file })),
+    ...deleteDraft(draft),
   ])
 
 /** Note that an entry has arrived, and delete its files. */
-export const markArrived = (each: Entry): Promise<void> => write([entry(each), ...each.attachments.map(fileOf)])
+export const markArrived = (each: Entry): Promise<void> => write([putEntry(each), ...each.attachments.map(fileRow)])
 
 export const discard = (entries: Entry[]): Promise<void> =>
   write(
     entries.flatMap(({ key, attachments, form }) => [
       { store: 'entries' as const, key },
-      ...attachments.map(fileOf),
-      // The form's own draft may be the next thing that somebody is writing.
-      ...draftOf(form?.name.endsWith(key) ? form.name : undefined),
+      ...attachments.map(fileRow),
+      // Delete only a correction's draft. The regular one may hold the user's next report.
+      ...deleteDraft(form?.name.endsWith(key) ? form.name : undefined),
     ]),
   )
 
-/** What is useful without a network: who is signed in, the categories, the last answers, unfinished forms. */
+/** Read from the key-value store, which holds the account, reference data, cached responses and drafts. */
 export const loadLocal = <T>(name: string): Promise<T | undefined> => get('facts', name)
 
-export const saveLocal = (name: string, value: unknown): Promise<void> => write([factOf(name, value)])
+export const saveLocal = (name: string, value: unknown): Promise<void> => write([valueRow(name, value)])
 
-/** Keep an unfinished form's files, with the bytes of those that are new. */
+/** Store a draft's file list, and the bytes of newly added files. */
 export const saveDraftFiles = (draft: string, shots: Record<string, MediaFile[]>, added: Bytes[]): Promise<void> =>
   write([
-    factOf(`files ${draft}`, Object.values(shots).some(({ length }) => length) ? shots : undefined),
-    ...added.map(file => ({ ...fileOf(file), value: file })),
+    valueRow(`files ${draft}`, Object.values(shots).some(({ length }) => length) ? shots : undefined),
+    ...added.map(file => ({ ...fileRow(file), value: file })),
   ])
 
-/** Return the names of the facts that begin so. */
+/** Return the keys of the key-value store that start with a prefix. */
 export const localKeys = async (prefix: string): Promise<string[]> =>
   (await keys('facts')).filter(name => name.startsWith(prefix))
 
-/** Delete entries and facts, and the files that only they need. */
-export async function erase(entries: Entry[], facts: string[]): Promise<void> {
-  await write([...entries.map(({ key }) => ({ store: 'entries' as const, key })), ...facts.map(name => factOf(name))])
+/** Delete outbox entries and stored values, and the files that only they used. */
+export async function erase(entries: Entry[], valueKeys: string[]): Promise<void> {
+  await write([
+    ...entries.map(({ key }) => ({ store: 'entries' as const, key })),
+    ...valueKeys.map(name => valueRow(name)),
+  ])
   await deleteOrphanedFiles()
 }
 
-/** Delete files that belong to nothing any more. */
 export async function deleteOrphanedFiles(): Promise<void> {
-  // In this order: whatever another tab does meanwhile, a file that is needed is found in a draft or in an entry.
+  // Files move from drafts to entries, so reading in this order misses none that another tab is moving.
   const files = await keys('bytes')
   const drafts = await Promise.all(
     (await localKeys('files ')).map(name => loadLocal<Record<string, MediaFile[]>>(name)),
@@ -203,6 +206,6 @@ export async function deleteOrphanedFiles(): Promise<void> {
   const needed = new Set(
     [...drafted, ...(await allEntries()).flatMap(({ attachments }) => attachments)].map(({ key }) => key),
   )
-  const left = files.filter(key => !needed.has(key))
-  if (left.length) await write(left.map(key => fileOf({ key })))
+  const orphaned = files.filter(key => !needed.has(key))
+  if (orphaned.length) await write(orphaned.map(key => fileRow({ key })))
 }

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { t } from './words'
 
-/** The key that does the same as the button that it stands on: `m`, `ctrl+enter`. `alone`: it stands on none, and is read aloud. */
+/** Shows a keyboard shortcut, such as `ctrl+enter`. Screen readers skip it unless it stands `alone`. */
 defineProps<{ of: string; alone?: boolean }>()
-const nameOf = (key: string): string => t.keyNames[key.toLowerCase()] ?? key.toUpperCase()
+const keyLabel = (key: string): string => t.keyNames[key.toLowerCase()] ?? key.toUpperCase()
 </script>
 
 <template>
-  <kbd v-for="key in of.split('+')" :key="key" :class="{ alone }" :aria-hidden="!alone">{{ nameOf(key) }}</kbd>
+  <kbd v-for="key in of.split('+')" :key="key" :class="{ alone }" :aria-hidden="!alone">{{ keyLabel(key) }}</kbd>
 </template>
 
 <style scoped>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line of a list: what it is, when, and where it stands. */
+/** A linked list item with a title, a note and a status. */
 defineProps<{ href: string; title: string; note: string; state: string; waits?: boolean; late?: boolean }>()
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line of a list: a picture, what it is, where it stands. */
+/** A list row with a thumbnail, a title and a status. */
 defineProps<{
   href?: string | undefined
   preview?: string | null | undefined

@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { errorMessage } from '../api/action'
 import type { List, Reading } from '../api/answers'
-import { Problem } from '../api/call'
+import { isFinal, Problem } from '../api/call'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 
-/** What surrounds a list that is read from the system: loading, old, empty, unreachable, refused. */
+/** Wraps a list with its loading, stale, empty and error states. */
 const { reading } = defineProps<{
   reading: Reading<unknown> & Partial<List<unknown>>
   empty: boolean
@@ -21,7 +21,7 @@ const refusal = computed(() => (reading.problem.value instanceof Problem ? error
   <div v-if="!reading.answer.value" class="aside" role="status">
     <template v-if="reading.problem.value">
       <p>{{ refusal || words.unreachable }}</p>
-      <button type="button" class="button" @click="reading.refresh">{{ words.tryAgain }}</button>
+      <button v-if="!isFinal(reading.problem.value)" type="button" class="button" @click="reading.refresh">{{ words.tryAgain }}</button>
     </template>
     <p v-else>{{ words.loading }}</p>
   </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Something that is on or off, with its name for whoever does not see it. */
+/** An on/off switch. Its label is for screen readers. */
 defineProps<{ on: boolean; label: string }>()
 defineEmits<{ toggle: [] }>()
 </script>

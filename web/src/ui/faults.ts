@@ -1,5 +1,5 @@
 /** Scrolls an error into view on every page: when it appears, when its words change, and when its form is sent again. */
-const FAULT = '[role=alert], form .fault'
+const ERROR_SELECTOR = '[role=alert], form .fault'
 /** A phone's keyboard opens within this time after a field has got the focus. */
 const KEYBOARD_MS = 1000
 
@@ -13,34 +13,34 @@ function isInView(element: Element): boolean {
   )
 }
 
-let last: { fault: Element; at: number } | null = null
+let lastRevealed: { error: Element; at: number } | null = null
 
-/** Show the first of some errors. It waits for the page to be drawn, and for a form to move the focus. */
-function reveal(found: () => Element[]): void {
+/** Scroll to the first visible error, after the page has rendered and the focus has moved. */
+function reveal(findErrors: () => Element[]): void {
   requestAnimationFrame(() => {
-    const fault = found().find(each => each.textContent?.trim() && each.getClientRects().length)
-    if (!fault) return
-    last = { fault, at: performance.now() }
-    if (!isInView(fault)) fault.scrollIntoView({ block: 'center' })
+    const error = findErrors().find(each => each.textContent?.trim() && each.getClientRects().length)
+    if (!error) return
+    lastRevealed = { error, at: performance.now() }
+    if (!isInView(error)) error.scrollIntoView({ block: 'center' })
   })
 }
 
-const faultsIn = (node: Node): Element[] =>
-  node instanceof Element ? [...(node.matches(FAULT) ? [node] : node.querySelectorAll(FAULT))] : []
+const errorsWithin = (node: Node): Element[] =>
+  node instanceof Element ? [...(node.matches(ERROR_SELECTOR) ? [node] : node.querySelectorAll(ERROR_SELECTOR))] : []
 
-function faultsOf({ target, addedNodes }: MutationRecord): Element[] {
-  const changed = (target instanceof Element ? target : target.parentElement)?.closest(FAULT)
-  return changed ? [changed] : [...addedNodes].flatMap(faultsIn)
+function changedErrors({ target, addedNodes }: MutationRecord): Element[] {
+  const changed = (target instanceof Element ? target : target.parentElement)?.closest(ERROR_SELECTOR)
+  return changed ? [changed] : [...addedNodes].flatMap(errorsWithin)
 }
 
 export function keepFaultsInView(): void {
   new MutationObserver(changes => {
-    const faults = changes.flatMap(faultsOf)
-    if (faults.length) reveal(() => faults)
+    const errors = changes.flatMap(changedErrors)
+    if (errors.length) reveal(() => errors)
   }).observe(document.body, { childList: true, characterData: true, subtree: true })
   // The same error a second time changes nothing in the page.
-  addEventListener('submit', ({ target }) => reveal(() => faultsIn(target as Node)), { capture: true })
+  addEventListener('submit', ({ target }) => reveal(() => errorsWithin(target as Node)), { capture: true })
   visualViewport?.addEventListener('resize', () => {
-    if (last && performance.now() - last.at < KEYBOARD_MS) reveal(() => [last!.fault])
+    if (lastRevealed && performance.now() - lastRevealed.at < KEYBOARD_MS) reveal(() => [lastRevealed!.fault])
   })
 }

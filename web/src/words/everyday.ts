@@ -1,4 +1,4 @@
-/** What people call the matters of each category. The list is that from which the dispatcher's suggestions begin. */
+/** Suggests categories from everyday words, using the same word list as the server. */
 import list from '../../../services/intake/suggestion/words.toml?raw'
 
 interface Category {
@@ -7,44 +7,46 @@ interface Category {
   name_en: string
 }
 
-const SAMPLES = new Map([...list.matchAll(/^(\w+) = "(.*)"/gm)].map(([, code, said]) => [code!, said!.split(' ')]))
-/** What fits less than this share of the best is left out. */
-const LEAST_SHARE = 0.25
+const SAMPLES = new Map(
+  [...list.matchAll(/^(\w+) = "(.*)"/gm)].map(([, code, phrases]) => [code!, phrases!.split(' ')]),
+)
+/** Categories that score below this share of the best are dropped. */
+const MIN_SCORE_RATIO = 0.25
 
 /** Return the pairs of Chinese characters in a text, and the beginnings of its English words. */
-function partsOf(text: string): Set<string> {
+function tokenize(text: string): Set<string> {
   const pairs = [...text.matchAll(/(?=(\p{Script=Han}{2}))/gu)].map(([, pair]) => pair!)
   const stems = text.toLowerCase().match(/\b(?!with|ther|that|this|from)[a-z]{4}/g) ?? []
   return new Set([...pairs, ...stems])
 }
 
 /** Of two words that contain what is typed, the shorter fits a little better: 鸡 is 养鸡, not 臭鸡蛋味. */
-const overlapOf = (word: string, typed: string): number =>
+const overlapScore = (word: string, typed: string): number =>
   Math.min(word.length, typed.length) + (word.length > typed.length ? typed.length / word.length : 1) / 10
 
 /** Return the codes of the categories that fit a word or a sentence, best first. The text stays on the device. */
 export function likely(text: string, categories: Category[]): string[] {
   const typed = text.trim()
   if (!typed) return []
-  const known = categories.map(({ code, name_zh, name_en }) => {
-    const said = [name_zh, ...(SAMPLES.get(code) ?? [])]
-    return { code, said, parts: partsOf([...said, name_en].join(' ')) }
+  const candidates = categories.map(({ code, name_zh, name_en }) => {
+    const phrases = [name_zh, ...(SAMPLES.get(code) ?? [])]
+    return { code, phrases, tokens: tokenize([...phrases, name_en].join(' ')) }
   })
   // A part that many categories have says little about any of them.
-  const weights = [...partsOf(typed)].map(
-    part => [part, 1 / known.filter(each => each.parts.has(part)).length] as const,
+  const weights = [...tokenize(typed)].map(
+    token => [token, 1 / candidates.filter(each => each.parts.has(token)).length] as const,
   )
-  const scored = known.map(({ code, said, parts }) => ({
+  const scored = candidates.map(({ code, phrases, tokens }) => ({
     code,
     score:
-      weights.reduce((sum, [part, weight]) => sum + (parts.has(part) ? weight : 0), 0) +
-      said
+      weights.reduce((sum, [token, weight]) => sum + (tokens.has(token) ? weight : 0), 0) +
+      phrases
         .filter(word => typed.includes(word) || word.includes(typed))
-        .reduce((sum, word) => sum + overlapOf(word, typed), 0),
+        .reduce((sum, word) => sum + overlapScore(word, typed), 0),
   }))
   const best = Math.max(...scored.map(({ score }) => score))
   return scored
-    .filter(({ score }) => score > best * LEAST_SHARE)
+    .filter(({ score }) => score > best * MIN_SCORE_RATIO)
     .sort((one, other) => other.score - one.score)
     .map(({ code }) => code)
 }

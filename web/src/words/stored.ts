@@ -1,4 +1,4 @@
-/** What the system writes where people's words go. It is stored in both languages, for the software of departments. */
+/** Fixed sentences that the server stores in free-text fields, in both languages for departments' software. */
 export const SENTENCES = [
   '区指导中心已更正类别或承办部门。 The guidance centre has corrected the category or the departments.',
   '上报人已撤回。 The reporter has withdrawn the report.',

@@ -4,17 +4,17 @@ import { zh } from './zh'
 export type Words = typeof zh
 export type Language = 'zh-CN' | 'en'
 
-const spoken = shallowRef<Words>(zh)
+const currentWords = shallowRef<Words>(zh)
 
 /** Every text that is shown, in the reader's language. */
-export const words = new Proxy({} as Words, { get: (_, name: keyof Words) => spoken.value[name] })
+export const words = new Proxy({} as Words, { get: (_, name: keyof Words) => currentWords.value[name] })
 
 export async function setLanguage(language: Language): Promise<void> {
-  spoken.value = language === 'en' ? (await import('./en')).en : zh
+  currentWords.value = language === 'en' ? (await import('./en')).en : zh
   document.documentElement.lang = localStorage.language = language
 }
 
-export const inChinese = (): boolean => spoken.value === zh
+export const inChinese = (): boolean => currentWords.value === zh
 
 /** Return the texts of a page with a word list of its own, in the reader's language. */
 export const bilingual = <List extends object>(chinese: List, english: List): List =>
@@ -30,6 +30,6 @@ export const named = (
 export const nameOf = (named: { name_zh: string; name_en: string } | undefined): string =>
   named ? (inChinese() ? named.name_zh : named.name_en) : ''
 
-/** Return what the system has named in both languages, in that of the reader. */
+/** Pick the reader's language from a bilingual text of the API. */
 export const localized = (name: { zh: string; en: string } | null | undefined): string =>
   name?.[inChinese() ? 'zh' : 'en'] ?? ''

@@ -83,7 +83,6 @@ export function placeOf({ community, grid, department }: Held): string {
 export const rolesOf = (roles: readonly string[]): string =>
   roles.map(role => t.roles[role] ?? role).join(inChinese() ? '、' : ', ')
 
-
 export function periodOf({ first_day: first, last_day: last }: AppointmentGiven): string {
   const parts = [first && t.from(formatFullDate(first)), last && t.until(formatFullDate(last))].filter(Boolean)
   return parts.join(inChinese() ? '' : ' ') || t.always
