@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { SpeechView } from '../src/api/types'
-import { floorOf } from '../src/desk/decisions/hearing/floor'
+import { speakingOrder } from '../src/desk/decisions/hearing/floor'
 
 const speech = (seat: number, side: SpeechView['side'], more: Partial<SpeechView> = {}) =>
   ({ seat, side, asked_at: `09:0${seat}`, started_at: null, ended_at: null, ...more }) as SpeechView
 const order = (...speeches: SpeechView[]) =>
-  floorOf({ speeches: Object.freeze(speeches) as SpeechView[] }).waiting.map(({ seat }) => seat)
+  speakingOrder({ speeches: Object.freeze(speeches) as SpeechView[] }).waiting.map(({ seat }) => seat)
 
 test('the sides take turns, each in the order of asking', () => {
   expect(order(speech(3, 'against'), speech(2, 'for'), speech(1, 'for'))).toEqual([1, 3, 2])
@@ -18,5 +18,5 @@ test('the turn follows the last speaker who took a side', () => {
     speech(3, 'neutral', { started_at: '10:10' }),
   ]
   expect(order(...earlier, speech(4, 'for'), speech(5, 'against'))).toEqual([5, 4])
-  expect(floorOf({ speeches: earlier }).speaking?.seat).toBe(3)
+  expect(speakingOrder({ speeches: earlier }).speaking?.seat).toBe(3)
 })

@@ -2,16 +2,16 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { effectScope, shallowRef } from 'vue'
 import type { Reading } from '../src/api/answers'
 import type { Slips, VoteView } from '../src/api/types'
-import { useEntering } from '../src/desk/decisions/papers/slipEntry'
+import { useSlipQueue } from '../src/desk/decisions/papers/slipEntry'
 
-vi.mock('../src/api/client', () => ({ api: { post: async () => ({}) } }))
+vi.mock('../src/api/client', () => ({ postWithKey: async () => ({}) }))
 
 test('the last slip is sent although the counts are slow to load', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const slips = { answer: shallowRef(null), refresh: () => new Promise(done => setTimeout(done, 5000)) }
   const vote = { vote_id: 'v', steps: [] as object[] } as VoteView
-  const { enter, lines } = effectScope().run(() => useEntering(vote, slips as Reading<Slips>))!
+  const { enter, lines } = effectScope().run(() => useSlipQueue(vote, slips as Reading<Slips>))!
   enter({ number: 1, typed: '1', choice: ['yes'], scan: undefined, resolves: false })
   await vi.advanceTimersByTimeAsync(60_000)
   expect(lines.value[0]!.state).toBe('sent')

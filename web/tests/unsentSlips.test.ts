@@ -3,7 +3,7 @@ import { effectScope, shallowRef } from 'vue'
 import type { Reading } from '../src/api/answers'
 import { callAs } from '../src/api/call'
 import type { Slips, VoteView } from '../src/api/types'
-import { useEntering } from '../src/desk/decisions/papers/slipEntry'
+import { useSlipQueue } from '../src/desk/decisions/papers/slipEntry'
 import { erase, localKeys } from '../src/storage/store'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -16,7 +16,7 @@ const stored = (count: number) => waitFor(async () => expect(await localKeys('sl
 async function openPage(clerk = 'anna', steps: object[] = []) {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }).clearAllTimers()
   callAs(clerk)
-  const page = effectScope().run(() => useEntering({ vote_id: 'v', steps } as VoteView, slips))!
+  const page = effectScope().run(() => useSlipQueue({ vote_id: 'v', steps } as VoteView, slips))!
   await page.restored
   return page
 }

@@ -1,8 +1,6 @@
 import { bilingual } from '../../words/words'
 
-const unit = (who?: string): string => (who === 'households' ? '户' : '人')
-const day = (language: string) => (at: string) =>
-  new Intl.DateTimeFormat(language, { timeZone: 'Asia/Shanghai', dateStyle: 'long' }).format(new Date(at))
+const measureWord = (who?: string): string => (who === 'households' ? '户' : '人')
 
 const zh = {
   kind: '会议',
@@ -67,11 +65,11 @@ const zh = {
   },
   numberOf: { representatives: '居民代表人数', households: '应到户数', adults: '应到的成年居民人数' },
   entitled: (all: number, least: number, who?: string): string =>
-    `应到${all}${unit(who)}，至少${least}${unit(who)}到会才能开会。`,
+    `应到${all}${measureWord(who)}，至少${least}${measureWord(who)}到会才能开会。`,
   attended: (present: number, all: number, who?: string): string =>
-    `应到${all}${unit(who)}，实到${present}${unit(who)}。`,
-  here: (n: number, who?: string): string => `已到${n}${unit(who)}。`,
-  missing: (n: number, who?: string): string => `还差${n}${unit(who)}。人数不够时请改期。`,
+    `应到${all}${measureWord(who)}，实到${present}${measureWord(who)}。`,
+  here: (n: number, who?: string): string => `已到${n}${measureWord(who)}。`,
+  missing: (n: number, who?: string): string => `还差${n}${measureWord(who)}。人数不够时请改期。`,
   open: '宣布开会',
   close: '收起',
   loading: '…',
@@ -134,7 +132,6 @@ const zh = {
   sheetOf: (title: string): string => `${title}签到表`,
   minutesOf: (title: string): string => `${title}记录`,
   resultOf: (title: string): string => `${title}表决结果`,
-  day: day('zh-CN'),
   whenWhere: (when: string, venue: string): string => `时间：${when}\n地点：${venue}`,
   numbered: (n: number, question: string): string => `第${n}项议程：${question}`,
   scanNotice: '请准时到会。扫码可查看议程和会后的结果。',
@@ -280,7 +277,6 @@ const en: typeof zh = {
   sheetOf: title => `Sign-in sheet: ${title}`,
   minutesOf: title => `Minutes: ${title}`,
   resultOf: title => `Result: ${title}`,
-  day: day('en'),
   whenWhere: (when, venue) => `Time: ${when}\nVenue: ${venue}`,
   numbered: (n, question) => `Item ${n}: ${question}`,
   scanNotice: 'Please be on time. Scan the code for the agenda and, afterwards, the result.',

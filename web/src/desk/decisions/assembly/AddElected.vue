@@ -5,21 +5,21 @@ import { api } from '../../../api/client'
 import { t } from '../../../decisions/assembly/words'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import RowLink from '../RowLink.vue'
-import { countsOf, readRegister } from './entitled'
+import { countMembers, readRegister } from './entitled'
 
-/** Adds those whom an election has elected to the register. */
+/** Adds an election's winners to the register of representatives. */
 const props = defineProps<{ voteId: string; isCommittee: boolean }>()
 const register = readRegister()
 const members = computed(() => register.answer.value?.members ?? [])
 const isAdded = computed(() => members.value.some(({ vote_id }) => vote_id === props.voteId))
 const sending = useAction()
 
-const add = () =>
+const addWinners = () =>
   sending.run(async () => register.set(await api.post('/representatives/elected', { vote_id: props.voteId })))
 </script>
 
 <template>
-  <p v-if="isAdded" role="status">{{ isCommittee ? t.officersAdded : t.electedAdded(countsOf(members)?.reps ?? 0) }} <RowLink to="representatives">{{ t.openRegister }}</RowLink></p>
-  <div v-else><button type="button" class="button main" :disabled="sending.busy" @click="add">{{ isCommittee ? t.addOfficers : t.addElected }}</button></div>
+  <p v-if="isAdded" role="status">{{ isCommittee ? t.officersAdded : t.electedAdded(countMembers(members)?.reps ?? 0) }} <RowLink to="representatives">{{ t.openRegister }}</RowLink></p>
+  <div v-else><button type="button" class="button main" :disabled="sending.busy" @click="addWinners">{{ isCommittee ? t.addOfficers : t.addElected }}</button></div>
   <ErrorMessage :error="sending.error" />
 </template>

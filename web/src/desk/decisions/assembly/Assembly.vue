@@ -4,162 +4,172 @@ import { useAction, errorMessage } from '../../../api/action'
 import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
+import AppForm from '../../../forms/AppForm.vue'
+import CheckboxField from '../../../forms/CheckboxField.vue'
+import { useForm } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
 import { hasRole } from '../../../session/session'
-import { useNow } from '../../../time/clock'
+import { useNow, HOUR_MS } from '../../../time/clock'
 import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import '../decisions.css'
 import ActionForm from '../../../steps/ActionForm.vue'
-import { t as ofForms } from '../../../steps/words'
+import { t as stepWords } from '../../../steps/words'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
 import TakeObjection from '../TakeObjection.vue'
 import CorrectEntitled from './CorrectEntitled.vue'
 import Minutes from './Minutes.vue'
 import { useNames } from './names'
-import Point from './Point.vue'
-import Prints from './Prints.vue'
-import { entitled, quorum } from './quorum'
-import { attendance, origin } from './sentences'
+import AgendaItem from './AgendaItem.vue'
+import AssemblyPrints from './AssemblyPrints.vue'
+import { eligibleCount, quorum } from './quorum'
+import { describeAttendance, describeCountSource } from './sentences'
 import SignIn from './SignIn.vue'
 
-/** One assembly, from its notice to the work that it has led to. */
+/** Runs an assembly: notice, sign-in, show of hands, result and follow-up work. */
 const props = defineProps<{ assemblyId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const ANSWER = 'assembly.answer_objection'
+const ANSWER_STEP = 'assembly.answer_objection'
+/** After this delay, an assembly may be entered from paper records and keep its announced time. */
+const LATE_ENTRY_MS = 2 * HOUR_MS
 const ids = { assembly_id: props.assemblyId }
-const found = read(() => url('/assemblies/{assembly_id}', ids))
-const assembly = found.answer
-const kept = read(() => url('/assemblies/{assembly_id}/record', ids), { isPrivate: true })
-const record = kept.answer
+const assemblyQuery = read(() => url('/assemblies/{assembly_id}', ids))
+const assembly = assemblyQuery.answer
+const recordQuery = read(() => url('/assemblies/{assembly_id}/record', ids), { isPrivate: true })
+const record = recordQuery.answer
 const names = useNames(() => [
   ...(record.value?.members.map(each => each.person_id) ?? []),
   ...(record.value?.signed_in ?? []),
 ])
 const sending = useAction()
-/** A head count, which takes the place of the sign-ins. */
-const typed = ref<number | ''>('')
-/** An assembly that is entered from paper, hours or days later, keeps the time of its notice. */
-const LATE_MS = 7_200_000
-const isEnteredLater = ref(false)
-/** The step, or the objection, whose form is open. */
-const open = ref('')
+/** A head count replaces the number of sign-ins. */
+const form = useForm({
+  draft: `assembly-opening ${props.assemblyId}`,
+  initial: { headCount: '' as number | '', isEnteredLater: false },
+})
+const { values } = form
+/** The step name or objection id whose form is open. */
+const openForm = ref('')
 
-const least = computed(() => quorum(assembly.value!.rule, assembly.value!.counts))
-const present = computed(() => (typed.value === '' ? (assembly.value!.present ?? 0) : typed.value))
-const missing = computed(() => least.value - present.value)
+const requiredAttendance = computed(() => quorum(assembly.value!.rule, assembly.value!.counts))
+const present = computed(() =>
+  assembly.value!.state === 'convened' && values.headCount !== '' ? values.headCount : (assembly.value!.present ?? 0),
+)
+const shortfall = computed(() => requiredAttendance.value - present.value)
 const hasRegister = computed(() => !!assembly.value!.entitled?.registered)
-/** People arrive and leave until the first hands are counted. */
-const isGathering = computed(
+/** Attendance can change until the first show of hands is recorded. */
+const canChangeAttendance = computed(
   () =>
     ['convened', 'open'].includes(assembly.value!.state) &&
     assembly.value!.agenda.every(({ passed }) => passed === null),
 )
 const hasMet = computed(() => ['open', 'closed', 'published', 'certified'].includes(assembly.value!.state))
 /** An objection that was upheld and has not led to a correction yet. */
-const upheld = computed(() => {
+const upheldObjectionId = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
   return assembly.value?.objections.find(each => each.upheld && !corrected?.includes(each.objection_id))?.objection_id
 })
 const clock = useNow()
-const isOnDisplay = computed(() => clock.value < Date.parse(assembly.value!.certifiable_from ?? ''))
+const isLateEntry = computed(() => clock.value > Date.parse(assembly.value!.held_at) + LATE_ENTRY_MS)
+const isObjectionPeriod = computed(() => clock.value < Date.parse(assembly.value!.certifiable_from ?? ''))
 const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => passed !== null))
-const others = computed(() => {
+const secondarySteps = computed(() => {
   const steps: Record<string, string[]> = {
     convened: ['assembly.adjourn', 'assembly.cancel'],
-    open: isGathering.value && missing.value > 0 ? ['assembly.adjourn'] : [],
+    open: canChangeAttendance.value && shortfall.value > 0 ? ['assembly.adjourn'] : [],
     adjourned: ['assembly.reconvene', 'assembly.cancel'],
-    published: upheld.value ? ['assembly.cancel'] : [],
+    published: upheldObjectionId.value ? ['assembly.cancel'] : [],
   }
   return hasRole('committee') ? (steps[assembly.value!.state] ?? []) : []
 })
 
-const reread = () => Promise.all([found.refresh(), kept.refresh()])
+const reload = () => Promise.all([assemblyQuery.refresh(), recordQuery.refresh()])
 
-async function refresh() {
-  open.value = ''
-  await reread()
+async function onChanged() {
+  openForm.value = ''
+  await reload()
   emit('changed')
 }
 
-const move = (step: 'open' | 'close' | 'publish' | 'certify', more = {}) =>
-  api.post(url('/assemblies/{assembly_id}/steps', ids), { step, ...more })
-/** The page is read again after a failure too: of two requests, the first may have been carried out. */
-const run = (action: () => Promise<unknown>) => sending.run(() => action().finally(refresh))
+const stepsUrl = url('/assemblies/{assembly_id}/steps', ids)
 
-const begin = () =>
-  run(async () => {
-    if (typed.value !== '') await api.post(url('/assemblies/{assembly_id}/attendance', ids), { present: typed.value })
-    await move('open', { as_announced: isEnteredLater.value })
-    typed.value = ''
-  })
-const publish = () =>
-  run(async () => {
-    if (assembly.value!.state === 'open') await move('close')
-    await move('publish')
-  })
+async function openAssembly() {
+  if (values.headCount !== '')
+    await api.post(url('/assemblies/{assembly_id}/attendance', ids), { present: values.headCount })
+  await form.post(stepsUrl, { step: 'open', as_announced: values.isEnteredLater })
+}
+
+async function closeAndPublish() {
+  if (assembly.value!.state === 'open') await api.post(stepsUrl, { step: 'close' })
+  await api.post(stepsUrl, { step: 'publish' })
+}
+
+// Reload after a failure too: the first of two requests may have succeeded.
+const submitOpening = () => openAssembly().finally(onChanged)
+const publish = () => sending.run(() => closeAndPublish().finally(onChanged))
+const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).finally(onChanged))
 </script>
 
 <template>
-  <Listing v-if="!assembly" :reading="found" :empty="false" nothing="" />
+  <Listing v-if="!assembly" :reading="assemblyQuery" :empty="false" nothing="" />
   <article v-else class="decision assembly">
     <header>
       <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
       <h2>{{ assembly.title }}</h2>
       <p>{{ formatDateTime(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
-      <p>{{ attendance(assembly) }}</p>
-      <p class="soft">{{ origin(assembly) }}</p>
+      <p>{{ describeAttendance(assembly) }}</p>
+      <p class="soft">{{ describeCountSource(assembly) }}</p>
       <p v-if="assembly.reason">{{ assembly.reason }}</p>
       <p><a :href="`/public/assemblies/${assemblyId}`" target="_blank">{{ t.publicPage }}</a></p>
     </header>
     <div class="now whole">
-      <Prints v-if="record" :assembly="assembly" :record="record" :names="names" />
-      <p v-else-if="kept.problem.value" class="fault" role="alert">{{ errorMessage(kept.problem.value) }}</p>
-      <section v-if="isGathering && (hasRegister || assembly.state === 'convened')" class="next">
-        <p class="quorum" role="status"><strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong> {{ missing > 0 ? t.missing(missing, assembly.entitled?.electorate) : t.enough }}</p>
+      <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
+      <ErrorMessage v-else-if="recordQuery.problem.value" :error="errorMessage(recordQuery.problem.value)" />
+      <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">
+        <p class="quorum" role="status"><strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong> {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}</p>
         <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
           <summary>{{ assembly.state === 'convened' ? t.signIn : t.lateOrLeft }}</summary>
-          <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reread" />
+          <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reload" />
         </details>
-        <form v-if="assembly.state === 'convened'" class="stack" @submit.prevent="begin">
-          <div class="field"><label for="present">{{ hasRegister ? t.presentOnPaper : t.present }}</label><input id="present" v-model.number="typed" class="input" type="number" :min="assembly.signed_in" :max="entitled(assembly.counts)"></div>
-          <label v-if="clock > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(formatDateTime(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
-          <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
-        </form>
+        <AppForm v-if="assembly.state === 'convened'" :form="form" :action="submitOpening" :submit-label="t.open" :disabled="shortfall > 0">
+          <TextField id="present" v-model="values.headCount" name="present" :label="hasRegister ? t.presentOnPaper : t.present" type="number" :min="assembly.signed_in" :max="eligibleCount(assembly.counts)" />
+          <CheckboxField v-if="isLateEntry" v-model="values.isEnteredLater" :label="t.enteredLater(formatDateTime(assembly.held_at))" :hint="t.enteredLaterHow" />
+        </AppForm>
       </section>
       <section v-else-if="isCounted && ['open', 'closed'].includes(assembly.state)" class="next">
         <p>{{ t.checkFirst }}</p>
         <button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publish }}</button>
       </section>
       <section v-else-if="assembly.state === 'published'" class="next">
-        <p>{{ upheld ? t.correctFirst : t.publishedUntil(formatDateTime(assembly.certifiable_from!)) }}</p>
-        <button v-if="!upheld" type="button" class="button main" :disabled="sending.busy || isOnDisplay" @click="run(() => move('certify'))">{{ t.certify }}</button>
-        <details v-if="isOnDisplay">
+        <p>{{ upheldObjectionId ? t.correctFirst : t.publishedUntil(formatDateTime(assembly.certifiable_from!)) }}</p>
+        <button v-if="!upheldObjectionId" type="button" class="button main" :disabled="sending.busy || isObjectionPeriod" @click="certify">{{ t.certify }}</button>
+        <details v-if="isObjectionPeriod">
           <summary>{{ t.inPerson }}</summary>
-          <TakeObjection :id="assemblyId" to="assembly" @taken="reread" />
+          <TakeObjection :id="assemblyId" to="assembly" @taken="reload" />
         </details>
       </section>
       <ErrorMessage :error="sending.error" />
       <section>
         <h3>{{ t.agenda }}</h3>
-        <ol><Point v-for="each in assembly.agenda" :key="each.point_id" :assembly="assembly" :point="each" :upheld="upheld" @changed="refresh" /></ol>
+        <ol><AgendaItem v-for="point in assembly.agenda" :key="point.point_id" :assembly="assembly" :point="point" :upheld-objection-id="upheldObjectionId" @changed="onChanged" /></ol>
       </section>
-      <Minutes v-if="record && hasMet" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reread" />
+      <Minutes v-if="record && hasMet" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reload" />
       <section v-if="assembly.objections.length">
         <h3>{{ t.objections }}</h3>
-        <div v-for="each in assembly.objections" :key="each.objection_id" class="objection">
-          <p>{{ each.text }}</p>
-          <p v-if="each.answer" class="soft">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.answer }}</p>
-          <ActionForm v-else-if="open === each.objection_id" :view="{ ...ids, objection_id: each.objection_id, actions: [{ step: ANSWER, needs: ['upheld'] }] }" :step="ANSWER" @done="refresh" @cancel="open = ''" />
-          <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps[ANSWER] }}</button>
+        <div v-for="objection in assembly.objections" :key="objection.objection_id" class="objection">
+          <p>{{ objection.text }}</p>
+          <p v-if="objection.answer" class="soft">{{ objection.upheld ? t.upheld : t.dismissed }} · {{ objection.answer }}</p>
+          <ActionForm v-else-if="openForm === objection.objection_id" :view="{ ...ids, objection_id: objection.objection_id, actions: [{ step: ANSWER_STEP, needs: ['upheld'] }] }" :step="ANSWER_STEP" @done="onChanged" @cancel="openForm = ''" />
+          <button v-else type="button" class="button" @click="openForm = objection.objection_id">{{ stepWords.steps[ANSWER_STEP] }}</button>
         </div>
       </section>
-      <CorrectEntitled v-if="record && assembly.state === 'convened' && hasRole('committee')" :assembly="assembly" :members="record.members" @changed="refresh" />
-      <template v-for="step in others" :key="step">
-        <ActionForm v-if="open === step" :view="{ ...ids, given: { venue: assembly.venue } }" :step="step" @done="refresh" @cancel="open = ''" />
-        <button v-else type="button" class="button" @click="open = step">{{ ofForms.steps[step] }}</button>
+      <CorrectEntitled v-if="record && assembly.state === 'convened' && hasRole('committee')" :assembly="assembly" :members="record.members" @changed="onChanged" />
+      <template v-for="step in secondarySteps" :key="step">
+        <ActionForm v-if="openForm === step" :view="{ ...ids, given: { venue: assembly.venue } }" :step="step" @done="onChanged" @cancel="openForm = ''" />
+        <button v-else type="button" class="button" @click="openForm = step">{{ stepWords.steps[step] }}</button>
       </template>
     </div>
   </article>

@@ -1,117 +1,105 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue'
-import { useAction, errorMessage } from '../../../api/action'
+import { computed, ref } from 'vue'
+import { errorMessage } from '../../../api/action'
 import { read } from '../../../api/answers'
-import { isFinal } from '../../../api/call'
-import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import { t } from '../../../decisions/assembly/words'
-import { draft } from '../../../forms/legacyDraft'
-import { uuid } from '../../../lib/uuid'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import SelectField from '../../../forms/SelectField.vue'
+import TextField from '../../../forms/TextField.vue'
 import { account } from '../../../session/session'
-import { toLocalMinute } from '../../../time/calendar'
-import { now } from '../../../time/clock'
+import { toLocalMinute, localDay, toTimestamp } from '../../../time/calendar'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { withBackground } from '../start/matter'
 import SubjectWarning from '../start/SubjectWarning.vue'
-import { bodyOf, isUnfit, NOTHING_TYPED, useRegistered, type Who } from './entitled'
+import {
+  electorateBody,
+  hasTooFewRepresentatives,
+  EMPTY_MANUAL_COUNTS,
+  useRegisteredCounts,
+  type Electorate,
+} from './entitled'
 import EntitledFields from './EntitledFields.vue'
-import { RESIDENTS_NOTICE_DAYS, ruleOf } from './quorum'
-import Register from './Register.vue'
+import { RESIDENTS_NOTICE_DAYS, ruleCode } from './quorum'
+import RepresentativeList from './RepresentativeList.vue'
 
-/** 召集: the one form that gives notice of an assembly, with its agenda. */
+/** Convenes (召集) an assembly and publishes its notice and agenda. */
 const props = defineProps<{ matter?: { title: string; text: string; subject: string; topic_id?: string } }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
-const DAY_MS = 86_400_000
-const id = useId()
-const form = draft(
-  `assembly ${props.matter?.title ?? ''}`,
-  {
-    who: 'representatives' as Who,
+const form = useForm({
+  draft: `assembly ${props.matter?.title ?? ''}`,
+  initial: {
+    who: 'representatives' as Electorate,
     title: props.matter?.title ?? '',
-    heldAt: `${toLocalMinute(now() + (RESIDENTS_NOTICE_DAYS + 1) * DAY_MS).slice(0, 10)}T09:00`,
+    heldAt: `${localDay(RESIDENTS_NOTICE_DAYS + 1)}T09:00`,
     venue: '',
-    typed: NOTHING_TYPED,
+    typed: EMPTY_MANUAL_COUNTS,
     agenda: [
       { question: withBackground(props.matter?.title ?? '', props.matter?.text), topic: props.matter?.topic_id ?? '' },
     ],
   },
-  [],
-)
-const fields = form.fields
+})
+const { values } = form
 const topics = read(() => url('/topics', { community: account.value?.community, limit: 100 })).answer
-const decidable = computed(() => topics.value?.items.filter(each => each.may_be_decided) ?? [])
-const sending = useAction()
-let nextKey = ''
+const decidableTopics = computed(() => topics.value?.items.filter(each => each.may_be_decided) ?? [])
 
-const { registered, problem } = useRegistered(() => fields.value.who)
+const { registered, problem } = useRegisteredCounts(() => values.who)
+const canSubmit = computed(
+  () => registered.value !== undefined && !hasTooFewRepresentatives(values.who, values.typed, registered.value),
+)
 const isRegisterOpen = ref(false)
-/** Only the first item is the matter whose subject was chosen. */
-const subjectOf = (at: number): string | null => (!at && props.matter?.subject) || null
+/** The subject chosen on the previous screen applies only to the first agenda item. */
+const agendaSubject = (index: number): string | null => (index === 0 && props.matter?.subject) || null
 
 async function convene() {
-  const { who, typed, title, venue, heldAt } = fields.value
-  const agenda = fields.value.agenda.map(({ question, topic }, at) => ({
+  const { who, typed, title, venue, heldAt } = values
+  const agenda = values.agenda.map(({ question, topic }, index) => ({
     question,
     topic_id: topic || null,
-    topic_subject: topic ? null : subjectOf(at),
+    topic_subject: topic ? null : agendaSubject(index),
   }))
   const body = {
-    rule: ruleOf(who),
+    rule: ruleCode(who),
     title,
     venue,
-    held_at: `${heldAt}:00+08:00`,
+    held_at: toTimestamp(heldAt),
     agenda,
-    ...bodyOf(who, typed, registered.value),
+    ...electorateBody(who, typed, registered.value),
   }
-  const receipt = await api.post('/assemblies', body, { key: nextKey || form.key() })
-  form.clear()
+  const receipt = await form.post('/assemblies', body)
   emit('done', receipt.assembly_id)
 }
-const submit = () => sending.run(convene, error => void (isFinal(error) && (nextKey = uuid())))
 </script>
 
 <template>
-  <form class="convene" @submit.prevent="submit">
+  <AppForm class="convene" :form="form" :action="convene" :submit-label="t.giveNotice" :disabled="!canSubmit">
     <h3>{{ t.convene }}</h3>
-    <div class="field">
-      <label :for="`${id}rule`">{{ t.who }}</label>
-      <select :id="`${id}rule`" v-model="fields.who" class="input" @change="fields.typed = { ...NOTHING_TYPED }">
-        <option v-for="(name, who) in t.meetings" :key="who" :value="who">{{ name }}</option>
-      </select>
-    </div>
-    <div class="field"><label :for="`${id}title`">{{ t.title }}</label><input :id="`${id}title`" v-model="fields.title" class="input" :readonly="sending.busy" required></div>
-    <div class="field"><label :for="`${id}at`">{{ t.heldAt }}</label><input :id="`${id}at`" v-model="fields.heldAt" class="input" type="datetime-local" :min="toLocalMinute()" required></div>
-    <div class="field"><label :for="`${id}venue`">{{ t.venue }}</label><input :id="`${id}venue`" v-model="fields.venue" class="input" :readonly="sending.busy" required></div>
-    <EntitledFields v-if="registered !== undefined" v-model="fields.typed" :who="fields.who" :registered="registered" />
-    <p v-else-if="problem" class="fault" role="alert">{{ errorMessage(problem) }}</p>
-    <details v-if="fields.who === 'representatives'" @toggle="isRegisterOpen = true">
+    <SelectField v-model="values.who" :label="t.who" :options="t.meetings" @change="values.typed = { ...EMPTY_MANUAL_COUNTS }" />
+    <TextField v-model="values.title" name="title" :label="t.title" required />
+    <TextField v-model="values.heldAt" name="held_at" :label="t.heldAt" type="datetime-local" :min="toLocalMinute()" required />
+    <TextField v-model="values.venue" name="venue" :label="t.venue" required />
+    <EntitledFields v-if="registered !== undefined" v-model="values.typed" :electorate="values.who" :registered="registered" />
+    <ErrorMessage v-else-if="problem" :error="errorMessage(problem)" />
+    <details v-if="values.who === 'representatives'" @toggle="isRegisterOpen = true">
       <summary>{{ t.keepRegister }}</summary>
-      <Register v-if="isRegisterOpen" />
+      <RepresentativeList v-if="isRegisterOpen" />
     </details>
-    <div v-for="(point, at) in fields.agenda" :key="at" class="field">
-      <label :for="`${id}point${at}`">{{ t.point(at + 1) }}</label>
-      <textarea :id="`${id}point${at}`" v-model="point.question" class="input" :readonly="sending.busy" required />
-      <label :for="`${id}topic${at}`">{{ t.topic(at + 1) }}</label>
-      <select :id="`${id}topic${at}`" v-model="point.topic" class="input">
+    <div v-for="(point, index) in values.agenda" :key="index" class="field">
+      <TextField v-model="point.question" :label="t.point(index + 1)" rows="2" required />
+      <SelectField v-model="point.topic" :label="t.topic(index + 1)">
         <option value="">{{ t.noTopic }}</option>
-        <option v-for="each in decidable" :key="each.topic_id" :value="each.topic_id">{{ each.title }}</option>
-      </select>
-      <SubjectWarning v-if="!point.topic" :text="point.question" :subject="subjectOf(at)" />
-      <button v-if="at" type="button" class="button plain" @click="fields.agenda.splice(at, 1)">{{ t.removePoint }}</button>
+        <option v-for="topic in decidableTopics" :key="topic.topic_id" :value="topic.topic_id">{{ topic.title }}</option>
+      </SelectField>
+      <SubjectWarning v-if="!point.topic" :text="point.question" :subject="agendaSubject(index)" />
+      <button v-if="index" type="button" class="button plain" @click="values.agenda.splice(index, 1)">{{ t.removePoint }}</button>
     </div>
-    <button type="button" class="button" @click="fields.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>
-    <ErrorMessage :error="sending.error" />
-    <button class="button main" :disabled="sending.busy || registered === undefined || isUnfit(fields.who, fields.typed, registered)">{{ t.giveNotice }}</button>
-  </form>
+    <button type="button" class="button" @click="values.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>
+  </AppForm>
 </template>
 
 <style scoped>
-.convene {
-  display: grid;
-  gap: var(--gap-4);
-}
 h3 {
   margin: 0;
   font-size: var(--size-l);

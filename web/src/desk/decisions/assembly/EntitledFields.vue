@@ -1,40 +1,41 @@
 <script setup lang="ts">
-import { computed, useId } from 'vue'
+import { computed } from 'vue'
 import { ConveneAssemblyLimits as limits } from '../../../api/lengths'
 import type { Counts } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
-import { contradicts, isUnfit, typedCounts, type Typed, type Who } from './entitled'
-import { entitled, quorum, ruleOf } from './quorum'
+import CheckboxField from '../../../forms/CheckboxField.vue'
+import TextField from '../../../forms/TextField.vue'
+import { contradictsRegister, hasTooFewRepresentatives, toCounts, type ManualCounts, type Electorate } from './entitled'
+import { eligibleCount, quorum, ruleCode } from './quorum'
 
-/** The number entitled: that of the register, or a typed one with its reason. */
-const props = defineProps<{ who: Who; registered: Counts | null }>()
-const typed = defineModel<Typed>({ required: true })
-const id = useId()
+/** Shows the register's number of eligible voters, and lets the user override it with a reason. */
+const props = defineProps<{ electorate: Electorate; registered: Counts | null }>()
+const manual = defineModel<ManualCounts>({ required: true })
 
-const isAsked = computed(() => typed.value.isTyped || !props.registered)
-const counts = computed(() => (isAsked.value ? typedCounts(props.who, typed.value) : props.registered!))
-const isUnusual = computed(() => !!props.registered && contradicts(counts.value, props.registered))
+const isManual = computed(() => manual.value.isTyped || !props.registered)
+const counts = computed(() => (isManual.value ? toCounts(props.electorate, manual.value) : props.registered!))
+const needsReason = computed(() => !!props.registered && contradictsRegister(counts.value, props.registered))
 
-function startFromRegister() {
+function prefillFromRegister() {
   const { n, m, reps } = props.registered!
-  Object.assign(typed.value, { number: reps ?? n, officers: m ? m - reps! : '' })
+  Object.assign(manual.value, { number: reps ?? n, officers: m ? m - reps! : '' })
 }
 </script>
 
 <template>
   <template v-if="registered">
-    <p>{{ registered.m ? t.inRegister(registered.reps!, registered.m - registered.reps!) : t.onRoster(registered.n!, who) }}</p>
-    <label class="tick"><input v-model="typed.isTyped" type="checkbox" @change="startFromRegister"> {{ t.typeOther }}</label>
+    <p>{{ registered.m ? t.inRegister(registered.reps!, registered.m - registered.reps!) : t.onRoster(registered.n!, electorate) }}</p>
+    <CheckboxField v-model="manual.isTyped" :label="t.typeOther" @change="prefillFromRegister" />
   </template>
-  <p v-else class="soft">{{ who === 'representatives' ? t.noRegister : t.noRoster }}</p>
-  <template v-if="isAsked">
-    <div class="field"><label :for="`${id}number`">{{ t.numberOf[who] }}</label><input :id="`${id}number`" v-model.number="typed.number" class="input" type="number" min="1" required></div>
-    <div v-if="who === 'representatives'" class="field"><label :for="`${id}officers`">{{ t.officers }}</label><input :id="`${id}officers`" v-model.number="typed.officers" class="input" type="number" min="0" required></div>
+  <p v-else class="soft">{{ electorate === 'representatives' ? t.noRegister : t.noRoster }}</p>
+  <template v-if="isManual">
+    <TextField v-model="manual.number" :label="t.numberOf[electorate]" type="number" min="1" required />
+    <TextField v-if="electorate === 'representatives'" v-model="manual.officers" :label="t.officers" type="number" min="0" required />
   </template>
-  <template v-if="isUnusual">
-    <div class="field"><label :for="`${id}reason`">{{ t.whyOther }}</label><textarea :id="`${id}reason`" v-model="typed.reason" class="input" required v-bind="limits.counts_reason" /></div>
-    <label class="tick"><input v-model="typed.confirmed" type="checkbox" required> {{ t.confirmOther }}</label>
+  <template v-if="needsReason">
+    <TextField v-model="manual.reason" name="counts_reason" :label="t.whyOther" rows="2" required v-bind="limits.counts_reason" />
+    <CheckboxField v-model="manual.confirmed" :label="t.confirmOther" required />
   </template>
-  <p v-if="isUnfit(who, typed, registered)" class="fault">{{ t.fewRepresentatives }}</p>
-  <p v-else-if="entitled(counts)" role="status">{{ t.entitled(entitled(counts), quorum(ruleOf(who), counts), who) }} {{ t.published }}</p>
+  <p v-if="hasTooFewRepresentatives(electorate, manual, registered)" class="fault">{{ t.fewRepresentatives }}</p>
+  <p v-else-if="eligibleCount(counts)" role="status">{{ t.entitled(eligibleCount(counts), quorum(ruleCode(electorate), counts), electorate) }} {{ t.published }}</p>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { t } from '../../../decisions/assembly/words'
-import Register from './Register.vue'
+import RepresentativeList from './RepresentativeList.vue'
 
 /** The register of representatives on a page of its own. */
 </script>
@@ -9,6 +9,6 @@ import Register from './Register.vue'
   <article class="stack">
     <h2>{{ t.register }}</h2>
     <p class="soft">{{ t.registerHow }}</p>
-    <Register />
+    <RepresentativeList />
   </article>
 </template>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, reactive, ref, useId } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { AssemblyRecord, AssemblyView } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import SearchField from '../../../ui/SearchField.vue'
 import PersonField from '../../naming/PersonField.vue'
 import type { Names } from './names'
 
@@ -16,49 +17,45 @@ const props = defineProps<{
   names: Names
   refresh: () => Promise<unknown>
 }>()
-/** A residents' meeting shows its latest arrivals; the others are found by typing. */
-const MOST_SHOWN = 20
-const id = useId()
-const wanted = ref('')
-/** The ticks that are on their way. */
+/** A residents' meeting lists only the latest arrivals; search finds the rest. */
+const MAX_ARRIVALS_SHOWN = 20
+const search = ref('')
+/** Changes that the server has not confirmed yet, by person id. */
 const pending = reactive(new Map<string, boolean>())
 const sending = useAction({ concurrent: true })
 
-const here = computed(() => new Set(props.record.signed_in))
-const matching = (ids: string[]) => ids.filter(each => props.names.name(each).includes(wanted.value.trim()))
-const members = computed(() => matching(props.record.members.map(each => each.person_id)))
-const arrivals = computed(() => matching(props.record.signed_in).slice(-MOST_SHOWN).reverse())
+const signedInIds = computed(() => new Set(props.record.signed_in))
+const filterByName = (ids: string[]) => ids.filter(personId => props.names.name(personId).includes(search.value))
+const members = computed(() => filterByName(props.record.members.map(member => member.person_id)))
+const arrivals = computed(() => filterByName(props.record.signed_in).slice(-MAX_ARRIVALS_SHOWN).reverse())
 
-const send = (person_id: string, present = true) =>
+const postSignIn = (person_id: string, present = true) =>
   api.post(url('/assemblies/{assembly_id}/sign-ins', props.assembly), { person_id, present }).finally(props.refresh)
 
-async function tick(personId: string, present: boolean) {
+async function setPresent(personId: string, present: boolean) {
   pending.set(personId, present)
-  await sending.run(() => send(personId, present))
+  await sending.run(() => postSignIn(personId, present))
   pending.delete(personId)
 }
 </script>
 
 <template>
   <section class="stack" :aria-label="t.signIn">
-    <PersonField v-if="!record.members.length" :label="t.signInByName" :pick="({ account }) => send(account)" />
-    <div v-if="record.members.length || record.signed_in.length" class="field">
-      <label :for="id">{{ record.members.length ? t.findMember : t.findArrival }}</label>
-      <input :id="id" v-model="wanted" class="input" type="search" autocomplete="off">
-    </div>
-    <ErrorMessage :error="sending.error || names.fault()" />
+    <PersonField v-if="!record.members.length" :label="t.signInByName" :pick="({ account }) => postSignIn(account)" />
+    <SearchField v-if="record.members.length || record.signed_in.length" v-model="search" :label="record.members.length ? t.findMember : t.findArrival" is-local />
+    <ErrorMessage :error="sending.error || names.error()" />
     <ol v-if="record.members.length" class="attendees ticks">
-      <li v-for="each in members" :key="each">
+      <li v-for="personId in members" :key="personId">
         <label class="tick">
-          <input type="checkbox" :checked="pending.get(each) ?? here.has(each)" :disabled="pending.has(each)" @change="tick(each, !here.has(each))">
-          <span>{{ names.name(each) }}<small class="soft">{{ names.home(each) }}</small></span>
+          <input type="checkbox" :checked="pending.get(personId) ?? signedInIds.has(personId)" :disabled="pending.has(personId)" @change="setPresent(personId, !signedInIds.has(personId))">
+          <span>{{ names.name(personId) }}<small class="soft">{{ names.home(personId) }}</small></span>
         </label>
       </li>
     </ol>
     <ol v-else class="attendees">
-      <li v-for="each in arrivals" :key="each">
-        <span><strong>{{ names.name(each) }}</strong><small class="soft">{{ names.home(each) }}</small></span>
-        <button type="button" class="button plain" :aria-label="t.takeBackNamed(names.name(each))" :disabled="pending.has(each)" @click="tick(each, false)">{{ t.takeBack }}</button>
+      <li v-for="personId in arrivals" :key="personId">
+        <span><strong>{{ names.name(personId) }}</strong><small class="soft">{{ names.home(personId) }}</small></span>
+        <button type="button" class="button plain" :aria-label="t.takeBackNamed(names.name(personId))" :disabled="pending.has(personId)" @click="setPresent(personId, false)">{{ t.takeBack }}</button>
       </li>
     </ol>
   </section>

@@ -4,10 +4,10 @@ import { url } from '../../../api/routes'
 import type { AssemblyMember, Counts, RepresentativeRegister } from '../../../api/types'
 import { hasEnoughRepresentatives } from './quorum'
 
-export type Who = 'representatives' | 'households' | 'adults'
+export type Electorate = 'representatives' | 'households' | 'adults'
 
-/** What a form holds about the number entitled. `number` is without the committee's `officers`. */
-export interface Typed {
+/** A number of eligible voters entered by hand. `number` excludes the committee's `officers`. Stored in drafts. */
+export interface ManualCounts {
   isTyped: boolean
   number: number | ''
   officers: number | ''
@@ -15,64 +15,79 @@ export interface Typed {
   confirmed: boolean
 }
 
-export const NOTHING_TYPED: Typed = { isTyped: false, number: '', officers: '', reason: '', confirmed: false }
+export const EMPTY_MANUAL_COUNTS: ManualCounts = {
+  isTyped: false,
+  number: '',
+  officers: '',
+  reason: '',
+  confirmed: false,
+}
 
 export const readRegister = (): Reading<RepresentativeRegister> => read(() => '/representatives', { isPrivate: true })
 
-/** Return the numbers of a register; null if it is empty. */
-export const countsOf = (members: AssemblyMember[]): Counts | null =>
+/** Count all members (`m`) and the representatives among them (`reps`). Null for an empty register. */
+export const countMembers = (members: AssemblyMember[]): Counts | null =>
   members.length ? { m: members.length, reps: members.filter(({ seat }) => seat === 'representative').length } : null
 
-/** Read what the register or the roster says today: undefined until it is known, null if there is none. */
-export function useRegistered(who: () => Who): {
+/** Load the current counts from the register or the roster: undefined while loading, null if it is empty. */
+export function useRegisteredCounts(electorate: () => Electorate): {
   registered: ComputedRef<Counts | null | undefined>
   problem: ComputedRef<Error | null>
 } {
   const register = readRegister()
   const roster = read(() => url('/rolls/preview', {}))
   const registered = computed(() => {
-    const kind = who()
+    const kind = electorate()
     if (kind === 'representatives') {
-      const counts = register.answer.value && countsOf(register.answer.value.members)
-      return register.answer.value ? (counts?.reps ? counts : null) : undefined
+      if (!register.answer.value) return undefined
+      const counts = countMembers(register.answer.value.members)
+      return counts?.reps ? counts : null
     }
     const n = roster.answer.value?.[kind]
-    return n === undefined ? undefined : n ? { n } : null
+    if (n === undefined) return undefined
+    return n ? { n } : null
   })
-  return { registered, problem: computed(() => (who() === 'representatives' ? register : roster).problem.value) }
+  return { registered, problem: computed(() => (electorate() === 'representatives' ? register : roster).problem.value) }
 }
 
-export function typedCounts(who: Who, { number, officers }: Typed): Counts {
-  return who === 'representatives'
+export function toCounts(electorate: Electorate, { number, officers }: ManualCounts): Counts {
+  return electorate === 'representatives'
     ? { m: Number(number) + Number(officers), reps: Number(number) }
     : { n: Number(number) }
 }
 
-/** More members than in the register are no contradiction: some of the committee may live elsewhere. */
-export const contradicts = (typed: Counts, registered: Counts): boolean =>
-  registered.m ? typed.reps !== registered.reps || typed.m! < registered.m : typed.n !== registered.n
+/** A total above the register is allowed, since committee members may live elsewhere. */
+export const contradictsRegister = (manual: Counts, registered: Counts): boolean =>
+  registered.m ? manual.reps !== registered.reps || manual.m! < registered.m : manual.n !== registered.n
 
-/** Return whether no attendance could make a quorum with the numbers of a form. */
-export function isUnfit(who: Who, typed: Typed, registered: Counts | null): boolean {
-  const { m, reps } = registered && !typed.isTyped ? registered : typedCounts(who, typed)
+export function hasTooFewRepresentatives(
+  electorate: Electorate,
+  manual: ManualCounts,
+  registered: Counts | null,
+): boolean {
+  const { m, reps } = registered && !manual.isTyped ? registered : toCounts(electorate, manual)
   return !!m && !hasEnoughRepresentatives(reps!, m)
 }
 
-interface Body {
-  electorate: Who
+interface ElectorateBody {
+  electorate: Electorate
   counts: { n?: number; m?: number; reps?: number }
   counts_reason?: string
   confirmed?: boolean
 }
 
-/** Return the fields of a request. Without counts, the system takes them from the register. */
-export function bodyOf(who: Who, typed: Typed, registered: Counts | null | undefined): Body {
-  if (registered && !typed.isTyped) return { electorate: who, counts: {} }
-  const counts = typedCounts(who, typed)
-  const isUnusual = registered && contradicts(counts, registered)
+/** Build the request fields. If `counts` is empty, the server uses the register. */
+export function electorateBody(
+  electorate: Electorate,
+  manual: ManualCounts,
+  registered: Counts | null | undefined,
+): ElectorateBody {
+  if (registered && !manual.isTyped) return { electorate, counts: {} }
+  const counts = toCounts(electorate, manual)
+  const needsReason = registered && contradictsRegister(counts, registered)
   return {
-    electorate: who,
-    counts: counts as Body['counts'],
-    ...(isUnusual && { counts_reason: typed.reason, confirmed: typed.confirmed }),
+    electorate,
+    counts: counts as ElectorateBody['counts'],
+    ...(needsReason && { counts_reason: manual.reason, confirmed: manual.confirmed }),
   }
 }

@@ -1,23 +1,24 @@
 import type { Counts } from '../../../api/types'
 import { percentOf } from '../../../decisions/result/percent'
 
-/** The rules under which an assembly is called today, and the days of notice that they ask. */
-const OF_REPRESENTATIVES = 'CN-2026.assembly'
-const OF_RESIDENTS = 'CN-2026.residents'
+/** The codes of the rules in force for new assemblies. */
+const REPRESENTATIVES_RULE = 'CN-2026.assembly'
+const RESIDENTS_RULE = 'CN-2026.residents'
 export const RESIDENTS_NOTICE_DAYS = 10
 
-export const ruleOf = (who: string): string => (who === 'representatives' ? OF_REPRESENTATIVES : OF_RESIDENTS)
+export const ruleCode = (electorate: string): string =>
+  electorate === 'representatives' ? REPRESENTATIVES_RULE : RESIDENTS_RULE
 
 /** How many may take part: the members of a representative assembly, else the residents or households. */
-export const entitled = ({ m, n }: Counts): number => m ?? n ?? 0
+export const eligibleCount = ({ m, n }: Counts): number => m ?? n ?? 0
 
 /** How many must come: two thirds of the members, or more than half of the residents or households. */
 export const quorum = (rule: string, counts: Counts): number =>
-  rule === OF_REPRESENTATIVES ? Math.ceil((2 * entitled(counts)) / 3) : Math.floor(entitled(counts) / 2) + 1
+  rule === REPRESENTATIVES_RULE ? Math.ceil((2 * eligibleCount(counts)) / 3) : Math.floor(eligibleCount(counts) / 2) + 1
 
-/** Representatives are at least four fifths of the members; otherwise no attendance makes a quorum. */
+/** An assembly is valid only if at least four fifths of its members are representatives. */
 export const hasEnoughRepresentatives = (representatives: number, members: number): boolean =>
   5 * representatives >= 4 * members
 
-/** A share of those present in percent; more than half must agree. */
-export const percent = (part: number, whole: number): number => percentOf(part, whole, 1 / 2)
+/** Return a percentage of those present, without rounding across the 50% pass mark. */
+export const percentOfPresent = (part: number, whole: number): number => percentOf(part, whole, 1 / 2)

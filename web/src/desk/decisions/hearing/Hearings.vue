@@ -2,46 +2,50 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../../../api/answers'
 import { url } from '../../../api/routes'
-import { t as ofAssemblies } from '../../../decisions/assembly/words'
+import { t as assemblyWords } from '../../../decisions/assembly/words'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
 import TakeObjection from '../TakeObjection.vue'
-import { kindOf, t as ofDecisions } from '../words'
-import AtWindow from './AtWindow.vue'
+import { kindOf, t as decisionWords } from '../words'
+import HearingAtWindow from './HearingAtWindow.vue'
 import { dayAndTime, t } from './words'
 
-/** The community's hearings and its published rolls and results, for those who come to the window about one. */
+/** Lists the community's hearings, published rolls and results, for serving visitors at the window. */
 const { chosen, choose } = useChoice()
 const VoteAtWindow = defineAsyncComponent(() => import('../VoteAtWindow.vue'))
 const hearings = readList(url('/hearings', { community: account.value?.community }))
 const assemblies = readList(url('/assemblies', { community: account.value?.community }))
-const published = computed(() => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [])
-const assembly = computed(() => published.value.find(each => each.assembly_id === chosen.value))
+const publishedAssemblies = computed(
+  () => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [],
+)
+const selectedAssembly = computed(() => publishedAssemblies.value.find(each => each.assembly_id === chosen.value))
 const votes = readList(url('/votes', { community: account.value?.community }), 100)
-const ON_DISPLAY = ['roll_published', 'roll_frozen', 'noticed', 'published']
-const displayed = computed(() => votes.answer.value?.items.filter(({ state }) => ON_DISPLAY.includes(state)) ?? [])
-const isVote = computed(() => votes.answer.value?.items.some(each => each.vote_id === chosen.value))
+const PUBLISHED_VOTE_STATES = ['roll_published', 'roll_frozen', 'noticed', 'published']
+const publishedVotes = computed(
+  () => votes.answer.value?.items.filter(({ state }) => PUBLISHED_VOTE_STATES.includes(state)) ?? [],
+)
+const isVoteSelected = computed(() => votes.answer.value?.items.some(each => each.vote_id === chosen.value))
 const rows = computed(() => [
-  ...displayed.value.map(each => ({
+  ...publishedVotes.value.map(each => ({
     key: each.vote_id,
     name: each.title,
     hint: kindOf(each),
-    state: ofDecisions.states[each.state] ?? '',
+    state: decisionWords.states[each.state] ?? '',
   })),
-  ...published.value.map(each => ({
+  ...publishedAssemblies.value.map(each => ({
     key: each.assembly_id,
     name: each.title,
     hint: dayAndTime(each.held_at),
-    state: ofAssemblies.states.published,
+    state: assemblyWords.states.published,
   })),
   ...(hearings.answer.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
     hint: dayAndTime(each.opened_at ?? each.held_at!),
-    state: ofDecisions.hearingStates[each.state] ?? '',
+    state: decisionWords.hearingStates[each.state] ?? '',
   })),
 ])
 </script>
@@ -51,14 +55,14 @@ const rows = computed(() => [
     <template #list>
       <Listing :reading="hearings" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <article v-if="assembly" :key="assembly.assembly_id" class="stack">
-      <h2>{{ assembly.title }}</h2>
-      <p>{{ ofAssemblies.objectUntil(dayAndTime(assembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ ofAssemblies.publicPage }}</a></p>
+    <article v-if="selectedAssembly" :key="selectedAssembly.assembly_id" class="stack">
+      <h2>{{ selectedAssembly.title }}</h2>
+      <p>{{ assemblyWords.objectUntil(dayAndTime(selectedAssembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
       <TakeObjection :id="chosen" to="assembly" />
     </article>
-    <VoteAtWindow v-else-if="isVote" :key="`vote ${chosen}`" :vote-id="chosen" />
-    <AtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
-    <p v-else class="aside">{{ ofDecisions.choose }}</p>
+    <VoteAtWindow v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />
+    <HearingAtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
+    <p v-else class="aside">{{ decisionWords.choose }}</p>
   </Panes>
 </template>
 

@@ -1,75 +1,65 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useAction } from '../../../api/action'
-import { api } from '../../../api/client'
 import { AnnounceHearingLimits as limits } from '../../../api/lengths'
 import type { HearingReceipt, TopicView } from '../../../api/types'
-import { draft } from '../../../forms/legacyDraft'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
 import { formOf } from '../../../steps/form'
-import { toLocalMinute } from '../../../time/calendar'
-import { now } from '../../../time/clock'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import { toLocalMinute, toTimestamp } from '../../../time/calendar'
+import { now, DAY_MS } from '../../../time/clock'
 import { givenForHearing } from '../defaults'
 import { dayAndTime, t } from './words'
 
-/** One form for the draft and the notice of a hearing, with a preview of its dates. */
+/** Creates and announces a hearing in one step, with a preview of its dates. */
 const props = defineProps<{ topic: TopicView }>()
 const emit = defineEmits<{ done: [receipt: HearingReceipt] }>()
 
-const NOTICE_MS = 10 * 86_400_000
-const earliest = now() + NOTICE_MS
-const times = givenForHearing({ step: 'notice', not_before: new Date(earliest).toISOString() })
-const { fields, clear } = draft(
-  `hearing ${props.topic.topic_id}`,
-  {
+const NOTICE_PERIOD_MS = 10 * DAY_MS
+const earliestStart = now() + NOTICE_PERIOD_MS
+const defaultTimes = givenForHearing({ step: 'notice', not_before: new Date(earliestStart).toISOString() })
+const form = useForm({
+  draft: `hearing ${props.topic.topic_id}`,
+  initial: {
     title: t.hearingOn(props.topic.title),
     venue: '',
-    held_at: String(times.held_at),
-    registration_until: String(times.registration_until),
+    held_at: String(defaultTimes.held_at),
+    registration_until: String(defaultTimes.registration_until),
     seats: 12,
     speech_minutes: 5,
     draw_source: t.usualSource,
   },
-  [],
-)
-function rangeOf(name: string) {
+})
+const { values } = form
+
+function numberLimits(name: string) {
   const { least: min, most: max } = formOf('hearing.edit')!.fields.find(each => each.name === name)!
   return { min, max }
 }
-const zoned = (minute: string): string => `${minute}:00+08:00`
 const dates = computed(() => {
-  const { held_at: held, registration_until: until } = fields.value
-  return held && until ? { held_at: zoned(held), registration_until: zoned(until) } : null
+  const { held_at: held, registration_until: until } = values
+  return held && until ? { held_at: toTimestamp(held), registration_until: toTimestamp(until) } : null
 })
 
-const sending = useAction()
-const submit = () =>
-  sending.run(async () => {
-    const receipt = await api.post('/hearings/announcements', {
-      ...fields.value,
-      ...dates.value,
-      topic_id: props.topic.topic_id,
-    })
-    clear()
-    emit('done', receipt)
-  })
+async function announce() {
+  const body = { ...values, ...dates.value, topic_id: props.topic.topic_id }
+  emit('done', await form.post('/hearings/announcements', body))
+}
 </script>
 
 <template>
-  <form class="stack" :aria-label="t.announce" @submit.prevent="submit">
-    <label class="field"><span class="label">{{ t.title }}</span><input v-model="fields.title" class="input" required v-bind="limits.title"></label>
-    <label class="field"><span class="label">{{ t.venue }}</span><input v-model="fields.venue" class="input" required v-bind="limits.venue"></label>
-    <label class="field"><span class="label">{{ t.heldAt }}</span><input v-model="fields.held_at" class="input" type="datetime-local" required :min="toLocalMinute(earliest)"></label>
-    <label class="field"><span class="label">{{ t.until }}</span><input v-model="fields.registration_until" class="input" type="datetime-local" required :min="toLocalMinute()" :max="fields.held_at"></label>
-    <label class="field"><span class="label">{{ t.seats }}</span><input v-model="fields.seats" class="input" type="number" required v-bind="rangeOf('seats')"></label>
-    <label class="field"><span class="label">{{ t.speechMinutes }}</span><input v-model="fields.speech_minutes" class="input" type="number" required v-bind="rangeOf('speech_minutes')"></label>
-    <label class="field"><span class="label">{{ t.source }}</span><input v-model="fields.draw_source" class="input" required v-bind="limits.draw_source"></label>
+  <AppForm :form="form" :action="announce" :submit-label="t.announce" :aria-label="t.announce">
+    <TextField v-model="values.title" name="title" :label="t.title" required v-bind="limits.title" />
+    <TextField v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
+    <TextField v-model="values.held_at" name="held_at" :label="t.heldAt" type="datetime-local" required :min="toLocalMinute(earliestStart)" />
+    <TextField v-model="values.registration_until" name="registration_until" :label="t.until" type="datetime-local" required :min="toLocalMinute()" :max="values.held_at" />
+    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" required v-bind="numberLimits('seats')" />
+    <TextField v-model="values.speech_minutes" name="speech_minutes" :label="t.speechMinutes" type="number" required v-bind="numberLimits('speech_minutes')" />
+    <TextField v-model="values.draw_source" name="draw_source" :label="t.source" required v-bind="limits.draw_source" />
     <section v-if="dates" class="card" :aria-label="t.preview" aria-live="polite">
       <p>{{ t.today }}</p>
-      <p>{{ t.closes(dayAndTime(dates.registration_until)) }} {{ t.seating(fields.seats) }}</p>
+      <p>{{ t.closes(dayAndTime(dates.registration_until)) }} {{ t.seating(values.seats) }}</p>
       <p>{{ t.meets(dayAndTime(dates.held_at)) }}</p>
     </section>
-    <ErrorMessage :error="sending.error" />
-    <button class="button main" :disabled="sending.busy">{{ t.announce }}</button>
-  </form>
+  </AppForm>
 </template>

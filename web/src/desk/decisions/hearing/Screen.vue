@@ -3,23 +3,23 @@ import { computed, onMounted, onUnmounted } from 'vue'
 import { useChoice } from '../../../router/choice'
 import { formatTime } from '../../../time/format'
 import { words } from '../../../words/words'
-import { t as ofHearings } from '../words'
-import { minutesAndSeconds } from './floor'
-import { followHearing } from './liveHearing'
+import { t as decisionWords } from '../words'
+import { formatCountdown } from './floor'
+import { useLiveHearing } from './liveHearing'
 import { t } from './words'
 
-/** For a projector, read from ten metres: who speaks, how long is left, who is next. Nothing to touch. */
+/** A read-only projector view, legible at ten metres: the speaker, the remaining time and who is next. */
 const { chosen } = useChoice()
-const { reading, floor, left } = followHearing(() => chosen.value)
+const { reading, floor, remainingMs } = useLiveHearing(() => chosen.value)
 const hearing = reading.answer
-const next = computed(() => floor.value.waiting[0])
-const then = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
-const time = computed(() => (left.value > 0 ? minutesAndSeconds(left.value) : t.timeUp))
+const nextSpeech = computed(() => floor.value.waiting[0])
+const laterSeats = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
+const timerText = computed(() => (remainingMs.value > 0 ? formatCountdown(remainingMs.value) : t.timeUp))
 
-/** A screen that goes dark in the middle of a speech helps nobody. */
-let lock: WakeLockSentinel | undefined
+/** Keeps the display on. The browser releases the lock whenever the tab is hidden. */
+let wakeLock: WakeLockSentinel | undefined
 const keepAwake = async () => {
-  if (!document.hidden) lock = await navigator.wakeLock?.request('screen').catch(() => undefined)
+  if (!document.hidden) wakeLock = await navigator.wakeLock?.request('screen').catch(() => undefined)
 }
 onMounted(() => {
   void keepAwake()
@@ -27,7 +27,7 @@ onMounted(() => {
 })
 onUnmounted(() => {
   document.removeEventListener('visibilitychange', keepAwake)
-  void lock?.release()
+  void wakeLock?.release()
 })
 </script>
 
@@ -35,26 +35,26 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(new Date(reading.at.value).toISOString())) }}</p>
+      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(reading.at.value)) }}</p>
     </header>
-    <section v-if="floor.speaking" class="speaking" :class="{ over: left <= 0 }">
+    <section v-if="floor.speaking" class="speaking" :class="{ over: remainingMs <= 0 }">
       <p class="who"><strong>{{ t.seat(floor.speaking.seat) }}</strong> {{ t.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span></p>
-      <p class="time" role="timer">{{ time }}</p>
+      <p class="time" role="timer">{{ timerText }}</p>
     </section>
     <section v-else class="speaking">
-      <p class="free">{{ hearing.state === 'open' ? t.free : ofHearings.hearingStates[hearing.state] }}</p>
+      <p class="free">{{ hearing.state === 'open' ? t.free : decisionWords.hearingStates[hearing.state] }}</p>
       <p class="who">{{ t.present(hearing.present, hearing.panel) }}</p>
     </section>
-    <footer v-if="next">
-      <p><span>{{ t.nextUp }}</span> <strong>{{ t.seat(next.seat) }}</strong></p>
-      <p v-if="then.length" class="then"><span>{{ t.thenCome }}</span> {{ then.join(' · ') }}</p>
+    <footer v-if="nextSpeech">
+      <p><span>{{ t.nextUp }}</span> <strong>{{ t.seat(nextSpeech.seat) }}</strong></p>
+      <p v-if="laterSeats.length" class="then"><span>{{ t.thenCome }}</span> {{ laterSeats.join(' · ') }}</p>
     </footer>
   </main>
   <main v-else class="screen"><p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p></main>
 </template>
 
 <style scoped>
-/* Measured by the window: at 10 m from a picture 2 m wide, nothing is lower than 5 cm. */
+/* Sized by the viewport, so that all text is at least 5 cm tall on a projection 2 m wide. */
 .screen {
   display: grid;
   height: 100vh;

@@ -1,10 +1,10 @@
 import type { RegistrationView } from '../../../api/types'
-import { bilingual, inChinese } from '../../../words/words'
+import { formatAs } from '../../../time/format'
+import { bilingual } from '../../../words/words'
 
 const zh = {
   screen: '发言屏',
   openScreen: '打开投影页面',
-  openScreenHow: '在投影仪上全屏显示，会自动更新。',
   floor: '发言',
   seat: (n: number): string => `${n}号代表`,
   sides: { for: '赞成', against: '反对', neutral: '中立' } as Record<string, string>,
@@ -114,7 +114,6 @@ const zh = {
 const en: typeof zh = {
   screen: 'Speakers',
   openScreen: 'Open the page for the projector',
-  openScreenHow: 'Show it full screen. It follows by itself.',
   floor: 'The floor',
   seat: n => `Seat ${n}`,
   sides: { for: 'For', against: 'Against', neutral: 'Neutral' },
@@ -226,16 +225,21 @@ const en: typeof zh = {
 /** The texts of a hearing, from its notice to its report. */
 export const t = bilingual(zh, en)
 
-/** A moment of the district, with its weekday; on paper, with its year. */
-export const dayAndTime = (at: string, withYear = false): string =>
-  new Intl.DateTimeFormat(inChinese() ? 'zh-CN' : 'en', {
-    timeZone: 'Asia/Shanghai',
-    ...(withYear && { year: 'numeric' }),
-    ...{ month: 'long', day: 'numeric', weekday: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
-  }).format(new Date(at))
+const DAY_AND_TIME = {
+  month: 'long',
+  day: 'numeric',
+  weekday: 'short',
+  hour: '2-digit',
+  minute: '2-digit',
+  hourCycle: 'h23',
+} as const
 
-/** Return what somebody has done about the minutes; nothing if that is still open. */
-export function signatureOf({ signed, absent, on_paper, person_id, refusal }: RegistrationView): string {
+/** Format a date and time with its weekday. Print-outs add the year. */
+export const dayAndTime = (at: string, withYear = false): string =>
+  formatAs(at, { ...DAY_AND_TIME, ...(withYear && { year: 'numeric' }) })
+
+/** Describe whether a participant signed the minutes, refused or left. Empty while undecided. */
+export function signatureLabel({ signed, absent, on_paper, person_id, refusal }: RegistrationView): string {
   if (signed === null) return absent ? t.hasLeft : ''
   if (!signed) return t.refused(refusal ?? '')
   return on_paper || !person_id ? t.signs : t.signedOnPhone

@@ -6,7 +6,10 @@ import { api } from '../../../api/client'
 import { CorrectHandInLimits, HomeSearchLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { uuid } from '../../../lib/uuid'
+import AppForm from '../../../forms/AppForm.vue'
+import ChoiceField from '../../../forms/ChoiceField.vue'
+import { useForm } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { find, type Matches, type OnRoll } from '../onRoll'
 import { t } from './words'
@@ -14,100 +17,83 @@ import { t } from './words'
 /** Register the envelopes that come in: type the address, Enter finds the flat on the roll, Enter registers it. */
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ registered: [] }>()
-const address = ref('')
+const searchForm = useForm({ draft: false, initial: { address: '' }, keepValues: true })
+const undoForm = useForm({ draft: `hand-in-correction ${props.vote.vote_id}`, initial: { reason: '' } })
+const registering = useAction()
 const channel = ref<'paper' | 'counter'>('paper')
-const found = ref<Matches | null>(null)
+const matches = ref<Matches | null>(null)
 const notice = ref('')
-const sending = useAction()
-const field = ref<HTMLInputElement>()
-const list = ref<HTMLElement>()
-/** Whose envelope was registered last, or was there before: it may belong to somebody else. */
-const last = ref<OnRoll | null>(null)
-const reason = ref('')
-/** Pressed again after a time-out, an envelope is still registered once. */
-let pending = { id: '', key: '' }
+const addressField = ref<{ focus(): void }>()
+const matchList = ref<HTMLElement>()
+/** The entry just registered, or found to be registered already. It can be undone if the envelope was someone else's. */
+const undoableEntry = ref<OnRoll | null>(null)
 
-/** Where each adult votes, a flat has several entries. */
-const labelOf = ({ name, electors }: OnRoll): string =>
+/** If every adult votes, a flat has several entries, so the label names the voter too. */
+const entryLabel = ({ name, electors }: OnRoll): string =>
   props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name
 
-const run = (action: () => Promise<void>) =>
-  sending.run(() => {
-    notice.value = ''
-    return action()
-  })
-
 async function search() {
-  await run(async () => void (found.value = await find(props.vote, address.value.trim())))
+  notice.value = registering.error = ''
+  matches.value = null
+  matches.value = await find(props.vote, searchForm.values.address.trim())
   await nextTick()
-  list.value?.querySelector('button')?.focus()
+  matchList.value?.querySelector('button')?.focus()
 }
 
 async function register(entry: OnRoll) {
-  await run(async () => {
-    const { id } = entry
-    const sought = address.value
-    if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
-    try {
-      await api.post(
-        url('/votes/{vote_id}/hand-ins', props.vote),
-        { entitlement_id: id, channel: channel.value },
-        { key: pending.key },
-      )
-    } catch (error) {
-      last.value = error instanceof Problem && error.code === 'participated' ? entry : null
-      throw last.value ? new Error(t.hasVoted(labelOf(entry))) : error
-    }
-    last.value = entry
-    pending.id = ''
-    ;[notice.value, found.value] = [t.registered(labelOf(entry)), null]
-    // A quick clerk has typed the next address by now.
-    if (address.value === sought) address.value = ''
-    emit('registered')
-  })
-  field.value?.focus()
+  const { address } = searchForm.values
+  notice.value = ''
+  try {
+    await api.post(url('/votes/{vote_id}/hand-ins', props.vote), { entitlement_id: entry.id, channel: channel.value })
+  } catch (error) {
+    const hasVoted = error instanceof Problem && error.code === 'participated'
+    undoableEntry.value = hasVoted ? entry : null
+    throw hasVoted ? new Error(t.hasVoted(entryLabel(entry))) : error
+  } finally {
+    addressField.value?.focus()
+  }
+  undoableEntry.value = entry
+  notice.value = t.registered(entryLabel(entry))
+  matches.value = null
+  // The clerk may already be typing the next address.
+  if (searchForm.values.address === address) searchForm.reset()
+  emit('registered')
 }
 
-const undo = () =>
-  run(async () => {
-    const { id } = last.value!
-    await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), {
-      entitlement_id: id,
-      reason: reason.value,
-    })
-    ;[last.value, reason.value, notice.value] = [null, '', t.undone(labelOf(last.value!))]
-    emit('registered')
-  })
+async function undo() {
+  const entry = undoableEntry.value!
+  notice.value = registering.error = ''
+  const body = { entitlement_id: entry.id, reason: undoForm.values.reason }
+  await undoForm.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), body)
+  undoableEntry.value = null
+  notice.value = t.undone(entryLabel(entry))
+  emit('registered')
+}
 </script>
 
 <template>
   <section>
     <h3>{{ t.handIn }}</h3>
-    <fieldset class="ways">
-      <legend class="soft">{{ t.how }}</legend>
-      <label v-for="(name, key) in t.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
-    </fieldset>
-    <form role="search" @submit.prevent="search">
-      <input ref="field" v-model="address" class="input" type="search" :aria-label="t.address" :placeholder="t.address" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-      <button class="button main" :disabled="sending.busy">{{ t.find }}</button>
-    </form>
+    <ChoiceField v-model="channel" :label="t.how" :options="t.channels" />
+    <AppForm class="inline" role="search" :form="searchForm" :action="search" :submit-label="t.find" :disabled="registering.busy">
+      <TextField ref="addressField" v-model="searchForm.values.address" type="search" :label="t.address" hide-label :placeholder="t.address" v-bind="HomeSearchLimits.address" required />
+    </AppForm>
     <p v-if="notice" class="told" role="status">{{ notice }}</p>
-    <ErrorMessage :error="sending.error" />
-    <details v-if="last" :key="last.id">
-      <summary>{{ t.wrong(labelOf(last)) }}</summary>
-      <form @submit.prevent="undo">
-        <input v-model="reason" class="input" :aria-label="t.why" :placeholder="t.why" v-bind="CorrectHandInLimits.reason" required>
-        <button class="button" :disabled="sending.busy">{{ t.undo }}</button>
-      </form>
+    <ErrorMessage :error="registering.error" />
+    <details v-if="undoableEntry" :key="undoableEntry.id">
+      <summary>{{ t.wrong(entryLabel(undoableEntry)) }}</summary>
+      <AppForm class="inline" :form="undoForm" :action="undo" :submit-label="t.undo" :disabled="registering.busy" secondary>
+        <TextField v-model="undoForm.values.reason" name="reason" :label="t.why" hide-label :placeholder="t.why" v-bind="CorrectHandInLimits.reason" required />
+      </AppForm>
     </details>
-    <p v-if="found && !found.items.length && !found.hasMore" role="status">{{ t.notFound }}</p>
-    <ul v-else-if="found?.items.length" ref="list">
-      <li v-for="each in found.items" :key="each.id">
-        <span><strong>{{ each.name }}</strong> <span class="soft">{{ each.electors }}</span></span>
-        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${t.register} ${labelOf(each)}`" @click="register(each)">{{ t.register }}</button>
+    <p v-if="matches && !matches.items.length && !matches.hasMore" role="status">{{ t.notFound }}</p>
+    <ul v-else-if="matches?.items.length" ref="matchList">
+      <li v-for="entry in matches.items" :key="entry.id">
+        <span><strong>{{ entry.name }}</strong> <span class="soft">{{ entry.electors }}</span></span>
+        <button type="button" class="button" :disabled="registering.busy" :aria-label="`${t.register} ${entryLabel(entry)}`" @click="registering.run(() => register(entry))">{{ t.register }}</button>
       </li>
     </ul>
-    <p v-if="found?.hasMore" class="soft">{{ t.more }}</p>
+    <p v-if="matches?.hasMore" class="soft">{{ t.more }}</p>
   </section>
 </template>
 
@@ -120,16 +106,6 @@ section {
 h3 {
   margin: 0;
   font-size: var(--size-l);
-}
-.ways {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
-}
-form {
-  display: grid;
-  gap: var(--gap-2);
-  grid-template-columns: 1fr auto;
 }
 li {
   display: flex;

@@ -9,21 +9,21 @@ import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
 import { takesMandates } from '../election/mandates'
-import { t as ofElections } from '../election/words'
-import Paper from './Paper.vue'
+import { t as electionWords } from '../election/words'
+import PaperBallots from './PaperBallots.vue'
 import { t } from './words'
 
-/** 纸质选票: the votes of a community whose envelopes are handed in, or whose slips are entered. */
+/** Lists the votes that have paper ballots (纸质选票) to register or enter. */
 const { chosen, choose } = useChoice()
 const votes = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
-    .filter(each => each.state in t.states || takesMandates(each))
+    .filter(vote => vote.state in t.states || takesMandates(vote))
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
       name: title,
       hint: closes_at ? t.until(formatDate(closes_at)) : '',
-      state: t.states[state] ?? ofElections.mandates,
+      state: t.states[state] ?? electionWords.mandates,
       waits: ['closed', 'counting'].includes(state),
     })),
 )
@@ -34,7 +34,7 @@ const rows = computed<Row[]>(() =>
     <template #list>
       <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <Paper v-if="chosen" :key="chosen" :vote-id="chosen" />
+    <PaperBallots v-if="chosen" :key="chosen" :vote-id="chosen" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

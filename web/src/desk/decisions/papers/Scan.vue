@@ -2,25 +2,25 @@
 import { onScopeDispose, ref, watch } from 'vue'
 import { t } from './words'
 
-/** The scan of a slip, as large as there is room for it. */
+/** Shows a slip's scan, scaled to fit. */
 const props = defineProps<{ number: number; file: File }>()
-const address = ref('')
+const imageUrl = ref('')
 
-const forget = () => URL.revokeObjectURL(address.value)
+const revokeImageUrl = () => URL.revokeObjectURL(imageUrl.value)
 watch(
   () => props.file,
   file => {
-    forget()
-    address.value = file.type.startsWith('image/') ? URL.createObjectURL(file) : ''
+    revokeImageUrl()
+    imageUrl.value = file.type.startsWith('image/') ? URL.createObjectURL(file) : ''
   },
   { immediate: true },
 )
-onScopeDispose(forget)
+onScopeDispose(revokeImageUrl)
 </script>
 
 <template>
   <figure>
-    <img v-if="address" :src="address" :alt="t.scan(number)">
+    <img v-if="imageUrl" :src="imageUrl" :alt="t.scan(number)">
     <p v-else class="soft">{{ t.notShown }}</p>
   </figure>
 </template>

@@ -7,8 +7,8 @@ export type Scans = ReadonlyMap<number, File>
 
 const LAST_NUMBER = /(\d+)\D*$/
 
-/** Return the files by the number at the end of their names. Throws: Error with what is wrong with them. */
-export function numbered(files: Iterable<File>): Scans {
+/** Index files by the number that ends their names. Throws: Error, if a number is missing or repeated. */
+export function indexScans(files: Iterable<File>): Scans {
   const scans = new Map<number, File>()
   for (const file of files) {
     const number = Number(LAST_NUMBER.exec(file.name.replace(/\.\w+$/, ''))?.[1])
@@ -19,6 +19,6 @@ export function numbered(files: Iterable<File>): Scans {
   return scans
 }
 
-/** `crypto.subtle` exists over TLS alone. */
+/** Return a file's SHA-256. It avoids `crypto.subtle`, which requires HTTPS. */
 export const hashOf = async (scan: File): Promise<string> =>
   bytesToHex(sha256(new Uint8Array(await scan.arrayBuffer())))

@@ -2,7 +2,7 @@ import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef
 import { errorMessage } from '../../../api/action'
 import type { Reading } from '../../../api/answers'
 import { isFinal } from '../../../api/call'
-import { api } from '../../../api/client'
+import { postWithKey } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { Entered, Slips, VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
@@ -10,164 +10,161 @@ import type { Envelope } from './envelopes'
 import { hashOf } from './scans'
 import { unsentSlips, type UnsentSlip } from './unsent'
 
-/** What somebody has typed for one slip. */
-export interface Line {
+/** A clerk's entry for one slip. */
+export interface SlipLine {
   number: number
   typed: string
   choice: string[]
   /** The scan, or its hash once that is known. */
   scan: File | string | undefined
-  /** Set where two entries differ and this one decides. */
+  /** Whether this entry settles a conflict between two earlier ones. */
   resolves: boolean
   key: string
-  /** `held` is the last one: it can be taken back. */
+  /** The latest entry is `held` briefly before sending, so that it can be undone. */
   state: 'held' | 'waiting' | 'sent' | 'refused'
-  why: string
+  error: string
 }
 
-export interface Entering {
-  /** The latest first. */
-  lines: ShallowRef<Line[]>
-  /** The numbers of the slips that the reader can enter now. */
-  open: ComputedRef<number[]>
-  /** The slips that two others have read differently, with what they have entered. */
-  differing: ComputedRef<{ number: number; entries: Entered[] }[]>
-  /** Resolves once the slips that an earlier page left unsent are among the lines. */
+export interface SlipQueue {
+  /** Newest first. */
+  lines: ShallowRef<SlipLine[]>
+  /** The slips that this clerk can still enter. */
+  remainingNumbers: ComputedRef<number[]>
+  /** The slips that two other clerks entered differently. */
+  disputedSlips: ComputedRef<{ number: number; entries: Entered[] }[]>
+  /** Resolves once stored unsent slips have been added to `lines`. */
   restored: Promise<void>
-  enter: (line: Pick<Line, 'number' | 'typed' | 'choice' | 'scan' | 'resolves'>) => void
-  /** Return the last slip with what was typed for it, unless it has been sent. */
-  takeBack: () => Line | undefined
+  enter: (line: Pick<SlipLine, 'number' | 'typed' | 'choice' | 'scan' | 'resolves'>) => void
+  /** Remove and return the latest entry, if it is still held. */
+  takeBack: () => SlipLine | undefined
 }
 
-export const isUnsent = ({ state }: Line): boolean => state === 'held' || state === 'waiting'
+export const isUnsent = ({ state }: SlipLine): boolean => state === 'held' || state === 'waiting'
 
-const HELD_MS = 3000
-const AGAIN_AFTER_MS = 3000
+const UNDO_WINDOW_MS = 3000
+const RETRY_MS = 3000
 
 /**
- * Enter the slips of a vote: typing never waits for the system. What a closed page left unsent is sent now.
- * The named slips of an open vote are numbered by their position among `envelopes`.
+ * Queue entered slips and send them in the background, together with any that an earlier page left unsent.
+ * In a non-secret vote, slips are numbered by their position in `envelopes`.
  */
-export function useEntering(vote: VoteView, slips: Reading<Slips>, envelopes?: readonly Envelope[]): Entering {
-  const lines = shallowRef<Line[]>([])
-  const unsent = unsentSlips(vote)
+export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: readonly Envelope[]): SlipQueue {
+  const lines = shallowRef<SlipLine[]>([])
+  const store = unsentSlips(vote)
   let timer = 0
   let isSending = false
 
-  const typed = computed(
+  const enteredNumbers = computed(
     () => new Set(lines.value.filter(({ state }) => state !== 'refused').map(({ number }) => number)),
   )
   const positions = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
-  const known = computed(
+  const slipsByNumber = computed(
     () => new Map(slips.answer.value?.items.map(each => [each.number ?? positions.get(each.entitlement_id!), each])),
   )
-  const open = computed(() =>
-    Array.from({ length: envelopes?.length ?? slips.answer.value?.handed_in ?? 0 }, (_, index) => index + 1).filter(
-      number => {
-        const slip = known.value.get(number)
-        return !typed.value.has(number) && (!slip || (slip.stage === 'entered_once' && !slip.mine))
-      },
-    ),
-  )
-  const differing = computed(() =>
-    [...known.value].flatMap(([number, { stage, mine, entries }]) =>
-      number && stage === 'disputed' && !mine && !typed.value.has(number) ? [{ number, entries }] : [],
+  function canEnter(number: number): boolean {
+    const slip = slipsByNumber.value.get(number)
+    return !enteredNumbers.value.has(number) && (!slip || (slip.stage === 'entered_once' && !slip.mine))
+  }
+  const remainingNumbers = computed(() => {
+    const length = envelopes?.length ?? slips.answer.value?.handed_in ?? 0
+    return Array.from({ length }, (_, index) => index + 1).filter(canEnter)
+  })
+  const disputedSlips = computed(() =>
+    [...slipsByNumber.value].flatMap(([number, { stage, mine, entries }]) =>
+      number && stage === 'disputed' && !mine && !enteredNumbers.value.has(number) ? [{ number, entries }] : [],
     ),
   )
 
-  const schedule = (ms: number): void => {
+  const scheduleFlush = (ms: number): void => {
     clearTimeout(timer)
-    timer = setTimeout(release, ms)
+    timer = setTimeout(flush, ms)
   }
 
-  function release(): void {
+  function flush(): void {
     for (const line of lines.value) if (line.state === 'held') line.state = 'waiting'
-    void send()
+    void sendWaiting()
   }
 
-  async function send(): Promise<void> {
+  async function sendWaiting(): Promise<void> {
     if (isSending) return
     isSending = true
-    const next = () => [...lines.value].reverse().find(({ state }) => state === 'waiting')
+    const nextWaiting = () => [...lines.value].reverse().find(({ state }) => state === 'waiting')
     try {
       do {
-        for (let line = next(); line; line = next()) await deliver(line)
+        for (let line = nextWaiting(); line; line = nextWaiting()) await sendLine(line)
         await slips.refresh()
         // A slip may have been released during the refresh.
-      } while (next())
+      } while (nextWaiting())
     } catch {
-      schedule(AGAIN_AFTER_MS)
+      scheduleFlush(RETRY_MS)
     } finally {
       isSending = false
     }
   }
 
-  async function bodyOf({ number, choice, scan = '' }: Line): Promise<UnsentSlip['body']> {
+  async function requestBody({ number, choice, scan = '' }: SlipLine): Promise<UnsentSlip['body']> {
     const slip = envelopes ? { entitlement_id: envelopes[number - 1]!.id } : { number }
     return { ...slip, choice, scan_sha256: typeof scan === 'string' ? scan : await hashOf(scan) }
   }
 
-  async function save(line: Line): Promise<void> {
-    const body = await bodyOf(line)
+  async function save(line: SlipLine): Promise<void> {
+    const body = await requestBody(line)
     line.scan = body.scan_sha256
     // It may have been taken back or sent while its scan was read.
-    if (lines.value.includes(line) && isUnsent(line))
-      await unsent.save({ key: line.key, resolves: line.resolves, body })
+    if (lines.value.includes(line) && isUnsent(line)) await store.save({ key: line.key, resolves: line.resolves, body })
   }
 
   async function restore(): Promise<void> {
-    for (const { key, resolves, body } of await unsent.all()) {
+    for (const { key, resolves, body } of await store.all()) {
       const number = body.number ?? positions.get(body.entitlement_id!)
       if (!number || lines.value.some(each => each.key === key)) continue
       const line = { key, resolves, number, choice: body.choice, scan: body.scan_sha256 }
-      lines.value = [...lines.value, shallowReactive<Line>({ ...line, typed: '', state: 'waiting', why: '' })]
+      lines.value = [...lines.value, shallowReactive<SlipLine>({ ...line, typed: '', state: 'waiting', error: '' })]
     }
-    if (lines.value.some(({ state }) => state === 'waiting')) void send()
+    if (lines.value.some(({ state }) => state === 'waiting')) void sendWaiting()
   }
 
-  async function deliver(line: Line): Promise<void> {
+  async function sendLine(line: SlipLine): Promise<void> {
     const { key, resolves } = line
     try {
-      await api.post(
-        url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', vote),
-        await bodyOf(line),
-        { key },
-      )
+      const path = url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', vote)
+      await postWithKey(path, await requestBody(line), { key })
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error
-      ;[line.state, line.why] = ['refused', errorMessage(error)]
+      line.state = 'refused'
+      line.error = errorMessage(error)
     }
-    void unsent.remove(key)
+    void store.remove(key)
   }
 
-  const warn = (event: BeforeUnloadEvent): void => {
+  const warnIfUnsent = (event: BeforeUnloadEvent): void => {
     if (lines.value.some(isUnsent)) event.preventDefault()
   }
-  addEventListener('beforeunload', warn)
+  addEventListener('beforeunload', warnIfUnsent)
   onScopeDispose(() => {
-    removeEventListener('beforeunload', warn)
+    removeEventListener('beforeunload', warnIfUnsent)
     clearTimeout(timer)
-    release()
+    flush()
   })
 
   return {
     lines,
-    open,
-    differing,
+    remainingNumbers,
+    disputedSlips,
     restored: restore(),
     enter(line) {
-      release()
-      lines.value = [shallowReactive<Line>({ ...line, key: uuid(), state: 'held', why: '' }), ...lines.value]
+      flush()
+      lines.value = [shallowReactive<SlipLine>({ ...line, key: uuid(), state: 'held', error: '' }), ...lines.value]
       // A scan that cannot be read now is read again when its line is sent.
       save(lines.value[0]!).catch(() => {})
-      schedule(HELD_MS)
+      scheduleFlush(UNDO_WINDOW_MS)
     },
     takeBack() {
       const [last, ...others] = lines.value
       if (last?.state !== 'held') return undefined
       lines.value = others
-      void unsent.remove(last.key)
+      void store.remove(last.key)
       return last
     },
   }

@@ -2,31 +2,31 @@
 import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import Listing from '../../../ui/Listing.vue'
-import { t as ofDecisions } from '../words'
+import { t as decisionWords } from '../words'
 import Attendance from './Attendance.vue'
 import { readParticipants } from './participants'
 import Prints from './Prints.vue'
 import { dayAndTime, t } from './words'
 
-/** One hearing as the service centre works on it: its participants and its papers. */
+/** The service centre's view of a hearing: participants and print-outs. */
 const props = defineProps<{ hearingId: string }>()
-const found = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
-const hearing = found.answer
+const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
+const hearing = hearingQuery.answer
 const { people, refresh, reveal } = readParticipants(props.hearingId, () => hearing.value?.state)
-const readAgain = () => Promise.all([found.refresh(), refresh()])
+const reload = () => Promise.all([hearingQuery.refresh(), refresh()])
 </script>
 
 <template>
-  <Listing v-if="!hearing" :reading="found" :empty="false" nothing="" />
+  <Listing v-if="!hearing" :reading="hearingQuery" :empty="false" nothing="" />
   <article v-else class="stack">
     <header>
-      <p class="soft">{{ ofDecisions.hearingStates[hearing.state] }}</p>
+      <p class="soft">{{ decisionWords.hearingStates[hearing.state] }}</p>
       <h2>{{ hearing.title }}</h2>
       <p>{{ t.whenAndWhere(dayAndTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>
       <p v-if="hearing.state === 'registration'">{{ t.closes(dayAndTime(hearing.registration_until!)) }}</p>
     </header>
     <Prints :hearing="hearing" :people="people" :reveal="reveal" />
-    <Attendance :hearing="hearing" :people="people" @changed="readAgain" />
+    <Attendance :hearing="hearing" :people="people" @changed="reload" />
   </article>
 </template>
 

@@ -4,21 +4,21 @@ import type { VoteView } from '../../../api/types'
 import { words } from '../../../words/words'
 import { choiceName } from './choices'
 import type { Envelope } from './envelopes'
-import type { Line } from './slipEntry'
+import type { SlipLine } from './slipEntry'
 import { t } from './words'
 
-/** What its reader has entered last, and whatever was refused. */
-const props = defineProps<{ vote: VoteView; lines: Line[]; envelopes?: Envelope[] | undefined }>()
-const LATEST = 8
-const shown = computed(() => props.lines.filter(({ state }, index) => index < LATEST || state === 'refused'))
+/** Lists the clerk's latest entries, and all that the server refused. */
+const props = defineProps<{ vote: VoteView; lines: SlipLine[]; envelopes?: Envelope[] | undefined }>()
+const MAX_RECENT = 8
+const visibleLines = computed(() => props.lines.filter(({ state }, index) => index < MAX_RECENT || state === 'refused'))
 </script>
 
 <template>
   <ol>
-    <li v-for="line in shown" :key="line.key" :class="line.state">
+    <li v-for="line in visibleLines" :key="line.key" :class="line.state">
       <span>{{ envelopes?.[line.number - 1]?.name ?? t.number(line.number) }}</span>
       <span>{{ choiceName(vote, line.choice) }}</span>
-      <span v-if="line.state === 'refused'" class="why">{{ t.refused }}{{ words.colon }}{{ line.why }}</span>
+      <span v-if="line.state === 'refused'" class="why">{{ t.refused }}{{ words.colon }}{{ line.error }}</span>
       <span v-else class="why">{{ line.state === 'sent' ? '✓' : t.sending }}</span>
     </li>
   </ol>

@@ -3,7 +3,7 @@ import type { Entered, VoteView } from '../../../api/types'
 import { choiceName } from './choices'
 import { t } from './words'
 
-/** What two people have read from the same slip, side by side. */
+/** Compares two clerks' conflicting entries for one slip. */
 defineProps<{ vote: VoteView; entries: Entered[] }>()
 </script>
 

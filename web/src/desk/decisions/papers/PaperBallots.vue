@@ -7,48 +7,50 @@ import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import { takesMandates } from '../election/mandates'
 import Mandates from '../election/Mandates.vue'
-import { t as ofElections } from '../election/words'
+import { t as electionWords } from '../election/words'
 import Counts from './Counts.vue'
-import Entry from './Entry.vue'
-import { envelopesOf, type Envelope } from './envelopes'
+import SlipForm from './SlipForm.vue'
+import { loadEnvelopes, type Envelope } from './envelopes'
 import HandIn from './HandIn.vue'
 import { eraseUnsent } from './unsent'
 import { t } from './words'
 
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
 const props = defineProps<{ voteId: string }>()
-const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
-const vote = found.answer
+const vote = voteQuery.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
 const isEntering = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
-watch(
-  () => !!vote.value?.outcome && !isEntering.value && !found.problem.value,
-  isCounted => isCounted && eraseUnsent(vote.value!),
-)
+const isCounted = computed(() => !!vote.value?.outcome && !isEntering.value && !voteQuery.problem.value)
+watch(isCounted, () => {
+  if (isCounted.value) void eraseUnsent(vote.value!)
+})
 
-/** The named slips of an open vote, with the entitlements for which they were looked up. */
-const named = shallowRef<{ ids: string; envelopes: Envelope[] }>()
-const naming = useAction()
+/** The envelopes of a non-secret vote, cached by their joined entitlement ids. */
+const envelopeCache = shallowRef<{ ids: string; envelopes: Envelope[] }>()
+const loadingEnvelopes = useAction()
 watch([vote, slips.answer], () => {
   const ids = slips.answer.value?.envelopes
-  if (!ids || !isEntering.value || vote.value!.mode !== 'open' || named.value?.ids === ids.join()) return
-  void naming.run(async () => {
-    named.value = { ids: ids.join(), envelopes: await envelopesOf(vote.value!.roll!.roll_id, ids) }
+  if (!ids || !isEntering.value || vote.value!.mode !== 'open' || envelopeCache.value?.ids === ids.join()) return
+  void loadingEnvelopes.run(async () => {
+    envelopeCache.value = { ids: ids.join(), envelopes: await loadEnvelopes(vote.value!.roll!.roll_id, ids) }
   })
 })
 
-/** Colleagues enter slips too. */
+/** Poll, because other clerks enter slips at the same time. */
 const POLL_MS = 5000
-const polling = setInterval(() => document.hidden || void Promise.all([found.refresh(), slips.refresh()]), POLL_MS)
-onScopeDispose(() => clearInterval(polling))
+const pollTimer = setInterval(() => {
+  if (!document.hidden) void Promise.all([voteQuery.refresh(), slips.refresh()])
+}, POLL_MS)
+onScopeDispose(() => clearInterval(pollTimer))
 </script>
 
 <template>
-  <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : found" :empty="false" nothing="" />
+  <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : voteQuery" :empty="false" nothing="" />
   <article v-else-if="takesMandates(vote)" class="paper">
     <header>
-      <p class="soft">{{ ofElections.mandates }}</p>
+      <p class="soft">{{ electionWords.mandates }}</p>
       <h2>{{ vote.title }}</h2>
     </header>
     <Mandates :vote="vote" />
@@ -61,10 +63,10 @@ onScopeDispose(() => clearInterval(polling))
     <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
     <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
-    <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
-    <ErrorMessage :error="naming.error" />
+    <SlipForm v-else-if="vote.mode === 'secret' || envelopeCache" :key="envelopeCache?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="envelopeCache?.envelopes" />
+    <ErrorMessage :error="loadingEnvelopes.error" />
     <details v-if="isOpen && vote.subject !== 'question'">
-      <summary>{{ ofElections.mandates }}</summary>
+      <summary>{{ electionWords.mandates }}</summary>
       <Mandates :vote="vote" />
     </details>
   </article>

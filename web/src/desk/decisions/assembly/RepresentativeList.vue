@@ -1,0 +1,62 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useAction } from '../../../api/action'
+import { refreshAll } from '../../../api/answers'
+import { api } from '../../../api/client'
+import type { RegisterEntry, RepresentativeRegister } from '../../../api/types'
+import { formatDate } from '../../../time/format'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import Listing from '../../../ui/Listing.vue'
+import './assembly.css'
+import { t } from '../../../decisions/assembly/words'
+import PersonField from '../../naming/PersonField.vue'
+import { countMembers, readRegister } from './entitled'
+import { useNames } from './names'
+
+/** Edits the register of representatives (居民代表名册). */
+const registerQuery = readRegister()
+const register = registerQuery.answer
+const counts = computed(() => countMembers(register.value?.members ?? []))
+const isOfficer = ref(false)
+const showsFormer = ref(false)
+const formerMembers = computed(() => (showsFormer.value ? [...(register.value?.former ?? [])].reverse() : []))
+const names = useNames(() =>
+  [...(register.value?.members ?? []), ...formerMembers.value].map(member => member.person_id),
+)
+const seatLabel = ({ seat, on_committee }: RegisterEntry): string => (on_committee ? t.bothSeats : t.seats[seat])
+const sending = useAction()
+
+/** Also refresh the rest of the page, where forms show the register's totals. */
+function updateRegister(changed: RepresentativeRegister) {
+  registerQuery.set(changed)
+  refreshAll()
+}
+const addMember = async (person_id: string) =>
+  updateRegister(
+    await api.post('/representatives', { person_id, seat: isOfficer.value ? 'committee' : 'representative' }),
+  )
+function removeMember(person_id: string) {
+  if (!confirm(t.reallyRemove(names.name(person_id)))) return
+  void sending.run(async () => updateRegister(await api.post('/representatives/removals', { person_id })))
+}
+</script>
+
+<template>
+  <Listing v-if="!register" :reading="registerQuery" :empty="false" nothing="" />
+  <section v-else class="stack" :aria-label="t.register">
+    <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
+    <label class="tick"><input v-model="isOfficer" type="checkbox"> {{ t.addOfficer }}</label>
+    <PersonField :label="t.addByName" :pick="({ account }) => addMember(account)" />
+    <ErrorMessage :error="sending.error || names.error()" />
+    <ol class="attendees">
+      <li v-for="member in register.members" :key="member.person_id">
+        <span><strong>{{ names.name(member.person_id) }}</strong><small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small></span>
+        <button type="button" class="button plain" :aria-label="t.removeNamed(names.name(member.person_id))" :disabled="sending.busy" @click="removeMember(member.person_id)">{{ t.remove }}</button>
+      </li>
+    </ol>
+    <details v-if="register.former.length" @toggle="showsFormer = true">
+      <summary>{{ t.former }}</summary>
+      <p v-for="(member, index) in formerMembers" :key="index">{{ t.served(names.name(member.person_id), seatLabel(member), formatDate(member.added_at), formatDate(member.removed_at!)) }}</p>
+    </details>
+  </section>
+</template>
