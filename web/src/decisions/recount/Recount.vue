@@ -1,110 +1,95 @@
 <script setup lang="ts">
-import { onScopeDispose, ref, shallowRef } from 'vue'
+import { onScopeDispose, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { id } from '../../router/router'
 import { account } from '../../session/session'
+import { isElder, setElder } from '../../ui/elder'
 import ManualLink from '../../ui/ManualLink.vue'
 import { inChinese, setLanguage, words } from '../../words/words'
-import type { Known } from './checks/check'
-import Choose from './Choose.vue'
-import { count } from './count'
+import type { KnownValues } from './checks/check'
+import BundlePicker from './BundlePicker.vue'
+import { recountInWorker } from './count'
 import { fetchBundle } from './download'
 import Result from './Result.vue'
 import type { Recount } from './verify'
 import { t } from './words'
 
-/** Anybody recounts a vote on their own device. Nothing that they choose or type leaves it. */
-const known = shallowRef<Known>({})
-/** The file as it was chosen or fetched, to be counted again. */
+/** Lets anyone recount a vote in their browser. Files and typed values never leave the device. */
+const known = shallowRef<KnownValues>({})
+/** Kept so that it can be checked again with other known values. */
 const file = shallowRef<Blob>()
-const done = ref(0)
-const all = ref(0)
+const progress = shallowRef({ done: 0, total: 0 })
 const counting = useAction()
 const result = shallowRef<Recount | null>(null)
-const elder = ref('elder' in document.documentElement.dataset)
 
-async function check(get: () => Promise<Blob>) {
-  done.value = all.value = 0
-  await counting.run(
-    async () => {
-      file.value = await get()
-      const answer = await count(
-        await file.value.arrayBuffer(),
-        known.value,
-        (part, whole) => ([done.value, all.value] = [part, whole]),
-      )
-      if (answer.kind === 'counted') result.value = answer.recount
-      else {
-        result.value = null
-        counting.error = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
-      }
-    },
-    error => {
-      counting.error = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
-    },
+async function recount(bundle: Blob) {
+  file.value = bundle
+  const reply = await recountInWorker(await bundle.arrayBuffer(), known.value, (done, total) => {
+    progress.value = { done, total }
+  })
+  result.value = reply.kind === 'counted' ? reply.recount : null
+  if (reply.kind === 'unreadable')
+    counting.error = t.unreadable + words.colon + (t.unreadableWhy[reply.why]?.(reply.where) ?? reply.why)
+}
+
+function startRecount(fileOrUrl: Blob | string) {
+  progress.value = { done: 0, total: 0 }
+  void counting.run(
+    async () => recount(typeof fileOrUrl === 'string' ? await fetchBundleByUrl(fileOrUrl) : fileOrUrl),
+    error => (counting.error = error instanceof BundleNotFound ? t.noSuchVote : t.failedToCount),
   )
 }
 
-class NoBundle extends Error {}
+class BundleNotFound extends Error {}
 
-const ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 
-/** Fetch the bundle of a vote by whatever address names it. */
-async function fetched(address: string): Promise<Blob> {
-  const vote = ID.exec(address.toLowerCase())
+/** Fetch a bundle, given any URL that contains the id of its vote. */
+async function fetchBundleByUrl(address: string): Promise<Blob> {
+  const vote = UUID.exec(address.toLowerCase())
   const bundle = vote && (await fetchBundle(vote[0], !!account.value))
-  if (!bundle) throw new NoBundle()
+  if (!bundle) throw new BundleNotFound()
   return bundle
 }
 
-/** Count the same file again, with what the reader knows from elsewhere. */
-function compare(values: Known) {
+function recountWithKnownValues(values: KnownValues) {
   known.value = values
-  void check(async () => file.value!)
+  startRecount(file.value!)
 }
 
-function another() {
+function restart() {
   known.value = {}
   result.value = null
 }
 
-function enlarge() {
-  elder.value = !elder.value
-  if (elder.value) document.documentElement.dataset.elder = localStorage.elder = '1'
-  else {
-    delete document.documentElement.dataset.elder
-    localStorage.removeItem('elder')
-  }
-}
-
-/** The QR code of a posted result has its digest in the fragment, which no server is sent. */
-function checkAddress() {
+/** The QR code on a posted result carries its digest in the URL fragment, which is never sent to the server. */
+function recountFromLocation() {
   if (!id.value) return
   known.value = location.hash ? { digest: location.hash.slice(1) } : {}
-  void check(() => fetched(id.value))
+  startRecount(id.value)
 }
 
-checkAddress()
-addEventListener('hashchange', checkAddress)
-onScopeDispose(() => removeEventListener('hashchange', checkAddress))
+recountFromLocation()
+addEventListener('hashchange', recountFromLocation)
+onScopeDispose(() => removeEventListener('hashchange', recountFromLocation))
 </script>
 
 <template>
   <div class="page">
     <header>
       <a href="/"><img src="/icon.svg" alt="" width="24" height="24">{{ words.qiaotou }}</a>
-      <button type="button" class="button plain" @click="enlarge">{{ elder ? t.usualText : t.largeText }}</button>
+      <button type="button" class="button plain" @click="setElder(!isElder)">{{ isElder ? t.usualText : t.largeText }}</button>
       <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
       <ManualLink />
     </header>
     <main>
       <section v-if="counting.busy" class="counting" role="status">
         <h1>{{ t.counting }}</h1>
-        <progress :value="done" :max="all || 1" :aria-label="t.counting" />
-        <p class="soft">{{ all ? t.counted(done.toLocaleString(), all.toLocaleString()) : t.reading }}</p>
+        <progress :value="progress.done" :max="progress.total || 1" :aria-label="t.counting" />
+        <p class="soft">{{ progress.total ? t.counted(progress.done.toLocaleString(), progress.total.toLocaleString()) : t.reading }}</p>
       </section>
-      <Result v-else-if="result" :recount="result" :known="known" @again="another" @compare="compare" />
-      <Choose v-else :fault="counting.error" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />
+      <Result v-else-if="result" :recount="result" :known="known" @restart="restart" @compare="recountWithKnownValues" />
+      <BundlePicker v-else :error="counting.error" @file="startRecount" @address="startRecount" />
     </main>
   </div>
 </template>

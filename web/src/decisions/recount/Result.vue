@@ -1,58 +1,57 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { inChinese } from '../../words/words'
-import type { Elected } from './bundle'
-import type { Finding, Known as Values } from './checks/check'
-import Details from './Details.vue'
-import Known from './Known.vue'
-import Numbers from './Numbers.vue'
+import { inChinese, words } from '../../words/words'
+import type { ElectionOutcome } from './bundle'
+import type { Finding, KnownValues } from './checks/check'
+import BundleDetails from './BundleDetails.vue'
+import KnownValuesForm from './KnownValuesForm.vue'
+import Totals from './Totals.vue'
 import type { Outcome } from './verdict'
 import type { Recount } from './verify'
 import { t } from './words'
 
-/** One sentence with the result, then each check, the numbers and the details. */
-const props = defineProps<{ recount: Recount; known: Values }>()
-defineEmits<{ again: []; compare: [known: Values] }>()
+/** Shows the verdict of a recount, followed by each check, the totals and the details. */
+const props = defineProps<{ recount: Recount; known: KnownValues }>()
+defineEmits<{ restart: []; compare: [known: KnownValues] }>()
 
 const SIGNS = { agrees: '✓', differs: '✗', skipped: '–' }
 const head = computed(() => props.recount.head)
-const of = (state: Finding['state']): Finding[] => props.recount.findings.filter(each => each.state === state)
-const differing = computed(() => of('differs'))
-/** A receipt that cannot be looked for has a reason of its own. */
-const made = computed(() => [
-  ...differing.value,
-  ...of('agrees'),
-  ...of('skipped').filter(({ why }) => why === 'openVote'),
+const findingsIn = (state: Finding['state']): Finding[] => props.recount.findings.filter(each => each.state === state)
+const failures = computed(() => findingsIn('differs'))
+/** Failures first. A receipt that cannot be checked gets its own row, which says why. */
+const listedFindings = computed(() => [
+  ...failures.value,
+  ...findingsIn('agrees'),
+  ...findingsIn('skipped').filter(({ why }) => why === 'openVote'),
 ])
-const missing = computed(() => of('skipped').filter(({ why }) => why === 'notGiven'))
-const isOnBoard = computed(() =>
+const skippedFindings = computed(() => findingsIn('skipped').filter(({ why }) => why === 'notGiven'))
+const isBoardCompared = computed(() =>
   props.recount.findings.some(({ check, state }) => check === 'board' && state !== 'skipped'),
 )
 
-const joined = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
-const colon = computed(() => (inChinese() ? '：' : ': '))
-const namesOf = (findings: Finding[]): string => joined([...new Set(findings.map(({ check }) => t.names[check]))])
+const joinNames = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
+const checkNames = (findings: Finding[]): string => joinNames([...new Set(findings.map(({ check }) => t.names[check]))])
 
-const outcome = computed(() => {
-  const found = head.value?.outcome as (Outcome & Elected) | undefined
-  if (!found?.valid) return t.notValid
+const outcomeText = computed(() => {
+  const result = head.value?.outcome as (Outcome & ElectionOutcome) | undefined
+  if (!result?.valid) return t.notValid
   const { candidates } = head.value!.vote
-  if (!candidates.length) return found.passed ? t.passed : t.notPassed
-  const names = candidates.filter(({ code }) => found.elected.includes(code)).map(({ name }) => name)
-  return names.length ? t.elected(joined(names)) : t.nobodyElected
+  if (!candidates.length) return result.passed ? t.passed : t.notPassed
+  const names = candidates.filter(({ code }) => result.elected.includes(code)).map(({ name }) => name)
+  return names.length ? t.elected(joinNames(names)) : t.nobodyElected
 })
-const sentence = computed(() =>
-  differing.value.length ? t.differs(namesOf(differing.value)) : t.agrees + colon.value + outcome.value,
+const headline = computed(() =>
+  failures.value.length ? t.differs(checkNames(failures.value)) : t.agrees + words.colon + outcomeText.value,
 )
-const meaning = computed(() => {
-  if (differing.value.length) return t.differsHow
+const explanation = computed(() => {
+  if (failures.value.length) return t.differsHow
   return props.recount.withoutBallots ? t.agreesWithout : t.agreesHow
 })
 
-function told({ check, state, why, what }: Finding): string {
+function describeFinding({ check, state, why, what }: Finding): string {
   if (state === 'differs') return t.faults[why]?.(...what) ?? why
   if (state === 'skipped') return t.openReceipt
-  if (check === 'receipt') return t.fine.receipt + colon.value + joined(what.map(each => t.answers[each] ?? each))
+  if (check === 'receipt') return t.fine.receipt + words.colon + joinNames(what.map(each => t.answers[each] ?? each))
   if (check === 'tally' && props.recount.withoutBallots) return t.sumsOnly
   return check === 'ballots' && props.recount.withoutBallots ? t.partly : t.fine[check]
 }
@@ -62,28 +61,28 @@ function told({ check, state, why, what }: Finding): string {
   <article>
     <header>
       <p v-if="head" class="soft">{{ head.vote.question.title }}</p>
-      <h1 :class="{ wrong: differing.length }">{{ sentence }}</h1>
-      <p>{{ meaning }}</p>
-      <p v-if="head?.vote.candidates.length && !differing.length">{{ t.withdrawals }} <a :href="`/public/votes/${encodeURIComponent(head.vote.id)}`">{{ t.posted }}</a></p>
+      <h1 :class="{ wrong: failures.length }">{{ headline }}</h1>
+      <p>{{ explanation }}</p>
+      <p v-if="head?.vote.candidates.length && !failures.length">{{ t.withdrawals }} <a :href="`/public/votes/${encodeURIComponent(head.vote.id)}`">{{ t.posted }}</a></p>
     </header>
     <section class="card">
       <h2>{{ t.checks }}</h2>
       <ul>
-        <li v-for="(each, at) in made" :key="at" :class="each.state">
-          <span class="sign" role="img" :aria-label="t.states[each.state]">{{ SIGNS[each.state] }}</span>
-          <p><strong>{{ t.names[each.check] }}</strong>{{ told(each) }}</p>
+        <li v-for="(finding, index) in listedFindings" :key="index" :class="finding.state">
+          <span class="sign" role="img" :aria-label="t.states[finding.state]">{{ SIGNS[finding.state] }}</span>
+          <p><strong>{{ t.names[finding.check] }}</strong>{{ describeFinding(finding) }}</p>
         </li>
-        <li v-if="missing.length" class="skipped"><span class="sign" aria-hidden="true">–</span><p>{{ t.notChecked(namesOf(missing)) }}</p></li>
+        <li v-if="skippedFindings.length" class="skipped"><span class="sign" aria-hidden="true">–</span><p>{{ t.notChecked(checkNames(skippedFindings)) }}</p></li>
       </ul>
     </section>
     <div class="aside">
-      <Numbers v-if="head" :head="head" />
-      <details class="card" :class="{ waits: !isOnBoard }">
-        <summary>{{ isOnBoard ? t.alsoDone : t.alsoCheck }}</summary>
-        <Known :known="known" @compare="values => $emit('compare', values)" />
+      <Totals v-if="head" :head="head" />
+      <details class="card" :class="{ waits: !isBoardCompared }">
+        <summary>{{ isBoardCompared ? t.alsoDone : t.alsoCheck }}</summary>
+        <KnownValuesForm :known="known" @compare="values => $emit('compare', values)" />
       </details>
-      <Details v-if="head" :recount="{ ...recount, head }" />
-      <button type="button" class="button" @click="$emit('again')">{{ t.again }}</button>
+      <BundleDetails v-if="head" :recount="{ ...recount, head }" />
+      <button type="button" class="button" @click="$emit('restart')">{{ t.again }}</button>
     </div>
   </article>
 </template>

@@ -1,4 +1,4 @@
-import { has, isObject, Unreadable, type Json, type JsonObject } from './json'
+import { isObject, UnreadableFile, type Json, type JsonObject } from './json'
 import type { Counts, Outcome } from './verdict'
 
 export interface Votes {
@@ -6,7 +6,7 @@ export interface Votes {
   area_hundredths_m2: number
 }
 
-export interface Elected {
+export interface ElectionOutcome {
   valid: boolean
   decided_by: string
   elected: string[]
@@ -15,7 +15,7 @@ export interface Elected {
   candidates: Record<string, Outcome>
 }
 
-/** What docs/reference/bundle.md describes. The entries of the two lists are looked at one by one, when they are counted. */
+/** The format of docs/reference/bundle.md. Roll entries and ballots are validated later, while they are counted. */
 export interface Bundle {
   format: string
   district: string
@@ -40,12 +40,13 @@ export interface Bundle {
   ballots?: Json[]
   totals: { all: Votes; options: Record<string, Votes>; invalid: Votes }
   counts: Counts
-  outcome: Outcome | Elected
+  outcome: Outcome | ElectionOutcome
   corrections?: JsonObject[]
   key: string
   signature: string
 }
 
+/** A minimal schema: `[Shape]` is an array, and `{ each }` is a map with any keys. */
 type Shape = 'string' | 'number' | 'object' | { [name: string]: Shape } | [Shape] | { each: Shape }
 
 const VOTES: Shape = { heads: 'number', area_hundredths_m2: 'number' }
@@ -79,41 +80,42 @@ const SHAPES = {
 export type Field = keyof typeof SHAPES
 export const FIELDS = Object.keys(SHAPES) as Field[]
 
-/** Return a file as a bundle, if it is one at all: its checks find what else is missing. Throws: Unreadable. */
-export function bundleOf(value: Json): Bundle {
-  if (!isObject(value) || value.format !== 'qiaotou-vote/1') throw new Unreadable('notBundle')
+/** Validate only the outline of a bundle; each check validates the fields it needs. Throws: UnreadableFile. */
+export function toBundle(value: Json): Bundle {
+  if (!isObject(value) || value.format !== 'qiaotou-vote/1') throw new UnreadableFile('notBundle')
   const { roll, ballots = [], corrections = [] } = value
-  if (!isObject(roll) || !Array.isArray(roll.leaves)) throw new Unreadable('field', 'roll')
-  if (!Array.isArray(ballots)) throw new Unreadable('field', 'ballots')
-  if (!Array.isArray(corrections) || !corrections.every(isObject)) throw new Unreadable('field', 'corrections')
+  if (!isObject(roll) || !Array.isArray(roll.leaves)) throw new UnreadableFile('field', 'roll')
+  if (!Array.isArray(ballots)) throw new UnreadableFile('field', 'ballots')
+  if (!Array.isArray(corrections) || !corrections.every(isObject)) throw new UnreadableFile('field', 'corrections')
   return value as unknown as Bundle
 }
 
-/** The first of these fields that is missing or of another kind, as its path. */
-export function misfit(bundle: Bundle, fields: readonly Field[]): string | undefined {
+/** Return the path of the first field that is missing or has the wrong type. */
+export function findInvalidField(bundle: Bundle, fields: readonly Field[]): string | undefined {
   for (const name of fields) {
-    const found = unlike((bundle as unknown as JsonObject)[name], SHAPES[name], name)
-    if (found) return found
+    const path = findMismatch((bundle as unknown as JsonObject)[name], SHAPES[name], name)
+    if (path) return path
   }
   return undefined
 }
 
-function unlike(value: Json | undefined, shape: Shape, where: string): string | undefined {
-  if (typeof shape === 'string')
-    return (shape === 'object' ? isObject(value) : typeof value === shape) ? undefined : where
-  const isList = Array.isArray(shape)
-  if (value === undefined || (isList ? !Array.isArray(value) : !isObject(value))) return where
-  const names = Object.keys(isList || has(shape, 'each') ? (value as JsonObject) : shape)
-  const shapeOf = (name: string): Shape =>
-    isList ? shape[0] : ((shape as { each?: Shape }).each ?? (shape as Record<string, Shape>)[name]!)
-  const inside = names.map(name =>
-    unlike(has(value as JsonObject, name) ? (value as JsonObject)[name] : undefined, shapeOf(name), `${where}.${name}`),
-  )
-  return inside.find(found => found)
+/** Return the path of the first value that does not match its shape. */
+function findMismatch(value: Json | undefined, shape: Shape, path: string): string | undefined {
+  if (shape === 'object') return isObject(value) ? undefined : path
+  if (typeof shape === 'string') return typeof value === shape ? undefined : path
+  if (Array.isArray(shape)) {
+    if (!Array.isArray(value)) return path
+    return value.map((item, index) => findMismatch(item, shape[0], `${path}.${index}`)).find(Boolean)
+  }
+  if (!isObject(value)) return path
+  const fields = shape as Record<string, Shape>
+  return Object.keys(fields.each ? value : fields)
+    .map(name => findMismatch(value[name], fields.each ?? fields[name]!, `${path}.${name}`))
+    .find(Boolean)
 }
 
-/** What is signed: all but the signature and the two long lists, whose number and root it contains. */
-export function headOf(bundle: Bundle): JsonObject {
+/** Return the signed part of a bundle. It covers roll entries and ballots through their counts and Merkle roots. */
+export function signedHead(bundle: Bundle): JsonObject {
   const { signature: _signature, ballots: _ballots, roll, ...others } = bundle
   const { leaves: _leaves, ...summary } = roll
   return { ...others, roll: summary } as unknown as JsonObject

@@ -1,20 +1,20 @@
-import type { Known } from './checks/check'
-import type { Answer, Task } from './counter'
+import type { KnownValues } from './checks/check'
+import type { WorkerReply, WorkerTask } from './counter'
 
-/** Made with the page, so that it is there when the network is gone. */
+/** Created when the page loads, so that it still works if the network drops. */
 const worker = new Worker(new URL('./counter.ts', import.meta.url), { type: 'module' })
 
-type Result = Exclude<Answer, { kind: 'progress' }>
+type Result = Exclude<WorkerReply, { kind: 'progress' }>
 
-/** Recount a file beside the page. Rejects if the device cannot, for example for lack of memory. */
-export const count = (
+/** Recount a file in the web worker. Rejects if the worker fails, for example for lack of memory. */
+export const recountInWorker = (
   file: ArrayBuffer,
-  known: Known,
-  progress: (done: number, all: number) => void,
+  known: KnownValues,
+  onProgress: (done: number, all: number) => void,
 ): Promise<Result> =>
   new Promise((resolve, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message))
-    worker.onmessage = ({ data }: MessageEvent<Answer>) =>
-      data.kind === 'progress' ? progress(data.done, data.all) : resolve(data)
-    worker.postMessage({ file, known } satisfies Task, [file])
+    worker.onmessage = ({ data }: MessageEvent<WorkerReply>) =>
+      data.kind === 'progress' ? onProgress(data.done, data.all) : resolve(data)
+    worker.postMessage({ file, known } satisfies WorkerTask, [file])
   })

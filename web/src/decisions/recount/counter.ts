@@ -1,28 +1,28 @@
-/** Counts beside the page, so that the page never freezes. It starts with one message, and answers with several. */
-import type { Known } from './checks/check'
-import { Unreadable } from './json'
+/** The web worker that recounts a bundle. It answers each task with progress messages, then a result. */
+import type { KnownValues } from './checks/check'
+import { UnreadableFile } from './json'
 import { recount, type Recount } from './verify'
 
-export interface Task {
+export interface WorkerTask {
   file: ArrayBuffer
-  known: Known
+  known: KnownValues
 }
 
-export type Answer =
+export type WorkerReply =
   | { kind: 'progress'; done: number; all: number }
   | { kind: 'counted'; recount: Recount }
   | { kind: 'unreadable'; why: string; where: string }
 
-const answer = (message: Answer): void => postMessage(message)
+const reply = (message: WorkerReply): void => postMessage(message)
 
-addEventListener('message', ({ data: { file, known } }: MessageEvent<Task>) => {
+addEventListener('message', ({ data: { file, known } }: MessageEvent<WorkerTask>) => {
   try {
-    answer({
+    reply({
       kind: 'counted',
-      recount: recount(new Uint8Array(file), known, (done, all) => answer({ kind: 'progress', done, all })),
+      recount: recount(new Uint8Array(file), known, (done, all) => reply({ kind: 'progress', done, all })),
     })
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error
-    answer({ kind: 'unreadable', why: error.why, where: error.where })
+    if (!(error instanceof UnreadableFile)) throw error
+    reply({ kind: 'unreadable', why: error.why, where: error.where })
   }
 })

@@ -1,12 +1,12 @@
 /* eslint-disable no-control-regex -- JSON's grammar names the control characters. */
-/** Strict JSON: JSON.parse takes the last of two equal names and rounds large numbers, and nobody would notice. */
+/** A strict JSON parser. `JSON.parse` silently accepts duplicate keys and rounds large numbers. */
 export type Json = null | boolean | number | string | Json[] | JsonObject
 export interface JsonObject {
   [name: string]: Json
 }
 
-/** A file is not what it should be. `why` is a name in the words of this page, `where` a path or position in the file. */
-export class Unreadable extends Error {
+/** A malformed file. `why` is a message key in `words.ts`; `where` is a field path or a position. */
+export class UnreadableFile extends Error {
   constructor(
     readonly why: string,
     readonly where = '',
@@ -15,135 +15,134 @@ export class Unreadable extends Error {
   }
 }
 
-const DEEPEST = 64
-/** Others sort differently by characters and by UTF-16 units, and the order of names is part of every hash. */
+const MAX_DEPTH = 64
+/** Keys must be ASCII: other characters sort differently by code point and by UTF-16 unit, which changes hashes. */
 const ASCII = /^[\x00-\x7f]*$/
 const SPACE = /[ \t\n\r]*/y
-/** Most strings have nothing to unescape, and are cut out of the text as they are. */
-const PLAIN = /\x22[^\x22\\\u0000-\u001f]*\x22/y
-const ESCAPED = /\x22(?:[^\x22\\\u0000-\u001f]|\\(?:[\x22\\/bfnrt]|u[0-9a-fA-F]{4}))*\x22/y
-const WHOLE = /-?(?:0|[1-9][0-9]*)(?![0-9.eE])/y
-const WORDS = { t: ['true', true], f: ['false', false], n: ['null', null] } as const
-const LONE = /[\ud800-\udfff]/u // with this flag, only half of a pair
+/** The fast path, for strings without escapes. */
+const PLAIN_STRING = /\x22[^\x22\\\u0000-\u001f]*\x22/y
+const ESCAPED_STRING = /\x22(?:[^\x22\\\u0000-\u001f]|\\(?:[\x22\\/bfnrt]|u[0-9a-fA-F]{4}))*\x22/y
+const INTEGER = /-?(?:0|[1-9][0-9]*)(?![0-9.eE])/y
+const LITERALS = { t: ['true', true], f: ['false', false], n: ['null', null] } as const
+const LONE_SURROGATE = /[\ud800-\udfff]/u // With the `u` flag, complete pairs do not match.
 
-export const has = (object: object, name: string): boolean => Object.prototype.hasOwnProperty.call(object, name)
+export const hasOwn = (object: object, name: string): boolean => Object.prototype.hasOwnProperty.call(object, name)
 
 export const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Read a UTF-8 file without duplicate names and fractions. Throws: Unreadable. */
+/** Parse UTF-8 JSON, rejecting duplicate keys and non-integers. Throws: UnreadableFile. */
 export function parse(bytes: Uint8Array): Json {
   let text: string
   try {
     text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
   } catch {
-    throw new Unreadable('notText')
+    throw new UnreadableFile('notText')
   }
-  return new Reader(text).whole()
+  return new Parser(text).readDocument()
 }
 
-class Reader {
-  private at = 0
+class Parser {
+  private position = 0
 
   constructor(private readonly text: string) {}
 
-  whole(): Json {
-    const value = this.value(0)
-    if (this.at < this.text.length) this.refuse()
+  readDocument(): Json {
+    const value = this.readValue(0)
+    if (this.position < this.text.length) this.fail()
     return value
   }
 
-  private refuse(why = 'notJson'): never {
-    throw new Unreadable(why, String(this.at + 1))
+  private fail(why = 'notJson'): never {
+    throw new UnreadableFile(why, String(this.position + 1))
   }
 
   private match(pattern: RegExp): string | undefined {
-    pattern.lastIndex = this.at
+    pattern.lastIndex = this.position
     if (!pattern.test(this.text)) return undefined
-    const begin = this.at
-    this.at = pattern.lastIndex
-    return this.text.slice(begin, this.at)
+    const begin = this.position
+    this.position = pattern.lastIndex
+    return this.text.slice(begin, this.position)
   }
 
-  private skip(): void {
-    SPACE.lastIndex = this.at
+  private skipWhitespace(): void {
+    SPACE.lastIndex = this.position
     SPACE.test(this.text)
-    this.at = SPACE.lastIndex
+    this.position = SPACE.lastIndex
   }
 
-  /** Go past a sign if it comes next. */
-  private next(sign: string): boolean {
-    this.skip()
-    if (this.text[this.at] !== sign) return false
-    this.at += 1
+  /** Skip a character if it comes next, and return whether it did. */
+  private consume(character: string): boolean {
+    this.skipWhitespace()
+    if (this.text[this.position] !== character) return false
+    this.position += 1
     return true
   }
 
-  private value(depth: number): Json {
-    if (depth > DEEPEST) this.refuse()
-    this.skip()
-    const sign = this.text[this.at]
-    const value =
-      sign === '{'
-        ? this.object(depth)
-        : sign === '['
-          ? this.list(depth)
-          : sign === '"'
-            ? this.string()
-            : this.other(sign)
-    this.skip()
+  private readValue(depth: number): Json {
+    if (depth > MAX_DEPTH) this.fail()
+    this.skipWhitespace()
+    const value = this.readUnpaddedValue(depth)
+    this.skipWhitespace()
     return value
   }
 
-  private object(depth: number): JsonObject {
-    const found: JsonObject = {}
-    this.at += 1
-    if (this.next('}')) return found
+  private readUnpaddedValue(depth: number): Json {
+    const character = this.text[this.position]
+    if (character === '{') return this.readObject(depth)
+    if (character === '[') return this.readArray(depth)
+    return character === '"' ? this.readString() : this.readLiteralOrInteger(character)
+  }
+
+  private readObject(depth: number): JsonObject {
+    const result: JsonObject = {}
+    this.position += 1
+    if (this.consume('}')) return result
     do {
-      this.skip()
-      const name = this.string()
-      if (!ASCII.test(name)) this.refuse('name')
-      if (has(found, name)) this.refuse('twice')
-      if (!this.next(':')) this.refuse()
-      const value = this.value(depth + 1)
+      this.skipWhitespace()
+      const name = this.readString()
+      if (!ASCII.test(name)) this.fail('name')
+      if (hasOwn(result, name)) this.fail('twice')
+      if (!this.consume(':')) this.fail()
+      const value = this.readValue(depth + 1)
       // Assigning this one name would change the object's prototype instead.
-      if (name === '__proto__') Object.defineProperty(found, name, { value, enumerable: true })
-      else found[name] = value
-    } while (this.next(','))
-    if (!this.next('}')) this.refuse()
-    return found
+      if (name === '__proto__') Object.defineProperty(result, name, { value, enumerable: true })
+      else result[name] = value
+    } while (this.consume(','))
+    if (!this.consume('}')) this.fail()
+    return result
   }
 
-  private list(depth: number): Json[] {
-    const found: Json[] = []
-    this.at += 1
-    if (this.next(']')) return found
-    do found.push(this.value(depth + 1))
-    while (this.next(','))
-    if (!this.next(']')) this.refuse()
-    return found
+  private readArray(depth: number): Json[] {
+    const result: Json[] = []
+    this.position += 1
+    if (this.consume(']')) return result
+    do result.push(this.readValue(depth + 1))
+    while (this.consume(','))
+    if (!this.consume(']')) this.fail()
+    return result
   }
 
-  private string(): string {
-    const plain = this.match(PLAIN)
+  private readString(): string {
+    const plain = this.match(PLAIN_STRING)
     if (plain !== undefined) return plain.slice(1, -1)
-    const escaped = this.match(ESCAPED)
-    if (escaped === undefined) this.refuse()
+    const escaped = this.match(ESCAPED_STRING)
+    if (escaped === undefined) this.fail()
     const value = JSON.parse(escaped) as string
-    if (LONE.test(value)) this.refuse()
+    if (LONE_SURROGATE.test(value)) this.fail()
     return value
   }
 
-  private other(sign: string | undefined): Json {
-    const word = WORDS[sign as keyof typeof WORDS]
-    if (word && this.text.startsWith(word[0], this.at)) {
-      this.at += word[0].length
+  private readLiteralOrInteger(character: string | undefined): Json {
+    const word = LITERALS[character as keyof typeof LITERALS]
+    if (word && this.text.startsWith(word[0], this.position)) {
+      this.position += word[0].length
       return word[1]
     }
-    const digits = this.match(WHOLE)
-    if (digits === undefined) this.refuse(/[-0-9]/.test(sign ?? '') ? 'notWhole' : 'notJson')
+    const digits = this.match(INTEGER)
+    if (digits === undefined) this.fail(/[-0-9]/.test(character ?? '') ? 'notWhole' : 'notJson')
     const value = Number(digits)
-    if (!Number.isSafeInteger(value) || digits === '-0') this.refuse('notWhole')
+    if (!Number.isSafeInteger(value) || digits === '-0') this.fail('notWhole')
     return value
   }
 }

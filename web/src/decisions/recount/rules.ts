@@ -1,15 +1,16 @@
-/** The rules of docs/reference/decision-rules.md, as the law has them. A bundle brings its own copy, which has to say the same. */
+/** The legal rules of docs/reference/decision-rules.md. A bundle's own copy of its rule must match. */
 
-interface Days {
+interface Limits {
   notice_days: number
   roll_days: number
   objection_days: number
   ruling_days: number
   publication_days: number
+  /** How many mandates one person may hold. */
   proxies: number
 }
 
-export interface Rule extends Days {
+export interface Rule extends Limits {
   code: string
   set: string
   effective_from: string
@@ -20,23 +21,17 @@ export interface Rule extends Days {
   passes_if: string[]
 }
 
-const SINCE = { 'CN-1990': '1990-01-01', 'CN-2026': '2026-01-01', 'CN-OWNERS': '2021-01-01' }
+const EFFECTIVE_FROM = { 'CN-1990': '1990-01-01', 'CN-2026': '2026-01-01', 'CN-OWNERS': '2021-01-01' }
 
-/** Days of notice, of the roll, of objections, of the ruling and of publication; mandates that one person can hold. */
-const days = (
-  notice_days: number,
-  roll_days: number,
-  objection_days: number,
-  ruling_days: number,
-  proxies: number,
-): Days => ({
-  notice_days,
-  roll_days,
-  objection_days,
-  ruling_days,
+const DEFAULT_LIMITS: Limits = {
+  notice_days: 0,
+  roll_days: 0,
+  objection_days: 0,
+  ruling_days: 0,
   publication_days: 15,
-  proxies,
-})
+  proxies: 0,
+}
+const ELECTION_LIMITS = { roll_days: 20, objection_days: 5, ruling_days: 3 }
 
 const rule = (
   code: string,
@@ -45,17 +40,18 @@ const rule = (
   demand: string,
   valid: string,
   passes: string,
-  times = days(0, 0, 0, 0, 0),
+  limits: Partial<Limits> = {},
 ): Rule => {
-  const set = code.split('.')[0] as keyof typeof SINCE
+  const set = code.split('.')[0] as keyof typeof EFFECTIVE_FROM
   const split = (text: string) => (text ? text.split(', ') : [])
   return {
-    ...times,
+    ...DEFAULT_LIMITS,
+    ...limits,
     code,
     set,
     subject,
     electorates,
-    effective_from: SINCE[set],
+    effective_from: EFFECTIVE_FROM[set],
     demand: split(demand),
     valid_if: split(valid),
     passes_if: split(passes),
@@ -65,15 +61,15 @@ const rule = (
 const RESIDENTS = ['adults', 'households']
 const DELEGATES = ['delegates']
 const REPRESENTATIVES = ['representatives']
-const OWNING = ['owners']
+const OWNERS = ['owners']
 const HALF = '2p > n'
 const TWO_THIRDS = '3p > 2n'
 const MORE_THAN_HALF = '2y > p'
 const A_THIRD = '3y >= p'
-const OF_2026 = '10a >= N, 3r >= reps'
-const OWNERS = '3P_area >= 2T_area, 3P_heads >= 2T_heads'
+const DEMAND_2026 = '10a >= N, 3r >= reps'
+const OWNERS_QUORUM = '3P_area >= 2T_area, 3P_heads >= 2T_heads'
 
-const ALL = [
+const ALL_RULES = [
   rule('CN-1990.residents', 'question', RESIDENTS, '5a >= n, 3g >= groups', HALF, MORE_THAN_HALF),
   rule(
     'CN-1990.delegates',
@@ -83,9 +79,9 @@ const ALL = [
     `n >= 2groups, n <= 3groups, ${HALF}`,
     MORE_THAN_HALF,
   ),
-  rule('CN-2026.residents', 'question', RESIDENTS, OF_2026, HALF, MORE_THAN_HALF, days(10, 0, 0, 0, 0)),
+  rule('CN-2026.residents', 'question', RESIDENTS, DEMAND_2026, HALF, MORE_THAN_HALF, { notice_days: 10 }),
   rule('CN-2026.assembly', 'question', REPRESENTATIVES, '5r >= reps', '5reps >= 4m, 3p >= 2m', MORE_THAN_HALF),
-  rule('CN-2026.election', 'election', RESIDENTS, '', HALF, MORE_THAN_HALF, days(0, 20, 5, 3, 3)),
+  rule('CN-2026.election', 'election', RESIDENTS, '', HALF, MORE_THAN_HALF, { ...ELECTION_LIMITS, proxies: 3 }),
   rule(
     'CN-2026.election.representatives',
     'election',
@@ -93,33 +89,32 @@ const ALL = [
     '',
     TWO_THIRDS,
     MORE_THAN_HALF,
-    days(0, 20, 5, 3, 0),
+    ELECTION_LIMITS,
   ),
-  rule('CN-2026.run_off', 'run_off', RESIDENTS, '', HALF, A_THIRD, days(0, 20, 5, 3, 3)),
-  rule('CN-2026.run_off.representatives', 'run_off', REPRESENTATIVES, '', TWO_THIRDS, A_THIRD, days(0, 20, 5, 3, 0)),
-  rule('CN-2026.recall', 'recall', RESIDENTS, OF_2026, HALF, MORE_THAN_HALF, days(0, 0, 0, 0, 3)),
-  rule('CN-2026.recall.representatives', 'recall', REPRESENTATIVES, OF_2026, TWO_THIRDS, MORE_THAN_HALF),
+  rule('CN-2026.run_off', 'run_off', RESIDENTS, '', HALF, A_THIRD, { ...ELECTION_LIMITS, proxies: 3 }),
+  rule('CN-2026.run_off.representatives', 'run_off', REPRESENTATIVES, '', TWO_THIRDS, A_THIRD, ELECTION_LIMITS),
+  rule('CN-2026.recall', 'recall', RESIDENTS, DEMAND_2026, HALF, MORE_THAN_HALF, { proxies: 3 }),
+  rule('CN-2026.recall.representatives', 'recall', REPRESENTATIVES, DEMAND_2026, TWO_THIRDS, MORE_THAN_HALF),
   rule(
     'CN-OWNERS.ordinary',
     'question',
-    OWNING,
-    '5s >= owners',
     OWNERS,
+    '5s >= owners',
+    OWNERS_QUORUM,
     '2Y_area > P_area, 2Y_heads > P_heads',
-    days(15, 0, 0, 0, 0),
+    { notice_days: 15 },
   ),
   rule(
     'CN-OWNERS.major',
     'question',
-    OWNING,
-    '5s >= owners',
     OWNERS,
+    '5s >= owners',
+    OWNERS_QUORUM,
     '4Y_area >= 3P_area, 4Y_heads >= 3P_heads',
-    days(15, 0, 0, 0, 0),
+    { notice_days: 15 },
   ),
 ]
 
-/** Whether people are chosen by a rule. */
 export const isElection = ({ subject }: Rule): boolean => subject === 'election' || subject === 'run_off'
 
-export const RULES: ReadonlyMap<string, Rule> = new Map(ALL.map(each => [each.code, each]))
+export const RULES: ReadonlyMap<string, Rule> = new Map(ALL_RULES.map(each => [each.code, each]))

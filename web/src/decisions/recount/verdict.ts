@@ -1,8 +1,8 @@
-/** "What decides" of docs/reference/decision-rules.md. Sides are BigInt: a multiple of a whole number can be above 2^53. */
+/** Evaluates the inequalities of docs/reference/decision-rules.md. Uses BigInt, since products can exceed 2^53. */
 
 export type Counts = Record<string, number>
 
-export interface Judged {
+export interface EvaluatedInequality {
   inequality: string
   left: number
   right: number
@@ -13,46 +13,46 @@ export interface Outcome {
   valid: boolean
   passed: boolean | null
   decided_by: string
-  inequalities: Judged[]
+  inequalities: EvaluatedInequality[]
 }
 
-const SIDE = /^(\d*)(\w+)$/
+/** An optional factor and the name of a count, such as `2p`. */
+const TERM = /^(\d*)(\w+)$/
 
-function side(term: string, counts: Counts): bigint {
-  const [, times, name] = SIDE.exec(term)!
-  return BigInt(times || 1) * BigInt(counts[name!]!)
+function evaluateTerm(term: string, counts: Counts): bigint {
+  const [, factor, name] = TERM.exec(term)!
+  return BigInt(factor || 1) * BigInt(counts[name!]!)
 }
 
-function judge(inequality: string, counts: Counts): Judged & { formula: string } {
+function relationSign(left: bigint, right: bigint): string {
+  if (!right) return 'of'
+  if (left === right) return '='
+  return left > right ? '>' : '<'
+}
+
+function evaluate(inequality: string, counts: Counts): EvaluatedInequality & { formula: string } {
   const [first, sign, second] = inequality.split(' ') as [string, string, string]
-  const left = side(first, counts)
-  const right = side(second, counts)
+  const left = evaluateTerm(first, counts)
+  const right = evaluateTerm(second, counts)
   const isMet = sign === '<=' ? left <= right : left > right || (sign === '>=' && left === right)
-  const relation = !right ? 'of' : left > right ? '>' : left < right ? '<' : '='
   return {
     inequality,
     left: Number(left),
     right: Number(right),
-    // Nothing is decided by nobody.
+    // A threshold is never met when its base is zero.
     holds: isMet && right > 0n,
-    formula: `${inequality}: ${left} ${relation} ${right}`,
+    formula: `${inequality}: ${left} ${relationSign(left, right)} ${right}`,
   }
 }
 
 /** The names of the counts that inequalities compare. */
-export const namesIn = (inequalities: string[]): string[] => [
-  ...new Set(
-    inequalities.flatMap(each =>
-      each
-        .split(' ')
-        .filter((_, at) => at !== 1)
-        .map(term => SIDE.exec(term)![2]!),
-    ),
-  ),
-]
+export function referencedCounts(inequalities: string[]): string[] {
+  const terms = inequalities.flatMap(inequality => inequality.split(/ [<>]=? /))
+  return [...new Set(terms.map(term => TERM.exec(term)![2]!))]
+}
 
-/** Each count, and the count that it is a part of. */
-const PARTS = [
+/** Pairs of counts in which the first cannot exceed the second. */
+const PART_AND_WHOLE = [
   ['p', 'n'],
   ['p', 'm'],
   ['y', 'p'],
@@ -67,15 +67,15 @@ const PARTS = [
   ['Y_heads', 'P_heads'],
 ] as const
 
-/** The first count that is more than its whole. */
-export const tooLarge = (counts: Counts): string | undefined =>
-  PARTS.find(([part, whole]) => counts[part]! > counts[whole]!)?.join(' > ')
+/** Return the first count that exceeds its total, written as `p > n`. */
+export const findImpossibleCount = (counts: Counts): string | undefined =>
+  PART_AND_WHOLE.find(([part, whole]) => counts[part]! > counts[whole]!)?.join(' > ')
 
 /** Say whether enough took part, and then whether it passed. */
 export function decide(validIf: string[], passesIf: string[], counts: Counts): Outcome {
-  const validity = validIf.map(each => judge(each, counts))
+  const validity = validIf.map(inequality => evaluate(inequality, counts))
   const valid = validity.every(({ holds }) => holds)
-  const passing = valid ? passesIf.map(each => judge(each, counts)) : []
+  const passing = valid ? passesIf.map(inequality => evaluate(inequality, counts)) : []
   const passed = valid && passesIf.length ? passing.every(({ holds }) => holds) : null
   const deciding = passing.length ? passing : validity
   const failed = deciding.filter(({ holds }) => !holds)
@@ -83,6 +83,6 @@ export function decide(validIf: string[], passesIf: string[], counts: Counts): O
     valid,
     passed,
     decided_by: (failed.length ? failed : deciding).map(({ formula }) => formula).join(' and '),
-    inequalities: [...validity, ...passing].map(({ formula: _, ...judged }) => judged),
+    inequalities: [...validity, ...passing].map(({ formula: _, ...evaluated }) => evaluated),
   }
 }

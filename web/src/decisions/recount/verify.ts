@@ -1,10 +1,16 @@
 /** Recounts a vote from its bundle, by docs/reference/bundle.md and docs/reference/decision-rules.md. */
-import { bundleOf, FIELDS, headOf, misfit, type Bundle, type Field } from './bundle'
-import type { CheckName, Fault, Finding, Known } from './checks/check'
-import * as head from './checks/head'
-import { board, choiceOf, corrections, earlier, receipt } from './checks/history'
-import { participants, readBallots, readRoll, type BallotsRead } from './checks/lists'
-import { outcome, sums, tally } from './checks/result'
+import { toBundle, FIELDS, signedHead, findInvalidField, type Bundle, type Field } from './bundle'
+import type { CheckName, Failure, Finding, KnownValues } from './checks/check'
+import { checkQuestion, checkRule, checkVote } from './checks/head'
+import {
+  checkNoticeBoard,
+  choiceForReceipt,
+  checkCorrections,
+  checkEarlierDigests,
+  checkReceipt,
+} from './checks/history'
+import { checkTurnout, checkBallots, checkRoll, type BallotsCheck } from './checks/lists'
+import { checkOutcome, checkSums, checkTally } from './checks/result'
 import { hex, leafHash } from './hashes'
 import { parse } from './json'
 import { isSigned } from './signature'
@@ -14,17 +20,15 @@ export interface Recount {
   digest: string
   /** An open vote was published without its ballots. */
   withoutBallots: boolean
-  /** All but the two long lists, to be shown; nothing if a field is missing. */
+  /** The bundle without roll entries and ballots, for display. Null if a field is invalid. */
   head: Omit<Bundle, 'ballots'> | null
 }
 
-/** Told of how many entries of all have been counted. */
-export type Progress = (done: number, all: number) => void
+export type OnProgress = (done: number, total: number) => void
 
-const TOLD_EVERY = 1000
+const ENTRIES_PER_PROGRESS_REPORT = 1000
 
-/** The fields without which a check cannot be made. */
-const NEEDS: Partial<Record<CheckName, readonly Field[]>> = {
+const REQUIRED_FIELDS: Partial<Record<CheckName, readonly Field[]>> = {
   signature: ['key', 'signature'],
   vote: ['vote', 'rule', 'roll'],
   question: ['vote'],
@@ -36,71 +40,83 @@ const NEEDS: Partial<Record<CheckName, readonly Field[]>> = {
   corrections: ['vote', 'totals'],
 }
 
-/** Make every check. Throws: Unreadable, if the file is no bundle. */
-export function recount(file: Uint8Array, known: Known, progress: Progress): Recount {
-  const bundle = bundleOf(parse(file))
-  const digest = hex(leafHash(headOf(bundle)))
-  const { findings, receipts } = inside(bundle, progress)
+/** Run every check. Throws: UnreadableFile, if the file is not a bundle. */
+export function recount(file: Uint8Array, known: KnownValues, onProgress: OnProgress): Recount {
+  const bundle = toBundle(parse(file))
+  const digest = hex(leafHash(signedHead(bundle)))
+  const { findings, receipts } = checkConsistency(bundle, onProgress)
   return {
-    findings: [...findings, ...outside(bundle, digest, known, receipts)],
+    findings: [...findings, ...checkKnownValues(bundle, digest, known, receipts)],
     digest,
     withoutBallots: !bundle.ballots,
-    head: misfit(bundle, FIELDS) ? null : withoutLists(bundle),
+    head: findInvalidField(bundle, FIELDS) ? null : withoutLists(bundle),
   }
 }
 
-/** Make the checks that need nothing but the bundle. */
-function inside(bundle: Bundle, progress: Progress): { findings: Finding[]; receipts: string[] | undefined } {
+/** Run the checks that need only the bundle. */
+function checkConsistency(
+  bundle: Bundle,
+  onProgress: OnProgress,
+): { findings: Finding[]; receipts: string[] | undefined } {
   const { ballots, roll } = bundle
-  const all = roll.leaves.length + (ballots?.length ?? 0)
+  const total = roll.leaves.length + (ballots?.length ?? 0)
   let done = 0
-  const step = () => void (++done % TOLD_EVERY || progress(done, all))
-  const found = (check: CheckName, make: () => Fault): Finding => {
-    const missing = misfit(bundle, NEEDS[check] ?? [])
-    return finding(check, missing ? ['field', missing] : make())
+  const onEntry = () => {
+    if (++done % ENTRIES_PER_PROGRESS_REPORT === 0) onProgress(done, total)
   }
-  const entries = readRoll(bundle, step)
-  let counted: BallotsRead | undefined
-  const count = (): Fault => {
-    if (!ballots) return bundle.vote.mode === 'open' ? participants(bundle) : ['noBallots']
-    counted = readBallots(bundle, ballots, entries.areas, step)
-    return counted.fault ?? participants(bundle)
+  const runCheck = (check: CheckName, run: () => Failure): Finding => {
+    const missing = findInvalidField(bundle, REQUIRED_FIELDS[check] ?? [])
+    return toFinding(check, missing ? ['field', missing] : run())
+  }
+  const rollCheck = checkRoll(bundle, onEntry)
+  let counted: BallotsCheck | undefined
+  const countBallots = (): Failure => {
+    if (!ballots) return bundle.vote.mode === 'open' ? checkTurnout(bundle) : ['noBallots']
+    counted = checkBallots(bundle, ballots, rollCheck.areas, onEntry)
+    return counted.failure ?? checkTurnout(bundle)
   }
   const findings = [
-    found('signature', () => (isSigned(headOf(bundle), bundle.signature, bundle.key) ? undefined : ['notSigned'])),
-    found('vote', () => head.vote(bundle)),
-    found('question', () => head.question(bundle)),
-    found('rule', () => head.rule(bundle)),
-    found('roll', () => entries.fault),
-    found('ballots', count),
-    found('tally', () => (counted ? tally(bundle.totals, counted.totals) : sums(bundle))),
-    found('outcome', () => outcome(bundle)),
-    found('corrections', () => corrections(bundle)),
+    runCheck('signature', () =>
+      isSigned(signedHead(bundle), bundle.signature, bundle.key) ? undefined : ['notSigned'],
+    ),
+    runCheck('vote', () => checkVote(bundle)),
+    runCheck('question', () => checkQuestion(bundle)),
+    runCheck('rule', () => checkRule(bundle)),
+    runCheck('roll', () => rollCheck.failure),
+    runCheck('ballots', countBallots),
+    runCheck('tally', () => (counted ? checkTally(bundle.totals, counted.totals) : checkSums(bundle))),
+    runCheck('outcome', () => checkOutcome(bundle)),
+    runCheck('corrections', () => checkCorrections(bundle)),
   ]
   return { findings, receipts: counted?.receipts }
 }
 
-const finding = (check: CheckName, fault: Fault): Finding => {
-  const [why = '', ...what] = fault ?? []
-  return { check, state: fault ? 'differs' : 'agrees', why, what: what.map(String) }
+const toFinding = (check: CheckName, failure: Failure): Finding => {
+  const [why = '', ...what] = failure ?? []
+  return { check, state: failure ? 'differs' : 'agrees', why, what: what.map(String) }
 }
 
-/** Make the checks against what the reader knows from elsewhere. */
-function outside(bundle: Bundle, digest: string, known: Known, receipts?: string[]): Finding[] {
-  const { key, receipts: kept = [], earlier: digests = [] } = known
-  const isPrinted = known.root || known.digest || known.rollRoot || known.ruleHash
-  const optional = (check: CheckName, isGiven: unknown, make: () => Fault, why = 'notGiven'): Finding =>
-    isGiven ? finding(check, make()) : { check, state: 'skipped', why, what: [] }
-  const counted = new Map(kept.length ? receipts?.map((each, at) => [each, bundle.ballots![at]!]) : [])
-  const ofReceipt = (given: string): Finding => {
-    const made = optional('receipt', given && receipts, () => receipt(counted, given), given ? 'openVote' : 'notGiven')
-    return made.state === 'agrees' ? { ...made, what: choiceOf(counted, given) } : made
+/** Compare the bundle with the values that the user supplied. */
+function checkKnownValues(bundle: Bundle, digest: string, known: KnownValues, receipts?: string[]): Finding[] {
+  const { key, receipts: userReceipts = [], earlier: digests = [] } = known
+  const hasBoardValues = known.root || known.digest || known.rollRoot || known.ruleHash
+  const runIfGiven = (check: CheckName, isGiven: unknown, run: () => Failure, why = 'notGiven'): Finding =>
+    isGiven ? toFinding(check, run()) : { check, state: 'skipped', why, what: [] }
+  const counted = new Map(userReceipts.length ? receipts?.map((each, index) => [each, bundle.ballots![index]!]) : [])
+  const receiptFinding = (given: string): Finding => {
+    const finding = runIfGiven(
+      'receipt',
+      given && receipts,
+      () => checkReceipt(counted, given),
+      given ? 'openVote' : 'notGiven',
+    )
+    return finding.state === 'agrees' ? { ...finding, what: choiceForReceipt(counted, given) } : finding
   }
   return [
-    optional('key', key, () => (key!.toLowerCase() === bundle.key ? undefined : ['otherKey', bundle.key])),
-    optional('board', isPrinted, () => board(bundle, digest, known)),
-    optional('earlier', digests.length, () => earlier(bundle, digest, digests)),
-    ...(kept.length ? kept : ['']).map(ofReceipt),
+    runIfGiven('key', key, () => (key!.toLowerCase() === bundle.key ? undefined : ['otherKey', bundle.key])),
+    runIfGiven('board', hasBoardValues, () => checkNoticeBoard(bundle, digest, known)),
+    runIfGiven('earlier', digests.length, () => checkEarlierDigests(bundle, digest, digests)),
+    ...(userReceipts.length ? userReceipts : ['']).map(receiptFinding),
   ]
 }
 

@@ -1,3 +1,4 @@
+import type { TopicView } from '../../api/types'
 import { bilingual } from '../../words/words'
 
 const zh = {
@@ -49,7 +50,6 @@ const zh = {
   nameHow: '如：小区内兴办幼儿园',
   why: '为什么，怎么做',
   whyHow: '现在的情况，和您的建议',
-  needsAll: '请选择类别，写一句标题和几句说明。',
   send: '提出',
 
   hearingStates: {
@@ -80,7 +80,7 @@ const zh = {
   nameIsSeen: '居委会和服务中心能看到您的姓名，公开时只写席号。',
   capacity: '您是',
   capacities: { interested: '利害关系人', public: '公众代表', specialist: '专业人士', organisation: '单位代表' },
-  /** The same for those who sign up; the legal terms are for the chair and the minutes. */
+  /** Everyday wording of `capacities` for residents. The chair and the minutes use the legal terms. */
   ownCapacities: {
     interested: '这事和我直接有关',
     public: '关心这事的居民',
@@ -171,7 +171,6 @@ const en: typeof zh = {
   nameHow: 'For example: a kindergarten in our estate',
   why: 'Why, and how',
   whyHow: 'How things are now, and what you suggest',
-  needsAll: 'Choose a subject, and write a title and a few words about it.',
   send: 'Propose',
 
   hearingStates: {
@@ -248,3 +247,6 @@ const en: typeof zh = {
 }
 
 export const t = bilingual(zh, en)
+
+export const topicStateLabel = ({ state, hearing_required, hearing_id }: TopicView): string =>
+  state === 'admitted' && hearing_required && !hearing_id ? t.hearingNext : t.topicStates[state]

@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** The warning that a vote may be about listed subjects, although it is treated as an ordinary question. */
+/** Warns that a vote filed as an ordinary question may concern subjects with stricter rules. */
 const props = defineProps<{ codes: string[] }>()
 
 const subjects = read(() => '/topics/subjects').answer

@@ -1,4 +1,4 @@
-import { count } from '../recount/count'
+import { recountInWorker } from '../recount/count'
 import { fetchBundle } from '../recount/download'
 
 /**
@@ -7,16 +7,16 @@ import { fetchBundle } from '../recount/download'
  * - `missing`: the ballot is not there.
  * - `unknown`: there is no bundle yet, no network, or this device cannot count it.
  */
-export type Answer = 'counted' | 'doubtful' | 'missing' | 'unknown'
+export type ReceiptStatus = 'counted' | 'doubtful' | 'missing' | 'unknown'
 
 /** Recount a vote on this device, and look for a receipt among its ballots. */
-export async function check(vote: string, receipt: string): Promise<Answer> {
-  const bundle = await fetchBundle(vote, true)
-  const counted =
-    bundle && (await count(await bundle.arrayBuffer(), { receipts: [receipt] }, () => {}).catch(() => null))
-  if (counted?.kind !== 'counted') return 'unknown'
-  const { findings } = counted.recount
-  const own = findings.find(each => each.check === 'receipt')
-  if (own?.state !== 'agrees') return own?.state === 'differs' ? 'missing' : 'unknown'
+export async function verifyReceipt(voteId: string, receipt: string): Promise<ReceiptStatus> {
+  const bundle = await fetchBundle(voteId, true)
+  const result =
+    bundle && (await recountInWorker(await bundle.arrayBuffer(), { receipts: [receipt] }, () => {}).catch(() => null))
+  if (result?.kind !== 'counted') return 'unknown'
+  const { findings } = result.recount
+  const receiptFinding = findings.find(finding => finding.check === 'receipt')
+  if (receiptFinding?.state !== 'agrees') return receiptFinding?.state === 'differs' ? 'missing' : 'unknown'
   return findings.some(({ state }) => state === 'differs') ? 'doubtful' : 'counted'
 }

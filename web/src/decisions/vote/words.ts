@@ -1,5 +1,5 @@
 import { bilingual } from '../../words/words'
-import type { Answer } from './check'
+import type { ReceiptStatus } from './check'
 
 const zh = {
   electionDay: (day: string): string => `选举日：${day}`,
@@ -89,7 +89,7 @@ const zh = {
     doubtful: '您的选票在里面，但公布的结果有对不上的地方。',
     missing: '公布的选票里没有这一张。',
     unknown: '现在没有取得公布的选票，请稍后再试。',
-  } as Record<Answer, string>,
+  } as Record<ReceiptStatus, string>,
   missingUnsure: '公布的选票里没有这一张：算进去的是同住的人或受托人投的那张。',
   objections: '异议',
   object: { roll: '对名册提出异议', result: '对结果提出异议' },

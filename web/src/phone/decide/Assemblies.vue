@@ -7,7 +7,7 @@ import { formatDateTime } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import AssemblyObjection from './AssemblyObjection.vue'
 
-/** The assemblies of one's community; a published result can be objected to. */
+/** Lists the community's assemblies, with an objection form under each published result. */
 const assemblies = readList(url('/assemblies', { community: account.value?.community })).answer
 </script>
 
@@ -15,9 +15,9 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
   <section v-if="assemblies?.items.length">
     <h2>{{ t.kind }}</h2>
     <ul>
-      <template v-for="each in assemblies.items" :key="each.assembly_id">
-        <LinkCard :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${formatDateTime(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
-        <li v-if="each.state === 'published' && hasRole('resident')"><AssemblyObjection :assembly-id="each.assembly_id" /></li>
+      <template v-for="assembly in assemblies.items" :key="assembly.assembly_id">
+        <LinkCard :href="`/public/assemblies/${assembly.assembly_id}`" :title="assembly.title" :note="`${formatDateTime(assembly.opened_at ?? assembly.held_at)} · ${assembly.venue}`" :state="t.states[assembly.state]" />
+        <li v-if="assembly.state === 'published' && hasRole('resident')"><AssemblyObjection :assembly-id="assembly.assembly_id" /></li>
       </template>
     </ul>
   </section>

@@ -1,44 +1,36 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { ObjectToAssemblyLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { t as assemblyWords } from '../../decisions/assembly/words'
 import { t } from '../../decisions/vote/words'
-import { draft } from '../../forms/legacyDraft'
-import { useSteps } from '../../forms/steps'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 
-/** 异议 to the published result of an assembly. */
+/** Files an objection (异议) to an assembly's published result. */
 const props = defineProps<{ assemblyId: string }>()
-const form = draft(`objection ${props.assemblyId}`, { text: '' }, [])
-const fields = form.fields
+const form = useForm({ draft: `objection ${props.assemblyId}`, initial: { text: '' } })
 const isSent = ref(false)
-const { act, sending } = useSteps(() => undefined)
 
 async function submit() {
   const path = url('/assemblies/{assembly_id}/objections', { assembly_id: props.assemblyId })
-  isSent.value = !(await act(path, { text: fields.value.text.trim() }))
-  if (isSent.value) form.clear()
+  await form.post(path, { text: form.values.text.trim() })
+  isSent.value = true
 }
 </script>
 
 <template>
-  <p v-if="isSent" role="status">{{ ofAssemblies.objected }}</p>
+  <p v-if="isSent" role="status">{{ assemblyWords.objected }}</p>
   <details v-else>
     <summary>{{ t.object.result }}</summary>
-    <form @submit.prevent="submit">
-      <label :for="assemblyId">{{ ofAssemblies.objectHow }}</label>
-      <textarea :id="assemblyId" v-model="fields.text" class="input" :readonly="sending.busy" required />
-      <ErrorMessage :error="sending.error" />
-      <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
-    </form>
+    <AppForm :form="form" :action="submit" :submit-label="t.handIn" secondary>
+      <TextField v-model="form.values.text" name="text" :label="assemblyWords.objectHow" rows="2" required v-bind="ObjectToAssemblyLimits.text" />
+    </AppForm>
   </details>
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--gap-3);
-}
 summary {
   min-height: var(--touch);
   color: var(--river);

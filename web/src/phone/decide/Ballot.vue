@@ -1,73 +1,75 @@
 <script setup lang="ts">
-import { computed, nextTick, ref } from 'vue'
+import { nextTick, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import Turnout from '../../decisions/result/Turnout.vue'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm, FieldErrors } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
 import { formatDateTime, formatRelative } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { cast, NotKept, type StoredBallot } from './ballots'
+import { castBallot, BallotStorageError } from './ballots'
 
-/** One question: read and choose, look at it once more, cast it. */
+/** The ballot, in two steps: choose, then confirm and cast. */
 const props = defineProps<{ vote: VoteView; entitlement: EntitlementView }>()
-const emit = defineEmits<{ cast: [kept: StoredBallot]; refused: [] }>()
+const emit = defineEmits<{ cast: []; failed: [] }>()
 
-const chosen = ref<string[]>([])
-const isSure = ref(false)
+const form = useForm({ draft: false, initial: { choice: [] as string[] }, keepValues: true })
+const { values } = form
+const isConfirming = ref(false)
 const sending = useAction()
 const heading = ref<HTMLElement>()
-const nameOf = (option: string): string =>
+const optionLabel = (option: string): string =>
   props.vote.candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
-const options = computed(() => props.vote.options.map(option => ({ option, name: nameOf(option) })))
 
 function choose(option: string) {
-  sending.error = ''
-  if (props.vote.seats === 1) chosen.value = [option]
-  else if (chosen.value.includes(option)) chosen.value = chosen.value.filter(each => each !== option)
-  else chosen.value.push(option)
+  if (props.vote.seats === 1) values.choice = [option]
+  else if (values.choice.includes(option)) values.choice = values.choice.filter(each => each !== option)
+  else values.choice.push(option)
 }
 
-function turn(confirming: boolean) {
+function setConfirming(confirming: boolean) {
   sending.error = ''
-  if (confirming && !chosen.value.length) sending.error = t.chooseOne
-  else if (chosen.value.length > props.vote.seats) sending.error = t.tooMany(props.vote.seats)
-  if (sending.error) return
-  isSure.value = confirming
+  isConfirming.value = confirming
   scrollTo(0, 0)
   void nextTick(() => heading.value?.focus())
 }
 
+function reviewChoice() {
+  if (!values.choice.length) throw new FieldErrors({ choice: t.chooseOne })
+  if (values.choice.length > props.vote.seats) throw new FieldErrors({ choice: t.tooMany(props.vote.seats) })
+  setConfirming(true)
+}
+
 async function send() {
-  await sending.run(
-    async () => {
-      emit('cast', await cast(props.vote, props.entitlement, [...chosen.value]))
-    },
-    error => {
-      const { co_owner: other } = props.entitlement
-      const isSettled = other && error instanceof Problem && error.code === 'participated'
-      if (error instanceof NotKept) sending.error = t.notKept
-      else if (isSettled) sending.error = t.refusedBy[other]
-      emit('refused')
-    },
-  )
+  await castBallot(props.vote, props.entitlement, [...values.choice])
+  emit('cast')
+}
+
+function onSendError(error: unknown) {
+  const { co_owner } = props.entitlement
+  if (error instanceof BallotStorageError) sending.error = t.notKept
+  else if (co_owner && error instanceof Problem && error.code === 'participated') sending.error = t.refusedBy[co_owner]
+  emit('failed')
 }
 </script>
 
 <template>
-  <section v-if="isSure">
+  <section v-if="isConfirming">
     <h1 ref="heading" tabindex="-1">{{ t.youChoose }}</h1>
     <div class="paper">
       <p>{{ vote.title }}</p>
-      <strong v-for="option in chosen" :key="option">{{ nameOf(option) }}</strong>
+      <strong v-for="option in values.choice" :key="option">{{ optionLabel(option) }}</strong>
     </div>
     <p v-if="!entitlement.co_owner">{{ t.final }}</p>
     <ErrorMessage :error="sending.error" />
-    <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ t.cast }}</button>
-    <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ t.chooseAgain }}</button>
+    <button type="button" class="button main" :disabled="sending.busy" @click="sending.run(send, onSendError)">{{ t.cast }}</button>
+    <button type="button" class="button plain" :disabled="sending.busy" @click="setConfirming(false)">{{ t.chooseAgain }}</button>
   </section>
-  <form v-else novalidate @submit.prevent="turn(true)">
+  <AppForm v-else :form="form" :action="reviewChoice">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
     <p class="text">{{ vote.text }}</p>
     <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
@@ -78,22 +80,20 @@ async function send() {
     </dl>
     <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
-    <fieldset :aria-describedby="sending.error ? 'fault' : undefined">
+    <FormField v-slot="{ control }" name="choice" label="" group>
       <legend>{{ t.choice }}<small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small></legend>
-      <label v-for="{ option, name } in options" :key="option">
-        <input :checked="chosen.includes(option)" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
-        <span>{{ name }}</span>
+      <label v-for="option in vote.options" :key="option">
+        <input :checked="values.choice.includes(option)" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" :aria-describedby="control['aria-describedby']" @change="choose(option)">
+        <span>{{ optionLabel(option) }}</span>
       </label>
-    </fieldset>
-    <p v-if="sending.error" id="fault" class="fault" role="alert">{{ sending.error }}</p>
+    </FormField>
     <button class="button main">{{ t.goOn }}</button>
     <Turnout class="soft" :vote="vote" />
-  </form>
+  </AppForm>
 </template>
 
 <style scoped>
-section,
-form {
+section {
   display: grid;
   gap: var(--gap-4);
 }
@@ -134,16 +134,7 @@ dd span {
   color: var(--lantern);
 }
 fieldset {
-  display: grid;
   gap: var(--gap-3);
-}
-legend {
-  padding: 0;
-  font-weight: 600;
-}
-legend small {
-  margin-left: var(--gap-2);
-  font-weight: 400;
 }
 label {
   position: relative;

@@ -1,36 +1,39 @@
 <script setup lang="ts">
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OwnMandate, VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
-import { useSteps } from '../../forms/steps'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 
-/** 委托投票: who votes for whom. The list is public; any adult of a household can take its `own` mandate back. */
+/** The public list of proxy mandates (委托投票). Any adult can revoke their `own` household's mandate. */
 const props = defineProps<{ vote: VoteView; own: OwnMandate[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
-const found = read(() => path)
-const { act, sending } = useSteps(() => {
-  void found.refresh()
+const mandates = read(() => path)
+const sending = useAction()
+
+async function revoke(giver: string) {
+  if (!confirm(t.reallyRetract)) return
+  await sending.run(() => api.post(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver }))
+  void mandates.refresh()
   emit('changed')
-})
-const retract = (giver: string) =>
-  confirm(t.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver })
+}
 </script>
 
 <template>
-  <section v-if="found.answer.value?.items.length" class="card">
+  <section v-if="mandates.answer.value?.items.length" class="card">
     <h2>{{ t.mandates }}</h2>
     <template v-for="{ giver, giver_name, holder_name } in own" :key="giver">
       <p><strong>{{ t.mandate(giver_name, holder_name) }}</strong></p>
-      <button type="button" class="button" :disabled="sending.busy" @click="retract(giver)">{{ t.retractMandate }}</button>
+      <button type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">{{ t.retractMandate }}</button>
     </template>
     <ErrorMessage :error="sending.error" />
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>
-        <li v-for="({ giver, holder }, place) in found.answer.value.items" :key="place">{{ t.mandate(giver, holder) }}</li>
+        <li v-for="({ giver, holder }, index) in mandates.answer.value.items" :key="index">{{ t.mandate(giver, holder) }}</li>
       </ul>
     </details>
   </section>

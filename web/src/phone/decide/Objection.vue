@@ -5,56 +5,45 @@ import { ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
-import { draft } from '../../forms/legacyDraft'
-import { useSteps } from '../../forms/steps'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 
-/** 异议 to the roll or to the result, and what was answered to one's own. */
+/** Files an objection (异议) to the roll or the result, and lists the user's objections with their answers. */
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/objections', props.vote)
-const found = read(() => path)
-const own = computed(() => found.answer.value?.items.filter(({ mine }) => mine) ?? [])
-const form = draft(`objection ${props.vote.vote_id}`, { text: '' }, [])
-const fields = form.fields
-const { act, sending } = useSteps(() => void found.refresh())
+const objections = read(() => path)
+const myObjections = computed(() => objections.answer.value?.items.filter(({ mine }) => mine) ?? [])
+const form = useForm({ draft: `objection ${props.vote.vote_id}`, initial: { text: '' } })
 
-const about = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
+const objectionTarget = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
 const mayObject = computed(() => {
   const { state, roll_objections_until: until } = props.vote
   return state === 'published' || (['roll_published', 'roll_frozen', 'noticed'].includes(state) && !!until)
 })
 
-async function submit() {
-  if (!(await act(path, { text: fields.value.text.trim() }))) form.clear()
-}
+const submit = () => form.post(path, { text: form.values.text.trim() }).finally(() => void objections.refresh())
 </script>
 
 <template>
-  <section v-if="mayObject || own.length" class="card">
+  <section v-if="mayObject || myObjections.length" class="card">
     <h2>{{ t.objections }}</h2>
-    <div v-for="each in own" :key="each.objection_id">
-      <p class="text">{{ each.text }}</p>
-      <p v-if="each.upheld === null" class="soft">{{ each.due_at ? t.answerBy(formatDateTime(each.due_at)) : t.unanswered }}</p>
-      <p v-else class="answer"><strong>{{ each.upheld ? t.upheld : t.dismissed }}</strong> {{ each.reason }}</p>
+    <div v-for="objection in myObjections" :key="objection.objection_id">
+      <p class="text">{{ objection.text }}</p>
+      <p v-if="objection.upheld === null" class="soft">{{ objection.due_at ? t.answerBy(formatDateTime(objection.due_at)) : t.unanswered }}</p>
+      <p v-else class="answer"><strong>{{ objection.upheld ? t.upheld : t.dismissed }}</strong> {{ objection.reason }}</p>
     </div>
     <details v-if="mayObject">
-      <summary>{{ t.object[about] }}</summary>
-      <form @submit.prevent="submit">
-        <label for="objection">{{ t.objectHow[about] }}</label>
-        <textarea id="objection" v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="ObjectToVoteLimits.text" />
-        <ErrorMessage :error="sending.error" />
-        <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
-      </form>
+      <summary>{{ t.object[objectionTarget] }}</summary>
+      <AppForm :form="form" :action="submit" :submit-label="t.handIn" secondary>
+        <TextField id="objection" v-model="form.values.text" name="text" :label="t.objectHow[objectionTarget]" rows="2" required v-bind="ObjectToVoteLimits.text" />
+      </AppForm>
     </details>
   </section>
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--gap-3);
-}
 summary {
   min-height: var(--touch);
   color: var(--river);

@@ -1,40 +1,42 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import type { Answer } from '../../decisions/vote/check'
+import type { ReceiptStatus } from '../../decisions/vote/check'
 import { t } from '../../decisions/vote/words'
 import type { StoredBallot } from './ballots'
 
-/** What became of a ballot that was cast on this device. */
-const props = defineProps<{ kept: StoredBallot; published: boolean; contested?: boolean }>()
+/** Shows the state and receipt of a ballot cast on this device, and checks that it was counted. */
+const props = defineProps<{ ballot: StoredBallot; published: boolean; contested?: boolean }>()
 defineEmits<{ agree: [] }>()
-/** Whoever has agreed with a co-owner has no ballot of their own to look for. */
-const isCheckable = computed(() => props.published && props.kept.state !== 'agreed')
-const answer = ref<Answer | null>(null)
+/** A voter who agreed with a co-owner has no ballot of their own to check. */
+const isCheckable = computed(() => props.published && props.ballot.state !== 'agreed')
+const status = ref<ReceiptStatus | null>(null)
 const checking = useAction()
 
-const check = () =>
-  checking.run(
-    async () =>
-      (answer.value = await (await import('../../decisions/vote/check')).check(props.kept.vote, props.kept.receipt)),
-    () => (answer.value = 'unknown'),
-  )
+async function verify() {
+  try {
+    const { verifyReceipt } = await import('../../decisions/vote/check')
+    status.value = await verifyReceipt(props.ballot.vote, props.ballot.receipt)
+  } catch {
+    status.value = 'unknown'
+  }
+}
 </script>
 
 <template>
-  <section class="card" :data-state="kept.state">
-    <h2>{{ t.standings[kept.state] }}</h2>
-    <p v-if="!isCheckable">{{ t.meanings[kept.state] }}</p>
+  <section class="card" :data-state="ballot.state">
+    <h2>{{ t.standings[ballot.state] }}</h2>
+    <p v-if="!isCheckable">{{ t.meanings[ballot.state] }}</p>
     <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ t.agree }}</button>
-    <button v-if="isCheckable && !answer" type="button" class="button main" :disabled="checking.busy" @click="check">{{ checking.busy ? t.checking : t.check }}</button>
-    <div v-if="answer" role="status" :class="['answer', answer]">
-      <p>{{ answer === 'missing' && kept.state === 'unsure' ? t.missingUnsure : t.answers[answer] }}</p>
-      <button v-if="answer === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="check">{{ t.check }}</button>
+    <button v-if="isCheckable && !status" type="button" class="button main" :disabled="checking.busy" @click="checking.run(verify)">{{ checking.busy ? t.checking : t.check }}</button>
+    <div v-if="status" role="status" :class="['answer', status]">
+      <p>{{ status === 'missing' && ballot.state === 'unsure' ? t.missingUnsure : t.answers[status] }}</p>
+      <button v-if="status === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="checking.run(verify)">{{ t.check }}</button>
     </div>
-    <details v-if="kept.state !== 'sending' && kept.state !== 'agreed'">
+    <details v-if="ballot.state !== 'sending' && ballot.state !== 'agreed'">
       <summary>{{ t.receipt }}</summary>
       <p class="soft">{{ t.receiptHow }}</p>
-      <code>{{ kept.receipt }}</code>
+      <code>{{ ballot.receipt }}</code>
     </details>
   </section>
 </template>

@@ -18,84 +18,91 @@ import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Ballot from './Ballot.vue'
-import { keptBallots, sendKept, type StoredBallot } from './ballots'
+import { loadBallots, resendBallots, type StoredBallot } from './ballots'
 import Mandates from './Mandates.vue'
 import Objection from './Objection.vue'
 import Receipt from './Receipt.vue'
 
 /** One vote: the ballot while it is open, then the receipt and the result. */
-const of = id.value
-const AGAIN_AFTER_MS = 5000
-const found = read(() => url('/votes/{vote_id}', { vote_id: of }))
-const mine = read(() => url('/votes/{vote_id}/entitlements', { vote_id: of }))
-const kept = shallowRef<StoredBallot[] | null>(null)
-/** After a ballot its receipt comes first, also if there is another one to cast. */
+const voteId = id.value
+const RETRY_MS = 5000
+const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: voteId }))
+const entitlementQuery = read(() => url('/votes/{vote_id}/entitlements', { vote_id: voteId }))
+const storedBallots = shallowRef<StoredBallot[] | null>(null)
+/** Shows the receipt after casting, even if the user has another ballot to cast. */
 const hasCast = shallowRef(false)
 
-const vote = found.answer
+const vote = voteQuery.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ?? ''))
 const isPublished = computed(() => !!vote.value?.totals)
 const count = computed(() => countOf(vote.value))
-const isPaperOnly = computed(() => !!mine.answer.value?.phone_unconfirmed)
-const isUnproven = computed(() => !!account.value?.shared_phone || isPaperOnly.value)
-const isKept = (entitlement: string): boolean => !!kept.value?.some(each => each.entitlement === entitlement)
-const coOwnerOf = (entitlement: string) =>
-  mine.answer.value?.items.find(each => each.entitlement_id === entitlement)?.co_owner
-/** What a co-owner does later changes how one's own ballot stands. */
-function standing(each: StoredBallot): StoredBallot {
-  if (coOwnerOf(each.entitlement) === 'disagrees') return { ...each, state: 'quarantined' }
-  return each.state === 'quarantined' && mine.answer.value ? { ...each, state: 'counted' } : each
+const entitlements = computed(() => entitlementQuery.answer.value?.items ?? [])
+const hasUnsentBallot = computed(() => storedBallots.value?.some(({ state }) => state === 'sending'))
+const notOnRollHint = computed(() => (vote.value?.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow))
+const isPaperOnly = computed(() => !!entitlementQuery.answer.value?.phone_unconfirmed)
+const needsIdentityProof = computed(() => !!account.value?.shared_phone || isPaperOnly.value)
+const hasStoredBallot = (entitlement: string): boolean =>
+  !!storedBallots.value?.some(each => each.entitlement === entitlement)
+const findEntitlement = (entitlementId: string) =>
+  entitlements.value.find(each => each.entitlement_id === entitlementId)
+const isContested = (ballot: StoredBallot) => findEntitlement(ballot.entitlement)?.co_owner === 'disagrees'
+/** Update a stored ballot's state: a co-owner may have contested or accepted it since. */
+function withCurrentState(ballot: StoredBallot): StoredBallot {
+  if (isContested(ballot)) return { ...ballot, state: 'quarantined' }
+  return ballot.state === 'quarantined' && entitlementQuery.answer.value ? { ...ballot, state: 'counted' } : ballot
 }
-const contradictable = computed(() =>
-  mine.answer.value?.items.find(each => each.co_owner === 'voted' && !isKept(each.entitlement_id)),
+const usedByCoOwner = computed(() =>
+  entitlements.value.find(each => each.co_owner === 'voted' && !hasStoredBallot(each.entitlement_id)),
 )
-/** The entitlement for which somebody answers a co-owner. */
-const answering = shallowRef<EntitlementView | null>(null)
-const answer = (entitlement: string): void =>
-  void (answering.value = mine.answer.value!.items.find(each => each.entitlement_id === entitlement)!)
-const unused = computed(() => mine.answer.value?.items.find(each => !each.participated && !isKept(each.entitlement_id)))
-const ownMandates = computed(() => mine.answer.value?.mandates ?? [])
-/** Below a ballot, only a mandate of one's own household matters. */
+/** The entitlement on which the user is responding to a co-owner's ballot. */
+const respondingTo = shallowRef<EntitlementView | null>(null)
+const unusedEntitlement = computed(() =>
+  entitlements.value.find(each => !each.participated && !hasStoredBallot(each.entitlement_id)),
+)
+const ownMandates = computed(() => entitlementQuery.answer.value?.mandates ?? [])
+/** While a ballot is shown, mandates appear only if the user's household has given one. */
 const showsMandates = computed(
   () =>
     vote.value?.subject !== 'question' &&
     !isPublished.value &&
-    (!isOpen.value || !unused.value || ownMandates.value.length > 0),
+    (!isOpen.value || !unusedEntitlement.value || ownMandates.value.length > 0),
 )
 
-async function look() {
-  kept.value = await keptBallots(of)
-  if (!kept.value.some(({ state }) => state === 'sending')) return
-  await sendKept()
-  kept.value = await keptBallots(of)
+async function loadAndResendBallots() {
+  storedBallots.value = await loadBallots(voteId)
+  if (!hasUnsentBallot.value) return
+  await resendBallots()
+  storedBallots.value = await loadBallots(voteId)
 }
 
-async function taken() {
+async function onCast() {
   hasCast.value = true
-  answering.value = null
+  respondingTo.value = null
   scrollTo(0, 0)
-  await look()
-  void mine.refresh()
+  await loadAndResendBallots()
+  void entitlementQuery.refresh()
 }
 
-/** A ballot that had no answer is kept and sent again; one that was refused is gone. */
-async function refused() {
-  const now = await keptBallots(of)
-  if (now.length > (kept.value?.length ?? 0)) await taken()
-  else void mine.refresh()
+/** An unanswered ballot is still stored and will be resent, so it is shown as cast. A refused one was deleted. */
+async function onCastFailed() {
+  const ballots = await loadBallots(voteId)
+  if (ballots.length > (storedBallots.value?.length ?? 0)) await onCast()
+  else void entitlementQuery.refresh()
 }
 
-void look()
-const timer = setInterval(() => kept.value?.some(({ state }) => state === 'sending') && void look(), AGAIN_AFTER_MS)
-onScopeDispose(() => clearInterval(timer))
+void loadAndResendBallots()
+const retryTimer = setInterval(() => {
+  if (hasUnsentBallot.value) void loadAndResendBallots()
+}, RETRY_MS)
+onScopeDispose(() => clearInterval(retryTimer))
 </script>
 
 <template>
   <Frame back="/decide">
-    <Listing :reading="found" :empty="false" nothing="">
-      <article v-if="vote && kept && (kept.length || mine.at.value || mine.problem.value)">
-        <Ballot v-if="isOpen && unused && !hasCast && !isUnproven" :key="unused.entitlement_id" :vote="vote" :entitlement="unused" @cast="taken" @refused="refused" />
-        <Ballot v-else-if="isOpen && answering" :vote="vote" :entitlement="answering" @cast="taken" @refused="refused" />
+    <Listing :reading="voteQuery" :empty="false" nothing="">
+      <article v-if="vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)">
+        <Ballot v-if="isOpen && unusedEntitlement && !hasCast && !needsIdentityProof" :key="unusedEntitlement.entitlement_id" :vote="vote" :entitlement="unusedEntitlement" @cast="onCast" @failed="onCastFailed" />
+        <Ballot v-else-if="isOpen && respondingTo" :vote="vote" :entitlement="respondingTo" @cast="onCast" @failed="onCastFailed" />
         <template v-else>
           <header>
             <p class="state">{{ t.states[vote.state] ?? vote.state }}</p>
@@ -104,36 +111,36 @@ onScopeDispose(() => clearInterval(timer))
             <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
           </header>
           <WindowLimits v-if="account?.by_window_code" class="card" />
-          <Unconfirmed v-if="isPaperOnly && (unused || contradictable) && (isOpen || vote.state === 'noticed')" in-vote />
-          <section v-else-if="isOpen && unused && isUnproven" class="card">
+          <Unconfirmed v-if="isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || vote.state === 'noticed')" in-vote />
+          <section v-else-if="isOpen && unusedEntitlement && needsIdentityProof" class="card">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
           </section>
           <Receipt
-            v-for="each in kept"
-            :key="each.entitlement"
-            :kept="standing(each)"
+            v-for="ballot in storedBallots"
+            :key="ballot.entitlement"
+            :ballot="withCurrentState(ballot)"
             :published="isPublished"
-            :contested="isOpen && coOwnerOf(each.entitlement) === 'disagrees'"
-            @agree="answer(each.entitlement)"
+            :contested="isOpen && isContested(ballot)"
+            @agree="respondingTo = findEntitlement(ballot.entitlement) ?? null"
           />
-          <button v-if="isOpen && unused && hasCast" type="button" class="button main" @click="hasCast = false">{{ t.next }}</button>
-          <section v-else-if="isOpen && contradictable && !isUnproven" class="card">
+          <button v-if="isOpen && unusedEntitlement && hasCast" type="button" class="button main" @click="hasCast = false">{{ t.next }}</button>
+          <section v-else-if="isOpen && usedByCoOwner && !needsIdentityProof" class="card">
             <h2>{{ t.coOwnerVoted }}</h2>
             <p>{{ t.coOwnerVotedHow }}</p>
-            <button type="button" class="button" @click="answering = contradictable">{{ t.contradict }}</button>
+            <button type="button" class="button" @click="respondingTo = usedByCoOwner">{{ t.contradict }}</button>
           </section>
-          <section v-else-if="isOpen && !kept.length && !unused && mine.answer.value" class="card">
-            <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
-            <p>{{ mine.answer.value.items.length ? t.used : vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
+          <section v-else-if="isOpen && !storedBallots.length && !unusedEntitlement && entitlementQuery.answer.value" class="card">
+            <h2>{{ entitlements.length ? t.usedTitle : t.notOnRoll }}</h2>
+            <p>{{ entitlements.length ? t.used : notOnRollHint }}</p>
           </section>
-          <section v-else-if="vote.state === 'roll_published' && hasRole('resident') && !account?.by_window_code && mine.answer.value" class="card">
-            <h2>{{ mine.answer.value.items.length ? t.onRoll : t.notOnRoll }}</h2>
-            <p v-if="!mine.answer.value.items.length">{{ vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
+          <section v-else-if="vote.state === 'roll_published' && hasRole('resident') && !account?.by_window_code && entitlementQuery.answer.value" class="card">
+            <h2>{{ entitlements.length ? t.onRoll : t.notOnRoll }}</h2>
+            <p v-if="!entitlements.length">{{ notOnRollHint }}</p>
             <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">{{ t.objectUntil(formatDateTime(vote.roll_objections_until)) }}</p>
           </section>
-          <section v-for="each in mine.answer.value?.items.filter(({ read_as }) => read_as)" :key="each.entitlement_id" class="card">
-            <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>
+          <section v-for="entitlement in entitlements.filter(({ read_as }) => read_as)" :key="entitlement.entitlement_id" class="card">
+            <h2>{{ t.readAs(entitlement.read_as!.map(option => t.options[option]).join()) }}</h2>
             <p>{{ t.misread }}</p>
           </section>
           <VoteResult v-if="count" class="card" :vote="vote" :count="count" />
@@ -143,9 +150,9 @@ onScopeDispose(() => clearInterval(timer))
           <Turnout :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="hasRole('resident')" :vote="vote" />
-          <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>
+          <a v-if="isPublished" class="button" :href="`/recount/${voteId}`">{{ t.seeAll }}</a>
         </template>
-        <Mandates v-if="showsMandates" :vote="vote" :own="ownMandates" @changed="mine.refresh" />
+        <Mandates v-if="showsMandates" :vote="vote" :own="ownMandates" @changed="entitlementQuery.refresh" />
       </article>
     </Listing>
   </Frame>

@@ -7,45 +7,60 @@ import { uuid } from '../../lib/uuid'
 import { claim } from '../../storage/database'
 import { loadLocal, localKeys, saveLocal } from '../../storage/store'
 
-/** What is stored of a ballot and later published; an open one also names the entitlement and its area. */
-type Leaf = { ballot_id: string; choice: string[]; nonce: string; entitlement_id?: string; area_hundredths_m2?: number }
+/** A ballot as it is published. In a non-secret vote it includes the entitlement and its area. */
+type BallotLeaf = {
+  ballot_id: string
+  choice: string[]
+  nonce: string
+  entitlement_id?: string
+  area_hundredths_m2?: number
+}
 
 /**
- * What this device keeps of a ballot. Not in the outbox, which keeps and lists what was sent for a month: here the choice
- * is deleted as soon as the system has answered, and the receipt alone says nothing before the ballots are published.
+ * A ballot as stored on this device. It bypasses the outbox, which keeps sent requests for a month: here the choice is
+ * deleted as soon as the server answers, and the receipt reveals nothing until the ballots are published.
  */
 export interface StoredBallot {
   vote: string
   entitlement: string
   receipt: string
-  /** What is sent, until there is an answer. */
-  leaf: Leaf | null
-  /** `unsure`: the entitlement is used, by this ballot or by another one; the published bundle tells. */
+  /** Null once the server has answered. */
+  leaf: BallotLeaf | null
+  /** `unsure`: the entitlement was used, but only the published bundle can show whether by this ballot. */
   state: 'sending' | 'unsure' | Standing
 }
 
-const nameOf = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string =>
+const storageKey = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string =>
   `ballot ${callerId()} ${vote} ${entitlement}`
 
-/** Return what this device keeps of the caller's ballots, of one vote or of all. */
-export async function keptBallots(vote = ''): Promise<StoredBallot[]> {
+/** Load the user's ballots from this device, for one vote or for all. */
+export async function loadBallots(vote = ''): Promise<StoredBallot[]> {
   const names = await localKeys(`ballot ${callerId()} ${vote}`)
-  const found = await Promise.all(names.map(name => loadLocal<StoredBallot>(name)))
-  return found.filter(each => !!each)
+  const ballots = await Promise.all(names.map(name => loadLocal<StoredBallot>(name)))
+  return ballots.filter(each => !!each)
 }
 
-/** This device does not store anything, so the receipt would be lost. */
-export class NotKept extends Error {}
+/** The device cannot store the ballot, so its receipt would be lost. */
+export class BallotStorageError extends Error {}
 
 /**
- * Make a ballot, keep it, and only then send it. If another tab was quicker, its ballot is the one.
- * Whoever agrees with a co-owner gets no receipt, so nothing is kept before.
- * Throws: NotKept, Unreachable, Problem; after the last one there is no ballot.
+ * Create a ballot, store it, then send it. If another tab stored one first, send that instead.
+ * Agreeing with a co-owner yields no receipt, so nothing is stored beforehand.
+ * Throws: BallotStorageError, Unreachable, Problem. A refused ballot is deleted.
  */
-export async function cast(vote: VoteView, entitlement: EntitlementView, choice: string[]): Promise<StoredBallot> {
+export async function castBallot(
+  vote: VoteView,
+  entitlement: EntitlementView,
+  choice: string[],
+): Promise<StoredBallot> {
   const { entitlement_id, area_hundredths_m2, co_owner } = entitlement
   const weight = vote.mode === 'open' ? { entitlement_id, area_hundredths_m2 } : {}
-  const leaf: Leaf = { ballot_id: uuid(), choice, nonce: hex(crypto.getRandomValues(new Uint8Array(32))), ...weight }
+  const leaf: BallotLeaf = {
+    ballot_id: uuid(),
+    choice,
+    nonce: hex(crypto.getRandomValues(new Uint8Array(32))),
+    ...weight,
+  }
   const ballot: StoredBallot = {
     vote: vote.vote_id,
     entitlement: entitlement_id,
@@ -53,55 +68,55 @@ export async function cast(vote: VoteView, entitlement: EntitlementView, choice:
     leaf,
     state: 'sending',
   }
-  if (co_owner === 'disagrees') return settle(ballot, await post(ballot, leaf))
-  const kept = await claim(nameOf(ballot), ballot).catch(() => {
-    throw new NotKept()
+  if (co_owner === 'disagrees') return saveOutcome(ballot, await postBallot(ballot, leaf))
+  const stored = await claim(storageKey(ballot), ballot).catch(() => {
+    throw new BallotStorageError()
   })
-  return deliver(kept, kept.receipt === ballot.receipt, !!co_owner)
+  return sendOnce(stored, stored.receipt === ballot.receipt, !!co_owner)
 }
 
-/** Send again what has had no answer yet. It is the same ballot, which counts once. */
-export async function sendKept(): Promise<void> {
-  for (const kept of await keptBallots()) if (kept.state === 'sending') await deliver(kept, false).catch(() => {})
+/** Resend unanswered ballots. A repeated ballot counts only once. */
+export async function resendBallots(): Promise<void> {
+  for (const stored of await loadBallots())
+    if (stored.state === 'sending') await sendOnce(stored, false).catch(() => {})
 }
 
-const underWay = new Map<string, Promise<StoredBallot>>()
+const requestsInFlight = new Map<string, Promise<StoredBallot>>()
 
-function deliver(kept: StoredBallot, isNew: boolean, isSecond = false): Promise<StoredBallot> {
-  const name = nameOf(kept)
-  if (!underWay.has(name))
-    underWay.set(
-      name,
-      send(kept, isNew, isSecond).finally(() => underWay.delete(name)),
-    )
-  return underWay.get(name)!
+function sendOnce(stored: StoredBallot, isFirstAttempt: boolean, hasCoOwnerVoted = false): Promise<StoredBallot> {
+  const name = storageKey(stored)
+  if (!requestsInFlight.has(name)) {
+    const request = send(stored, isFirstAttempt, hasCoOwnerVoted).finally(() => requestsInFlight.delete(name))
+    requestsInFlight.set(name, request)
+  }
+  return requestsInFlight.get(name)!
 }
 
-async function post(kept: StoredBallot, { ballot_id, choice, nonce }: Leaf): Promise<Standing> {
-  // A key of its own each time: the system keeps nothing of a ballot by which it could answer a repeat.
-  const body = { entitlement_id: kept.entitlement, ballot_id, choice, nonce }
-  return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: kept.vote }), body)).standing
+async function postBallot(stored: StoredBallot, { ballot_id, choice, nonce }: BallotLeaf): Promise<Standing> {
+  // To protect secrecy, the server keeps no response that it could replay for a retry.
+  const body = { entitlement_id: stored.entitlement, ballot_id, choice, nonce }
+  return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: stored.vote }), body)).standing
 }
 
-/** `isSecond`: a co-owner has voted, and there is no ballot if this one is refused. */
-async function send(kept: StoredBallot, isNew: boolean, isSecond: boolean): Promise<StoredBallot> {
-  if (!kept.leaf) return kept
+/** Send a stored ballot and record the outcome. A ballot that is refused after a co-owner has voted is deleted. */
+async function send(stored: StoredBallot, isFirstAttempt: boolean, hasCoOwnerVoted: boolean): Promise<StoredBallot> {
+  if (!stored.leaf) return stored
   try {
-    return await settle(kept, await post(kept, kept.leaf))
+    return await saveOutcome(stored, await postBallot(stored, stored.leaf))
   } catch (error) {
-    if (!isFinal(error) || (!isNew && ['proof_needed', 'phone_unconfirmed'].includes(error.code))) throw error
-    // It may have arrived before, without an answer.
-    if (!isNew || (error.code === 'participated' && !isSecond)) return settle(kept, 'unsure')
-    await saveLocal(nameOf(kept), undefined)
+    if (!isFinal(error) || (!isFirstAttempt && ['proof_needed', 'phone_unconfirmed'].includes(error.code))) throw error
+    // An earlier attempt may have arrived, and its response been lost.
+    if (!isFirstAttempt || (error.code === 'participated' && !hasCoOwnerVoted)) return saveOutcome(stored, 'unsure')
+    await saveLocal(storageKey(stored), undefined)
     throw error
   }
 }
 
-async function settle(kept: StoredBallot, state: StoredBallot['state']): Promise<StoredBallot> {
-  // Another tab may know more.
-  const known = state === 'unsure' && (await loadLocal<StoredBallot>(nameOf(kept)))
-  if (known && known.state !== 'sending') return known
-  const settled = { ...kept, state, leaf: null }
-  await saveLocal(nameOf(kept), settled)
+async function saveOutcome(stored: StoredBallot, state: StoredBallot['state']): Promise<StoredBallot> {
+  // Another tab may already have a definite answer.
+  const latest = state === 'unsure' && (await loadLocal<StoredBallot>(storageKey(stored)))
+  if (latest && latest.state !== 'sending') return latest
+  const settled = { ...stored, state, leaf: null }
+  await saveLocal(storageKey(stored), settled)
   return settled
 }

@@ -11,25 +11,27 @@ import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Opinions from './Opinions.vue'
-import Part from './Part.vue'
+import Participation from './Participation.vue'
 
-/** One hearing: when and where, what I can do now, what was answered. */
-const of = id.value
-const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: of }), { isPushed: true })
-/** Read together with one's own registration, or whoever is drawn would first be told that they are not. */
-async function readBoth(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {
+/** A resident's view of a hearing: schedule, participation, opinions and outcome. */
+const hearingId = id.value
+const registrations = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
+  isPushed: true,
+})
+/** Refresh the registration too; with a stale one, a newly drawn panel member would briefly see "not drawn". */
+async function fetchHearing(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {
   const answer = await api.get(address)
-  await people.refresh()
+  await registrations.refresh()
   return answer
 }
-const found = read(() => url('/hearings/{hearing_id}', { hearing_id: of }), { ask: readBoth })
-const hearing = found.answer
-const own = computed(() => people.answer.value?.items[0] ?? null)
+const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: hearingId }), { ask: fetchHearing })
+const hearing = hearingQuery.answer
+const myRegistration = computed(() => registrations.answer.value?.items[0] ?? null)
 </script>
 
 <template>
   <Frame back="/decide">
-    <Listing :reading="found" :empty="false" nothing="">
+    <Listing :reading="hearingQuery" :empty="false" nothing="">
       <article v-if="hearing">
         <header>
           <p class="state">{{ t.hearingStates[hearing.state] }}</p>
@@ -42,8 +44,8 @@ const own = computed(() => people.answer.value?.items[0] ?? null)
             <dt>{{ t.registerBy }}</dt><dd>{{ formatDateTime(hearing.registration_until) }}</dd>
           </div>
         </dl>
-        <Part v-if="hasRole('resident') && people.answer.value" :hearing="hearing" :own="own" :minutes="people.answer.value" @acted="found.refresh" />
-        <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="own?.seat ?? null" />
+        <Participation v-if="hasRole('resident') && registrations.answer.value" :hearing="hearing" :registration="myRegistration" :minutes="registrations.answer.value" @changed="hearingQuery.refresh" />
+        <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="myRegistration?.seat ?? null" />
         <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
         <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="text">{{ hearing.report }}</p></section>
         <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="text">{{ hearing.reason }}</p></section>

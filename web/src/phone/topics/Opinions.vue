@@ -2,7 +2,7 @@
 import type { OpinionView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 
-/** Every opinion with its answer; one's own is marked. */
+/** Lists a hearing's opinions and their answers, marking those from the user's `seat`. */
 defineProps<{ opinions: OpinionView[]; seat: number | null }>()
 </script>
 
@@ -10,12 +10,12 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
   <section class="card">
     <h2>{{ t.opinions }}</h2>
     <ul>
-      <li v-for="each in opinions" :key="each.opinion_id">
-        <p class="soft">{{ t.opinionOf(each.seat, t.sides[each.side]) }}<strong v-if="each.seat === seat"> · {{ t.own }}</strong></p>
-        <p class="text">{{ each.text }}</p>
-        <p v-if="each.after_signing" class="soft">{{ t.added }}</p>
-        <p v-for="(text, at) in each.earlier" :key="at" class="soft text">{{ t.earlierWording(text) }}</p>
-        <p class="answer"><strong>{{ each.answer ? t.answers[each.answer] : t.unanswered }}</strong> {{ each.reason }}</p>
+      <li v-for="opinion in opinions" :key="opinion.opinion_id">
+        <p class="soft">{{ t.opinionOf(opinion.seat, t.sides[opinion.side]) }}<strong v-if="opinion.seat === seat"> · {{ t.own }}</strong></p>
+        <p class="text">{{ opinion.text }}</p>
+        <p v-if="opinion.after_signing" class="soft">{{ t.added }}</p>
+        <p v-for="(text, index) in opinion.earlier" :key="index" class="soft text">{{ t.earlierWording(text) }}</p>
+        <p class="answer"><strong>{{ opinion.answer ? t.answers[opinion.answer] : t.unanswered }}</strong> {{ opinion.reason }}</p>
       </li>
     </ul>
   </section>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, computed } from 'vue'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
+import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url, type Url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
-import { t } from '../../decisions/topics/words'
-import { useSteps } from '../../forms/steps'
+import { t, topicStateLabel } from '../../decisions/topics/words'
 import { id } from '../../router/router'
 import { account, hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
@@ -13,69 +14,71 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
-import Course from './Course.vue'
-import Propose from './Propose.vue'
-import Withdraw from './Withdraw.vue'
+import TopicProgress from './TopicProgress.vue'
+import ProposalForm from './ProposalForm.vue'
+import WithdrawButton from './WithdrawButton.vue'
 
-/** One topic: support it, and see what became of it. */
-const of = id.value
-const isNew = of === 'new'
-const MOST = 100
+/** Shows a topic and its progress, and lets residents support it. `/topics/new` shows the proposal form. */
+const topicId = id.value
+const isNew = topicId === 'new'
+const PAGE_SIZE = 100
 
-/** What is not admitted yet is only in the list of its own community. */
-async function find(address: Url<'/topics/{topic_id}'>): Promise<TopicView> {
+/** A topic that is not admitted yet appears only in its community's list, so look there first. */
+async function fetchTopic(address: Url<'/topics/{topic_id}'>): Promise<TopicView> {
   const community = account.value?.community
-  const own = community ? await api.get(url('/topics/raised', { community, limit: MOST })) : null
-  return own?.items.find(({ topic_id: topic }) => topic === of) ?? api.get(address)
+  const raisedTopics = community ? await api.get(url('/topics/raised', { community, limit: PAGE_SIZE })) : null
+  return raisedTopics?.items.find(({ topic_id }) => topic_id === topicId) ?? api.get(address)
 }
 
-const found = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: of }), { ask: find })
+const topicQuery = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: topicId }), { ask: fetchTopic })
 const subjects = read(() => '/topics/subjects')
-const topic = found?.answer
-const supports = ref<boolean | null>(null)
-const { act, sending } = useSteps(() => void found?.refresh())
+const topic = topicQuery?.answer
+const isSupporting = ref(false)
+const sending = useAction()
+const subject = computed(() => subjects.answer.value?.items.find(({ code }) => code === topic?.value?.subject))
+
+const runAndReload = (action: () => Promise<unknown>) => sending.run(action).then(() => topicQuery?.refresh())
 
 async function support() {
-  const refusal = await act(url('/topics/{topic_id}/support', { topic_id: of }), {})
-  if (refusal === 'supported_before') sending.error = ''
-  if (!refusal || refusal === 'supported_before') supports.value = true
+  await api.post(url('/topics/{topic_id}/support', { topic_id: topicId }), {}).catch(error => {
+    if (!(error instanceof Problem && error.code === 'supported_before')) throw error
+  })
+  isSupporting.value = true
 }
 
-async function retract() {
-  if (!(await act(url('/topics/{topic_id}/support/retraction', { topic_id: of }), {}))) supports.value = false
+async function retractSupport() {
+  await api.post(url('/topics/{topic_id}/support/retraction', { topic_id: topicId }), {})
+  isSupporting.value = false
 }
 
-const withdraw = () => act(url('/topics/{topic_id}/withdrawal', { topic_id: of }), {})
-
-const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>
-  state === 'admitted' && needsOne && !hearing ? t.hearingNext : t.topicStates[state]
+const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id: topicId }), {})
 </script>
 
 <template>
   <Frame back="/decide">
-    <Propose v-if="!found" :subjects="subjects.answer.value?.items ?? []" />
-    <Listing v-else :reading="found" :empty="false" nothing="">
+    <ProposalForm v-if="!topicQuery" :subjects="subjects.answer.value?.items ?? []" />
+    <Listing v-else :reading="topicQuery" :empty="false" nothing="">
       <article v-if="topic">
         <header>
-          <p class="state">{{ stateOf(topic) }}</p>
+          <p class="state">{{ topicStateLabel(topic) }}</p>
           <h1>{{ topic.title }}</h1>
-          <p class="soft">{{ nameOf(subjects.answer.value?.items.find(({ code }) => code === topic!.subject)) }} · {{ formatDateTime(topic.raised_at) }}</p>
+          <p class="soft">{{ nameOf(subject) }} · {{ formatDateTime(topic.raised_at) }}</p>
         </header>
         <p class="text">{{ topic.text }}</p>
         <section v-if="topic.reason" class="card">
           <h2>{{ t.reason }}</h2>
           <p>{{ topic.reason }}</p>
         </section>
-        <Course :topic="topic.topic_id" />
+        <TopicProgress :topic-id="topic.topic_id" />
         <section v-if="hasRole('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
           <p><strong>{{ t.supporters(topic.supporters) }}</strong></p>
-          <template v-if="supports">
+          <template v-if="isSupporting">
             <p>{{ t.supported }}</p>
-            <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ t.retract }}</button>
+            <button type="button" class="button" :disabled="sending.busy" @click="runAndReload(retractSupport)">{{ t.retract }}</button>
           </template>
-          <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ t.support }}</button>
+          <button v-else type="button" class="button main" :disabled="sending.busy" @click="runAndReload(support)">{{ t.support }}</button>
         </section>
-        <Withdraw v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="withdraw" />
+        <WithdrawButton v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="runAndReload(withdraw)" />
         <ErrorMessage :error="sending.error" />
       </article>
     </Listing>

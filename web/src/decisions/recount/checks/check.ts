@@ -17,7 +17,7 @@ export const CHECKS = [
 ] as const
 export type CheckName = (typeof CHECKS)[number]
 
-/** What a check found. `why` is a name in the words of this page, `what` are the things and numbers that it is about. */
+/** A check's result. `why` is a message key in `words.ts`, and `what` holds the message's arguments. */
 export interface Finding {
   check: CheckName
   state: 'agrees' | 'differs' | 'skipped'
@@ -25,20 +25,20 @@ export interface Finding {
   what: string[]
 }
 
-/** What the reader knows from elsewhere: from the notice board, or from their own receipt. */
-export interface Known {
+/** Values from an independent source, such as the notice board or a receipt, to compare with the bundle. */
+export interface KnownValues {
   key?: string
   root?: string
   digest?: string
   rollRoot?: string
   ruleHash?: string
-  /** Receipts, or the files in which they were kept. */
+  /** Receipt hashes, or the contents of receipt files. */
   receipts?: string[]
   /** Digests of earlier bundles of this vote. */
   earlier?: string[]
 }
 
-/** The first fault that a check finds; nothing if all agrees. Of two values, the found one comes first, then the stated one. */
-export type Fault = readonly [why: string, ...what: (string | number)[]] | undefined
+/** A check's first failure, or undefined if it passes. A computed value precedes the one that the bundle states. */
+export type Failure = readonly [why: string, ...what: (string | number)[]] | undefined
 
-export type HeadCheck = (bundle: Bundle) => Fault
+export type HeadCheck = (bundle: Bundle) => Failure

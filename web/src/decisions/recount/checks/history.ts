@@ -1,66 +1,66 @@
-/** Checks of what was replaced, and of what the reader brings along. */
+/** Checks of corrections, and of the values that the user supplies. */
 import type { Bundle } from '../bundle'
 import { hex, leafHash } from '../hashes'
-import { isObject, parse, Unreadable, type Json } from '../json'
-import type { Fault, Known } from './check'
+import { isObject, parse, UnreadableFile, type Json } from '../json'
+import type { Failure, KnownValues } from './check'
 
-/** Somebody decided each correction: of a notice before the vote opened, of a count after it had ended. */
-export function corrections({ corrections: list = [], vote }: Bundle): Fault {
-  let last: Json[] = []
-  for (const [at, { decided_at, decided_by, count }] of list.entries()) {
-    if (!decided_at || !decided_by) return ['undecided', at + 1]
+/** Check that corrections are attributed and in order: those of a notice before the vote, those of a count after it. */
+export function checkCorrections({ corrections: list = [], vote }: Bundle): Failure {
+  let previousDecision: Json[] = []
+  for (const [index, { decided_at, decided_by, count }] of list.entries()) {
+    if (!decided_at || !decided_by) return ['undecided', index + 1]
     const times = isObject(count)
-      ? [vote.closed_at, ...last, count.counted_at, decided_at]
-      : [...last, decided_at, vote.opened_at]
-    if (times.some((time, place) => typeof time !== 'string' || (place && time < times[place - 1]!)))
-      return ['decidedTimes', at + 1]
-    last = [decided_at]
+      ? [vote.closed_at, ...previousDecision, count.counted_at, decided_at]
+      : [...previousDecision, decided_at, vote.opened_at]
+    if (times.some((time, position) => typeof time !== 'string' || (position && time < times[position - 1]!)))
+      return ['decidedTimes', index + 1]
+    previousDecision = [decided_at]
   }
   return undefined
 }
 
-export function earlier(bundle: Bundle, digest: string, known: string[]): Fault {
+/** Check that each known digest is this bundle's, or that of a count it replaces. */
+export function checkEarlierDigests(bundle: Bundle, digest: string, known: string[]): Failure {
   const replaced = (bundle.corrections ?? []).map(({ count }) => (isObject(count) ? count.digest : null))
   const unnamed = known.find(each => ![digest, ...replaced].includes(each.toLowerCase()))
   return unnamed === undefined ? undefined : ['unnamed', unnamed]
 }
 
-export function board(bundle: Bundle, digest: string, known: Known): Fault {
+export function checkNoticeBoard(bundle: Bundle, digest: string, known: KnownValues): Failure {
   const values = [
     ['ballotsRoot', known.root, bundle.ballots_root],
     ['digest', known.digest, digest],
     ['rollRoot', known.rollRoot, bundle.roll.root],
     ['ruleHash', known.ruleHash, bundle.rule_hash],
   ] as const
-  const other = values.find(([, printed, found]) => printed && printed.replace(/\s/g, '').toLowerCase() !== found)
-  return other && ['board', other[0]]
+  const mismatch = values.find(([, printed, actual]) => printed && printed.replace(/\s/g, '').toLowerCase() !== actual)
+  return mismatch && ['board', mismatch[0]]
 }
 
 const HASH = /^[0-9a-f]{64}$/
 
-/** A receipt alone, or with the ballot that it was made from: then a swapped one is found too. */
-export function receipt(counted: ReadonlyMap<string, Json>, given: string): Fault {
-  const { receipt, leaf } = keptIn(given)
+/** Check that a receipt was counted. If the input includes the ballot, also check that the two match. */
+export function checkReceipt(ballotsByReceipt: ReadonlyMap<string, Json>, input: string): Failure {
+  const { receipt, leaf } = parseReceipt(input)
   if (!HASH.test(receipt)) return ['receiptForm']
   if (leaf !== undefined && hex(leafHash(leaf)) !== receipt) return ['swapped', receipt]
-  return counted.has(receipt) ? undefined : ['notCounted', receipt]
+  return ballotsByReceipt.has(receipt) ? undefined : ['notCounted', receipt]
 }
 
-/** What the ballot of a receipt chose. */
-export function choiceOf(counted: ReadonlyMap<string, Json>, given: string): string[] {
-  const leaf = counted.get(keptIn(given).receipt)
+export function choiceForReceipt(ballotsByReceipt: ReadonlyMap<string, Json>, input: string): string[] {
+  const leaf = ballotsByReceipt.get(parseReceipt(input).receipt)
   return isObject(leaf) && Array.isArray(leaf.choice) ? leaf.choice.map(String) : []
 }
 
-/** Read what the voter has kept. A file that is not whole gives no receipt. */
-function keptIn(given: string): { receipt: string; leaf?: Json } {
-  const text = given.trim()
+/** Parse a receipt hash or a saved receipt file. A damaged file yields an empty receipt. */
+function parseReceipt(input: string): { receipt: string; leaf?: Json } {
+  const text = input.trim()
   if (!text.startsWith('{')) return { receipt: text.toLowerCase() }
   try {
-    const kept = parse(new TextEncoder().encode(text))
-    if (isObject(kept) && isObject(kept.leaf)) return { receipt: String(kept.receipt).toLowerCase(), leaf: kept.leaf }
+    const file = parse(new TextEncoder().encode(text))
+    if (isObject(file) && isObject(file.leaf)) return { receipt: String(file.receipt).toLowerCase(), leaf: file.leaf }
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error
+    if (!(error instanceof UnreadableFile)) throw error
   }
   return { receipt: '' }
 }

@@ -7,14 +7,14 @@ import { t } from '../../decisions/topics/words'
 /** The button that withdraws a topic. Only whoever raised the topic sees it. */
 const props = defineProps<{ topicId: string; busy: boolean }>()
 const emit = defineEmits<{ confirmed: [] }>()
-const offered = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
-const isOffered = computed(() => offered.value?.actions.some(({ step }) => step === 'withdraw'))
+const available = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
+const canWithdraw = computed(() => available.value?.actions.some(({ step }) => step === 'withdraw'))
 
-function ask() {
+function confirmWithdrawal() {
   if (confirm(t.reallyWithdraw)) emit('confirmed')
 }
 </script>
 
 <template>
-  <button v-if="isOffered" type="button" class="button" :disabled="busy" @click="ask">{{ t.withdrawTopic }}</button>
+  <button v-if="canWithdraw" type="button" class="button" :disabled="busy" @click="confirmWithdrawal">{{ t.withdrawTopic }}</button>
 </template>

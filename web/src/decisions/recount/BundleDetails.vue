@@ -4,7 +4,7 @@ import { formatDateTime } from '../../time/format'
 import type { Recount } from './verify'
 import { t } from './words'
 
-/** Everything else that the bundle says, to be compared by eye. */
+/** Lists the bundle's metadata and hashes for manual comparison. */
 const { recount } = defineProps<{ recount: Recount & { head: NonNullable<Recount['head']> } }>()
 
 const facts = computed(() => {

@@ -1,0 +1,39 @@
+import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import { readList, type List } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { VotePage, VoteSummary } from '../../api/types'
+import { t } from '../../decisions/vote/words'
+import { account, hasRole } from '../../session/session'
+import { formatDateTime, formatRelative } from '../../time/format'
+import { loadBallots, resendBallots } from './ballots'
+
+export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].includes(state)
+
+export const formatDeadline = ({ closes_at }: VoteSummary): string =>
+  closes_at ? t.until(formatDateTime(closes_at), formatRelative(Date.parse(closes_at))) : ''
+
+/** Return whether the user has an unused entitlement, or a disagreement with a co-owner to settle. */
+async function needsBallot(vote: VoteSummary): Promise<boolean> {
+  const castIds = (await loadBallots()).map(ballot => ballot.entitlement)
+  const entitlements = await api.get(url('/votes/{vote_id}/entitlements', vote)).catch(() => null)
+  return !!entitlements?.items.some(
+    ({ entitlement_id, participated, co_owner }) =>
+      co_owner === 'disagrees' || (!participated && !castIds.includes(entitlement_id)),
+  )
+}
+
+/** Load the votes that concern the user. `waiting` holds those that still need their ballot. */
+export function useMyVotes(): { votes: List<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
+  const community = account.value?.community
+  const votes = readList(hasRole('resident') ? '/me/votes' : url('/votes', { community }))
+  const waitingIds = shallowRef(new Set<string>())
+  void resendBallots()
+  watch(votes.answer, async page => {
+    const openVotes = page?.items.filter(isOpen) ?? []
+    const isWaiting = await Promise.all(openVotes.map(needsBallot))
+    waitingIds.value = new Set(openVotes.filter((_, index) => isWaiting[index]).map(vote => vote.vote_id))
+  })
+  const waiting = computed(() => votes.answer.value?.items.filter(vote => waitingIds.value.has(vote.vote_id)) ?? [])
+  return { votes, waiting }
+}
