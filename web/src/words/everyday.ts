@@ -34,7 +34,7 @@ export function likely(text: string, categories: Category[]): string[] {
   })
   // A part that many categories have says little about any of them.
   const weights = [...tokenize(typed)].map(
-    token => [token, 1 / candidates.filter(each => each.parts.has(token)).length] as const,
+    token => [token, 1 / candidates.filter(each => each.tokens.has(token)).length] as const,
   )
   const scored = candidates.map(({ code, phrases, tokens }) => ({
     code,
