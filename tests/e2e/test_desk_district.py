@@ -23,6 +23,7 @@ def test_an_emblem_is_reduced_shown_at_the_sign_in_and_removed(district: Distric
         open_desk(browser, district.base, "operator", "/reference") as desk,
         browser.new_context(locale="zh-CN") as visitor,
     ):
+        desk.get_by_text("其他操作").click()
         desk.get_by_role("button", name="本区信息").click()
         expect(desk.get_by_label("行政区划代码")).to_have_value("140303")
         chosen, save = desk.get_by_label("标志（可以不传）"), desk.get_by_role("button", name="保存")

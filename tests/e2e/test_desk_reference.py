@@ -101,6 +101,7 @@ def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, de
         "mimeType": "application/zip",
         "buffer": zipped(layer("网格", features, epsg=None)),
     }
+    desk.get_by_text("其他操作").click()
     desk.get_by_role("button", name="导入边界").click()
     desk.get_by_label("边界文件").set_input_files([file])
     expect(desk.get_by_role("group", name="边界预览").get_by_text(grid)).to_be_visible(timeout=60_000)
@@ -163,6 +164,7 @@ def test_a_building_is_renamed_and_only_an_empty_one_is_removed(district: Distri
     name = f"锦秀{uuid4().hex[:4]}号楼"
     new = {"code": f"c02-g02-b{uuid4().hex[:4]}", "tier": "building", "parent": "c02-g02", "name_zh": name}
     assert district.person("operator").post("/reference/places", new | {"on": str(today(district))}).ok
+    desk.get_by_text("其他操作").click()
     desk.get_by_role("button", name="楼栋", exact=True).click()
     page = desk.locator("article")
     lived_in = district.person("resident").get("/me/home").json()["items"][0]["name_zh"]

@@ -56,10 +56,10 @@ export async function bodies() {
   // @ts-expect-error `channel` is missing.
   await enqueue({ kind: 'report', path: '/cases', title: '', body: {} })
 
-  const { ask } = useStepDialog()
-  ask({ title: '', path: notes, fields: [{ name: 'text', label: '' }] })
+  const { openStep } = useStepDialog()
+  openStep({ title: '', path: notes, fields: [{ name: 'text', label: '' }] })
   // @ts-expect-error No field gives `text`.
-  ask({ title: '', path: notes, fields: [{ name: 'to', label: '' }] })
+  openStep({ title: '', path: notes, fields: [{ name: 'to', label: '' }] })
 }
 
 export async function answers() {

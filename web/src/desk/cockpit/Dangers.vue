@@ -48,7 +48,6 @@ ul {
 a {
   display: block;
   padding-block: var(--gap-2);
-  text-decoration: underline;
 }
 .fixed {
   display: flex;

@@ -4,7 +4,7 @@ import type { PeriodCount } from '../../api/types'
 import { navigate } from '../../router/router'
 import { casesOf } from './details'
 import Figure from './Figure.vue'
-import { dayOf, number } from './overview'
+import { formatShortDate, number } from './overview'
 import { t } from './words'
 
 /** What was reported on each of the last days: a column each, which opens its cases, and the same as a table. */
@@ -12,7 +12,7 @@ const props = defineProps<{ days: PeriodCount[] }>()
 const most = computed(() => Math.max(1, ...props.days.map(({ reported }) => reported)))
 const behind = ({ since, until }: PeriodCount, figure = 'reported', counts?: true) =>
   casesOf({ figure, since, until, counts })
-const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${t.reported} ${number(reported)}`
+const textOf = ({ since, reported }: PeriodCount) => `${formatShortDate(since)} ${t.reported} ${number(reported)}`
 const open = (day: PeriodCount) => navigate(behind(day))
 const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).getUTCDay())
 </script>
@@ -23,13 +23,13 @@ const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).ge
     <div class="columns" aria-hidden="true">
       <div v-for="each in days" :key="each.since" :title="textOf(each)" @click="open(each)"><i :class="{ weekend: isWeekend(each) }" :style="{ height: `${(100 * each.reported) / most}%` }" /></div>
     </div>
-    <p class="ends soft" aria-hidden="true"><span>{{ dayOf(days[0]!.since) }}</span><span>{{ t.mostInADay(number(most)) }}</span><span>{{ dayOf(days[days.length - 1]!.since) }}</span></p>
+    <p class="ends soft" aria-hidden="true"><span>{{ formatShortDate(days[0]!.since) }}</span><span>{{ t.mostInADay(number(most)) }}</span><span>{{ formatShortDate(days[days.length - 1]!.since) }}</span></p>
     <details>
       <summary>{{ t.asTable }}</summary>
       <table>
         <thead><tr><th scope="col">{{ t.day }}</th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.headline }}</th><th scope="col">{{ t.headlineClosed }}</th></tr></thead>
         <tbody>
-          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ dayOf(each.since) }}</th><td><Figure :value="each.reported" :of="`${dayOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${dayOf(each.since)} ${t.headline}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${dayOf(each.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :path="behind(each, 'completion', true)" /></td></tr>
+          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ formatShortDate(each.since) }}</th><td><Figure :value="each.reported" :of="`${formatShortDate(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${formatShortDate(each.since)} ${t.headline}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${formatShortDate(each.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :path="behind(each, 'completion', true)" /></td></tr>
         </tbody>
       </table>
     </details>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
+import { formatAs } from '../../time/format'
 import { computed } from 'vue'
 import type { PeriodCount } from '../../api/types'
 import { percent } from '../../words/rate'
 import { casesOf } from './details'
 import Figure from './Figure.vue'
-import { monthOf, number, yearAndMonthOf } from './overview'
+import { number } from './overview'
 import { t } from './words'
 
 /** What was reported in each month, as a table with a bar in each row, and how much of it is closed by now. */
@@ -20,6 +21,8 @@ const shown = computed(() =>
 )
 const most = computed(() => Math.max(1, ...props.months.map(({ reported }) => reported)))
 const behind = ({ since, until }: PeriodCount, figure = 'completion') => casesOf({ figure, since, until })
+const formatMonth = (day: string) => formatAs(day, { month: 'short' })
+const formatYearMonth = (day: string) => formatAs(day, { year: 'numeric', month: 'short' })
 </script>
 
 <template>
@@ -28,10 +31,10 @@ const behind = ({ since, until }: PeriodCount, figure = 'completion') => casesOf
     <thead><tr><th scope="col">{{ t.month }}</th><th scope="col" colspan="2" class="wide">{{ t.reported }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
     <tbody>
       <tr v-for="each in shown" :key="each.since">
-        <th scope="row" :title="yearAndMonthOf(each.since)">{{ monthOf(each.since) }}</th>
+        <th scope="row" :title="formatYearMonth(each.since)">{{ formatMonth(each.since) }}</th>
         <td class="wide"><i :style="{ width: `${(100 * each.reported) / most}%` }" /></td>
-        <td><Figure :value="each.reported" :of="`${yearAndMonthOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each, 'reported')" /></td>
-        <td class="soft of"><Figure v-if="each.headline" :value="each.headline" :of="`${yearAndMonthOf(each.since)} ${t.completion}`" :formula="t.formulas.completion" :path="behind(each)">{{ number(each.headline_closed) }}/{{ number(each.headline) }}</Figure></td>
+        <td><Figure :value="each.reported" :of="`${formatYearMonth(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each, 'reported')" /></td>
+        <td class="soft of"><Figure v-if="each.headline" :value="each.headline" :of="`${formatYearMonth(each.since)} ${t.completion}`" :formula="t.formulas.completion" :path="behind(each)">{{ number(each.headline_closed) }}/{{ number(each.headline) }}</Figure></td>
         <td>{{ percent(each.headline_closed, each.headline) }}</td>
       </tr>
     </tbody>

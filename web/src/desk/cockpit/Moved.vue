@@ -1,9 +1,11 @@
 <script setup lang="ts">
+import { formatTime } from '../../time/format'
+import { toLocalDay } from '../../time/calendar'
+import { localDay } from '../../time/calendar'
 import type { Movement } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { now } from '../../time/clock'
 import { formatDate } from '../../time/format'
-import { clock, shortName } from './overview'
+import { shortName } from './overview'
 import { t } from './words'
 
 /** The cases that moved last. Who moved them is nobody's business here. */
@@ -11,7 +13,7 @@ defineProps<{ moved: Movement[]; isFixed?: boolean }>()
 
 /** A time alone would pass for today's. */
 const when = (at: string): string =>
-  formatDate(at) === formatDate(new Date(now()).toISOString()) ? clock(at) : formatDate(at)
+  toLocalDay(at) === localDay() ? formatTime(at) : formatDate(at)
 </script>
 
 <template>

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { formatTime } from '../../time/format'
+import { addDays } from '../../time/calendar'
 import { computed } from 'vue'
 import { readNames } from '../../district/names'
 import { wide } from '../../router/router'
@@ -6,7 +8,6 @@ import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import { dark } from '../../ui/theme'
 import Frame from '../Frame.vue'
-import { plus } from '../report/period'
 import Dangers from './Dangers.vue'
 import Days from './Days.vue'
 import District from './District.vue'
@@ -15,7 +16,7 @@ import GridTable from './GridTable.vue'
 import Months from './Months.vue'
 import Moved from './Moved.vue'
 import Needs from './Needs.vue'
-import { clock, dayOf, most, readMap, readOverview } from './overview'
+import { formatShortDate, most, readMap, readOverview } from './overview'
 import Rates from './Rates.vue'
 import Steps from './Steps.vue'
 import Views from './Views.vue'
@@ -37,7 +38,7 @@ const busiest = computed(() => most(overview.value?.communities ?? [], 'open', R
     <div class="cockpit">
       <header>
         <Views />
-        <p v-if="overview" class="soft" role="status">{{ t.asOf(clock(overview.at)) }}</p>
+        <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
         <div class="ways">
           <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
           <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
@@ -68,7 +69,7 @@ const busiest = computed(() => most(overview.value?.communities ?? [], 'open', R
           </section>
           <Rates :overview="overview" of="communities" class="card half" />
           <Rates :overview="overview" of="departments" class="card half" />
-          <p class="soft whole">{{ t.ratesHow(dayOf(overview.since), dayOf(plus(overview.until, -1))) }}</p>
+          <p class="soft whole">{{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}</p>
           <section class="card half"><Months :months="overview.months" /></section>
           <section class="card half"><h2>{{ t.moved }}</h2><Moved :moved="overview.moved" /></section>
         </template>

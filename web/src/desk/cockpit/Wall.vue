@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { formatTime } from '../../time/format'
+import { formatAs } from '../../time/format'
 import { computed, onMounted, onUnmounted, provide } from 'vue'
 import { readNames } from '../../district/names'
 import SessionEnded from '../../session/SessionEnded.vue'
@@ -11,7 +13,7 @@ import Grids from './Grids.vue'
 import Months from './Months.vue'
 import Moved from './Moved.vue'
 import Needs from './Needs.vue'
-import { clock, most, readMap, readOverview, today as dayAndWeekday } from './overview'
+import { most, readMap, readOverview } from './overview'
 import Steps from './Steps.vue'
 import { t } from './words'
 
@@ -24,6 +26,7 @@ const { reading, overview, steps, late, today } = readOverview()
 const { problem } = reading
 const { outlines, isInvented, hasNone } = readMap()
 const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
+const formatDay = (at: string) => formatAs(at, { month: 'long', day: 'numeric', weekday: 'short' })
 void readNames()
 provide(WITHOUT_CONTROLS, true)
 onMounted(() => (document.documentElement.dataset.room = 'wall'))
@@ -36,8 +39,8 @@ onUnmounted(() => delete document.documentElement.dataset.room)
     <header>
       <h1 :class="{ unseen: overview.dangers?.length }">{{ t.wallTitle }}</h1>
       <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" />
-      <p v-else>{{ dayAndWeekday(overview.at) }}</p>
-      <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(clock(overview.at)) : t.asOf(clock(overview.at)) }}</p>
+      <p v-else>{{ formatDay(overview.at) }}</p>
+      <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}</p>
     </header>
     <Steps :steps="steps" class="steps" />
     <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="needs" />

@@ -1,9 +1,9 @@
+import { formatAs } from '../../time/format'
 import { computed, onUnmounted } from 'vue'
 import { read } from '../../api/answers'
 import { watchOverview } from '../../api/live'
 import type { GroupCount, RankedGroup } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { inChinese } from '../../words/words'
 
 /** Without live changes, look by oneself. */
 const LOOK_AGAIN_MS = 90_000
@@ -77,14 +77,4 @@ export function linesOf(groups: GroupCount[], rates: RankedGroup[]): Line[] {
   ]
 }
 
-const formatted = (at: string | number, zone: string, options: Intl.DateTimeFormatOptions): string =>
-  new Intl.DateTimeFormat(inChinese() ? 'zh-CN' : 'en', { timeZone: zone, ...options }).format(new Date(at))
-
-export const clock = (at: string): string =>
-  formatted(at, 'Asia/Shanghai', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
-export const today = (at: string): string =>
-  formatted(at, 'Asia/Shanghai', { month: 'long', day: 'numeric', weekday: 'short' })
-/** Days have no zone. */
-export const monthOf = (day: string): string => formatted(day, 'UTC', { month: 'short' })
-export const yearAndMonthOf = (day: string): string => formatted(day, 'UTC', { year: 'numeric', month: 'short' })
-export const dayOf = (day: string): string => formatted(day, 'UTC', { month: 'numeric', day: 'numeric' })
+export const formatShortDate = (day: string): string => formatAs(day, { month: 'numeric', day: 'numeric' })

@@ -1,37 +1,37 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
-import { errorMessage } from '../../api/action'
+import { localized } from '../../words/words'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { computed, shallowRef } from 'vue'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
 import { formatExactTime } from '../../time/format'
 import { named, words } from '../../words/words'
-import { t, spoken } from './words'
+import { t } from './words'
 
 /** The way of one case through the processes: each message, who has handled it, when and in how many tries. */
 const { state } = defineProps<{ state: Operations }>()
-const number = ref('')
+const form = useForm({ draft: false, initial: { number: '' }, keepValues: true })
 const found = shallowRef<CaseMessages>()
-const problem = ref('')
 const silent = computed(() => (found.value?.silent ?? []).map(nameOf).join(t.and))
 const nameOf = (code: string) => named(state.names, code)
 
 async function look() {
   found.value = undefined
-  problem.value = words.loading
   try {
-    found.value = await api.get(url('/operations/cases/{number}/messages', { number: number.value.trim() }))
-    problem.value = found.value.items.length ? '' : t.noMessages
+    found.value = await api.get(url('/operations/cases/{number}/messages', { number: form.values.number.trim() }))
   } catch (error) {
-    problem.value = error instanceof Problem && error.status === 404 ? t.unknownCase : errorMessage(error)
+    throw error instanceof Problem && error.status === 404 ? new Error(t.unknownCase) : error
   }
 }
 
 function received(message: TracedMessage, { service, state: progress, at, tries, reason }: Handling): string {
   const seconds = at && ((Date.parse(at) - Date.parse(message.created_at)) / 1000).toFixed(1)
   const what = t.progress[progress]!
-  const facts = [seconds ? t.after(what, seconds) : what, t.tries(tries), reason && spoken(reason)]
+  const facts = [seconds ? t.after(what, seconds) : what, t.tries(tries), reason && localized(reason)]
   return [nameOf(service), ...facts.filter(Boolean)].join(' ')
 }
 </script>
@@ -40,11 +40,11 @@ function received(message: TracedMessage, { service, state: progress, at, tries,
   <section class="card">
     <h2>{{ t.caseMessages }}</h2>
     <p class="soft">{{ t.caseHow }}</p>
-    <form @submit.prevent="look">
-      <label class="field"><span>{{ t.number }}</span><input v-model="number" class="input" required autocomplete="off"></label>
-      <button class="button" :disabled="!number.trim()">{{ t.look }}</button>
-    </form>
-    <p v-if="problem" role="status">{{ problem }}</p>
+    <AppForm :form="form" :action="look" :submit-label="t.look" secondary class="inline">
+      <TextField v-model="form.values.number" :label="t.number" required />
+    </AppForm>
+    <p v-if="form.busy" role="status">{{ words.loading }}</p>
+    <p v-else-if="found && !found.items.length" role="status">{{ t.noMessages }}</p>
     <p v-if="silent" role="status">{{ t.silent(silent) }}</p>
     <ol v-if="found">
       <li v-for="each in found.items" :key="each.id">
@@ -67,13 +67,7 @@ h2 {
   font-size: var(--size-l);
 }
 form {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: end;
-  gap: var(--gap-3);
-}
-.field {
-  flex: 0 1 20rem;
+  max-width: 28rem;
 }
 ol > li {
   display: flex;

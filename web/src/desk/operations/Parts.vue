@@ -1,9 +1,10 @@
 <script setup lang="ts">
+import { localized } from '../../words/words'
 import { computed } from 'vue'
 import type { Operations, ProcessView } from '../../api/types'
 import { formatDateTime, formatDate } from '../../time/format'
 import { inChinese, named } from '../../words/words'
-import { t, spoken } from './words'
+import { t } from './words'
 
 /** The parts of the system: departments, processes, messages, storage, and everything that is checked. */
 const { state } = defineProps<{ state: Operations }>()
@@ -80,7 +81,7 @@ const stateOf = ({ up, failing }: ProcessView) =>
       <p class="soft">{{ t.alertsHow }}</p>
       <ul>
         <li v-for="each in state.alerts" :key="each.alert">
-          <button type="button" class="button plain" @click="emit('open', each.page)">{{ spoken(each.fires ? each.title : each.subject) }}</button>
+          <button type="button" class="button plain" @click="emit('open', each.page)">{{ localized(each.fires ? each.title : each.subject) }}</button>
           <span :class="each.fires ? 'bad' : 'soft'">{{ each.fires ? t.fires : t.quiet }}</span>
         </li>
       </ul>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
+import { localized } from '../../words/words'
+import { MINUTE_MS } from '../../time/clock'
 import type { Operations } from '../../api/types'
 import { formatDateTime, formatDuration } from '../../time/format'
 import { named } from '../../words/words'
-import { t, spoken } from './words'
+import { t } from './words'
 
 /** What is wrong, the most urgent first: which part, since when, and what to do. */
 const { state } = defineProps<{ state: Operations }>()
 const emit = defineEmits<{ open: [page: string] }>()
-
-const MINUTE_MS = 60_000
 
 function lasting(since: string): string {
   if (since === state.watched_since) return t.atLeast(formatDateTime(since))
@@ -20,16 +20,16 @@ function lasting(since: string): string {
 <template>
   <ul class="problems">
     <li v-for="each in state.problems" :key="each.alert" class="card" :class="each.urgency">
-      <h3><span class="urgency">{{ t.urgencies[each.urgency] }}</span>{{ spoken(each.title) }}</h3>
+      <h3><span class="urgency">{{ t.urgencies[each.urgency] }}</span>{{ localized(each.title) }}</h3>
       <ul class="affected">
         <li v-for="one in each.affected" :key="one.code">
           <strong v-if="one.code">{{ named(state.names, one.code) }}</strong>
           <span>{{ lasting(one.since) }}</span>
-          <span v-if="spoken(one.figure)">{{ spoken(one.figure) }}</span>
+          <span v-if="localized(one.figure)">{{ localized(one.figure) }}</span>
         </li>
       </ul>
-      <p><strong>{{ t.whatToDo }}</strong> {{ spoken(each.advice) }}</p>
-      <button type="button" class="button" :aria-label="t.runbookOf(spoken(each.title))" @click="emit('open', each.page)">{{ t.runbook }}</button>
+      <p><strong>{{ t.whatToDo }}</strong> {{ localized(each.advice) }}</p>
+      <button type="button" class="button" :aria-label="t.runbookOf(localized(each.title))" @click="emit('open', each.page)">{{ t.runbook }}</button>
     </li>
   </ul>
 </template>

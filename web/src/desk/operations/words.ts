@@ -1,5 +1,4 @@
-import type { Name } from '../../api/types'
-import { bilingual, inChinese } from '../../words/words'
+import { bilingual } from '../../words/words'
 
 const zh = {
   title: '运行',
@@ -319,9 +318,6 @@ const en: typeof zh = {
   fires: 'fires now',
   quiet: 'no alert',
 }
-
-/** What the system says in both languages, in the reader's. */
-export const spoken = ({ zh: chinese, en: english }: Name): string => (inChinese() ? chinese : english)
 
 /** The texts of the page of operators. What an alert says comes from the system. */
 export const t = bilingual(zh, en)

@@ -15,13 +15,13 @@ import { t } from './words'
 const reading = read(() => '/agreements')
 const found = reading.answer
 const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
-const { ask, act } = useStepDialog()
+const { openStep, sendStep } = useStepDialog()
 const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) =>
   url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
 const withReason = (
   title: string,
   path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>,
-) => ask({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
+) => openStep({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
 
 function saved() {
   drafting.value = null
@@ -45,7 +45,7 @@ function saved() {
             </div>
             <div v-if="hasRole('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
               <button type="button" class="button plain" @click="withReason(`${t.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ t.end }}</button>
-              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(url('/agreements/{agreement_id}/signatures', each), {})">{{ t.sign }}</button>
+              <button v-if="each.state === 'draft'" type="button" class="button" @click="sendStep(url('/agreements/{agreement_id}/signatures', each), {})">{{ t.sign }}</button>
               <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ t.renew }}</button>
             </div>
           </header>
@@ -57,7 +57,7 @@ function saved() {
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="hasRole('clerk') && each.state !== 'draft'" class="wrap">
                 <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ t.drop }}</button>
-                <button type="button" class="button" @click="act(pledgeUrl(each, pledge), {})">{{ t.kept }}</button>
+                <button type="button" class="button" @click="sendStep(pledgeUrl(each, pledge), {})">{{ t.kept }}</button>
               </div>
             </li>
           </ul>

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { formatSquareMetres } from './format'
+import SearchField from '../../ui/SearchField.vue'
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
@@ -8,7 +10,7 @@ import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { localized } from '../../words/words'
 import History from './History.vue'
-import { squareMetres, useStepDialog } from './stepDialog'
+import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** 一委一居一中心: every community with its bodies, one's own first. */
@@ -23,7 +25,7 @@ const shown = computed(() => {
     ) ?? []
   return found.sort((a, b) => isOwn(b.code) - isOwn(a.code))
 })
-const { ask, sending } = useStepDialog()
+const { openStep, sending } = useStepDialog()
 
 const nameSecretary = () =>
   sending.run(async () => {
@@ -35,7 +37,7 @@ const nameSecretary = () =>
         label: `${nameOfCode(each.community ?? each.department)} · ${each.name}`,
       }))
     options.sort((a, b) => a.label.localeCompare(b.label))
-    ask({
+    openStep({
       title: t.nameSecretary,
       path: '/party/secretaries',
       fields: [{ name: 'account_id', label: t.who, kind: 'one', options }],
@@ -48,7 +50,7 @@ const nameSecretary = () =>
     <header class="wrap apart">
       <div><h2>{{ localized(reading.answer.value?.district) || t.parts.chart }}</h2><p class="soft">{{ t.chartHow }}</p></div>
       <div class="wrap">
-        <input v-model="search" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
+        <SearchField v-model="search" :label="t.find" is-local />
         <button v-if="hasRole('dispatcher')" type="button" class="button" @click="nameSecretary">{{ t.nameSecretary }}</button>
       </div>
     </header>
@@ -64,7 +66,7 @@ const nameSecretary = () =>
             <dl>
               <div><dt>{{ t.bodies[0] }}</dt><dd>{{ each.secretary ?? t.noSecretary }}</dd></div>
               <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}<br><a v-if="each.code === account?.community && hasRole('committee')" href="/desk/decisions#representatives">{{ t.toRegister }}</a></dd></div>
-              <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(each.centre_staff), each.centre_hundredths_m2 && t.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
+              <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(each.centre_staff), each.centre_hundredths_m2 && t.area(formatSquareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
             </dl>
             <p class="soft">{{ each.coverage.map(one => t.covered(t.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
             <p v-for="branch in each.branches" :key="branch.unit_id" class="soft"><b>{{ branch.name }}</b> {{ branch.places.map(nameOfCode).join(' · ') }}</p>
@@ -80,6 +82,9 @@ const nameSecretary = () =>
 </template>
 
 <style scoped>
+header .wrap > .input {
+  margin-top: 0;
+}
 dl {
   display: grid;
   gap: var(--gap-2);

@@ -1,11 +1,12 @@
 <script setup lang="ts">
+import { formatSquareMetres } from './format'
+import { formatYuan } from './format'
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { t as care } from '../../care/words'
 import { localized } from '../../words/words'
-import { squareMetres, yuan } from './stepDialog'
 import { t } from './words'
 
 /** What a reorganisation does: the units before and after with equal totals, and who and what goes where. */
@@ -30,7 +31,7 @@ function numbers(code: string, size: UnitSize, when: When): number[] {
   ]
 }
 const written = (value: number, column: number): string =>
-  column === 5 ? yuan(value) : column > 2 ? squareMetres(value) : value.toLocaleString('en')
+  column === 5 ? formatYuan(value) : column > 2 ? formatSquareMetres(value) : value.toLocaleString('en')
 
 const tables = computed(() =>
   (['before', 'after'] as const).map(when => {
@@ -90,7 +91,7 @@ const way = (before: string | null, after: string | null): string =>
     </details>
     <details class="fold">
       <summary>{{ t.premises }} · {{ effects.premises.length }}</summary>
-      <ul class="rows"><li v-for="each in effects.premises" :key="each.listing_id" class="wrap apart"><span>{{ each.name }} · {{ t.area(squareMetres(each.area_hundredths_m2)) }}</span><span class="soft">{{ way(each.before, each.after) }} · {{ care.uses[each.use_before] }} → {{ care.uses[each.use_after] }}</span></li></ul>
+      <ul class="rows"><li v-for="each in effects.premises" :key="each.listing_id" class="wrap apart"><span>{{ each.name }} · {{ t.area(formatSquareMetres(each.area_hundredths_m2)) }}</span><span class="soft">{{ way(each.before, each.after) }} · {{ care.uses[each.use_before] }} → {{ care.uses[each.use_after] }}</span></li></ul>
     </details>
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Option } from './stepDialog'
+import type { Option } from '../../forms/field'
 import { t } from './words'
 
 /** What becomes of something in a plan; `none` names what happens without a choice. */

@@ -15,7 +15,7 @@ const rowsOf = <Item>(items: Item[], key: (item: Item) => string): Item[][] =>
 const elections = computed(() => rowsOf(file.public.elections, each => each.community))
 const handover = computed(() => rowsOf(file.handover, each => each.place))
 const short = (day: string): string => day.slice(5)
-const { ask, sending } = useStepDialog()
+const { openStep, sending } = useStepDialog()
 
 const elect = ({ community, body }: ElectionRecord) =>
   sending.run(async () => {
@@ -38,7 +38,7 @@ const elect = ({ community, body }: ElectionRecord) =>
         options: standing.map(each => ({ value: each.account_id, label: each.name })),
       })
     }
-    ask({
+    openStep({
       title: `${nameOf(community)} · ${t.elected[body]}`,
       path: url('/reorganisations/{reorganisation_id}/elections', file.public),
       fields,
@@ -48,7 +48,7 @@ const elect = ({ community, body }: ElectionRecord) =>
 
 const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   const before = row.find(({ day }) => day)
-  ask({
+  openStep({
     title: `${nameOf(place)} · ${t.things[kind]}`,
     path: url('/reorganisations/{reorganisation_id}/handover', file.public),
     fields: [

@@ -17,7 +17,7 @@ import { t } from './words'
 const reading = read(() => '/party', { isPrivate: true })
 const found = reading.answer
 const isRefused = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
-const { ask, act, sending } = useStepDialog()
+const { openStep, sendStep, sending } = useStepDialog()
 const SORTS = ['branches', 'groups'] as const
 
 const save = (sort: (typeof SORTS)[number], unit?: BranchView) =>
@@ -30,7 +30,7 @@ const save = (sort: (typeof SORTS)[number], unit?: BranchView) =>
       sort === 'branches'
         ? grids.items
         : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
-    ask({
+    openStep({
       title: unit?.name ?? (sort === 'branches' ? t.addBranch : t.addGroup),
       path: '/party/units',
       fields: [
@@ -47,7 +47,7 @@ const save = (sort: (typeof SORTS)[number], unit?: BranchView) =>
     })
   })
 const record = ({ offer_id }: OfferView) =>
-  ask({
+  openStep({
     title: t.service,
     path: url('/party/offers/{offer_id}/services', { offer_id }),
     fields: [
@@ -77,8 +77,8 @@ const record = ({ offer_id }: OfferView) =>
               <div v-if="found.is_community" class="wrap">
                 <button v-if="each.state === 'active'" type="button" class="button" @click="record(each)">{{ t.service }}</button>
                 <template v-else>
-                  <button type="button" class="button plain" @click="act(url('/party/offers/{offer_id}/end', each), {})">{{ t.decline }}</button>
-                  <button type="button" class="button main" @click="act(url('/party/offers/{offer_id}/acceptance', each), {})">{{ t.accept }}</button>
+                  <button type="button" class="button plain" @click="sendStep(url('/party/offers/{offer_id}/end', each), {})">{{ t.decline }}</button>
+                  <button type="button" class="button" @click="sendStep(url('/party/offers/{offer_id}/acceptance', each), {})">{{ t.accept }}</button>
                 </template>
               </div>
             </li>

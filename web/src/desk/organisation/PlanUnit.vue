@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import TextField from '../../forms/TextField.vue'
 import { computed } from 'vue'
 import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
 import { t as care } from '../../care/words'
@@ -6,7 +7,7 @@ import { departments } from '../../district/names'
 import { nameOf } from '../../words/words'
 import Fate from './Fate.vue'
 import type { PlanFields } from './plan'
-import type { Option } from './stepDialog'
+import type { Option } from '../../forms/field'
 import { t } from './words'
 
 /** What becomes of one community or street office, of its grids, its staff and its rooms. */
@@ -47,8 +48,8 @@ const renamed = computed(() => [props.unit, ...partsOf(props.unit.code)].filter(
     </header>
     <div v-for="each in renamed" :key="each.code" class="wrap">
       {{ nameOf(each) }} →
-      <input v-model="plan.names[each.code]!.name_zh" class="input" required :aria-label="t.nameZh">
-      <input v-model="plan.names[each.code]!.name_en" class="input" size="30" required :aria-label="t.nameEn">
+      <TextField v-model="plan.names[each.code]!.name_zh" :label="t.nameZh" hide-label required />
+      <TextField v-model="plan.names[each.code]!.name_en" :label="t.nameEn" hide-label size="30" required />
       <button type="button" class="button plain" @click="delete plan.names[each.code]">{{ t.remove }}</button>
     </div>
     <div class="parts">

@@ -27,10 +27,10 @@ const nameOf = (code: string): string => {
   const { units = [], places = [] } = shown.value.effects ?? {}
   return localized([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
-const { ask, act } = useStepDialog()
+const { openStep, sendStep } = useStepDialog()
 
 const consult = () =>
-  ask({
+  openStep({
     title: t.steps.consult!,
     path: url('/reorganisations/{reorganisation_id}/consultation', ids),
     fields: [
@@ -39,7 +39,7 @@ const consult = () =>
     version: file.value!.version,
   })
 const approve = () =>
-  ask({
+  openStep({
     title: t.steps.approve!,
     path: url('/reorganisations/{reorganisation_id}/approval', ids),
     fields: [
@@ -49,13 +49,13 @@ const approve = () =>
     version: file.value!.version,
   })
 const withdraw = () =>
-  ask({
+  openStep({
     title: t.steps.withdraw!,
     path: url('/reorganisations/{reorganisation_id}/withdrawal', ids),
     fields: [{ name: 'reason', label: t.publicReason }],
   })
 const undo = () =>
-  ask({
+  openStep({
     title: t.steps.undo!,
     path: '/reorganisations',
     fields: [
@@ -63,7 +63,7 @@ const undo = () =>
       { name: 'effective_on', label: t.effectiveOn, kind: 'date' },
     ],
     body: answers => ({ ...answers, undoes: id }),
-    then: receipt => emit('drafted', receipt.reorganisation_id),
+    onDone: receipt => emit('drafted', receipt.reorganisation_id),
   })
 
 // Nobody presses anything when its day comes.
@@ -95,7 +95,7 @@ watch(file, (found, before, onCleanup) => {
             <button v-if="shown.in_force_on && hasRole('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
             <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ t.steps.consult }}</button>
             <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ t.steps.approve }}</button>
-            <button v-if="can('settle')" type="button" class="button main" @click="act(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ t.steps.settle }}</button>
+            <button v-if="can('settle')" type="button" class="button main" @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ t.steps.settle }}</button>
           </div>
         </div>
         <p v-if="shown.opinions" class="soft">{{ shown.opinions }}</p>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { formatYuan } from './format'
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
@@ -9,7 +10,7 @@ import { localDay } from '../../time/calendar'
 import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
-import { useStepDialog, yuan } from './stepDialog'
+import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** 费随事转: the tasks that one's department has given or one's community was given, each with its money. */
@@ -18,10 +19,10 @@ const list = read(() => '/tasks/entry-list').answer
 const reading = read(() => '/tasks/own', { isPrivate: true })
 const allowed = computed(() => list.value?.items.filter(({ departments }) => departments.includes(own)) ?? [])
 const option = (each: { code: string; name_zh: string; name_en: string }) => ({ value: each.code, label: nameOf(each) })
-const { ask } = useStepDialog()
+const { openStep } = useStepDialog()
 
 const propose = () =>
-  ask({
+  openStep({
     title: t.propose,
     path: '/tasks',
     fields: [
@@ -39,13 +40,13 @@ const propose = () =>
     ],
   })
 const reportDone = (task: OwnTask) =>
-  ask({
+  openStep({
     title: t.reportDone,
     path: url('/tasks/{task_id}/completion', task),
     fields: [{ name: 'text', label: t.howDone, kind: 'text', isOptional: true }],
   })
 const reopen = (task: OwnTask) =>
-  ask({
+  openStep({
     title: t.notDone,
     path: url('/tasks/{task_id}/reopening', task),
     fields: [{ name: 'reason', label: t.reason, kind: 'text' }],
@@ -71,7 +72,7 @@ const reopen = (task: OwnTask) =>
             <button v-if="each.done_at" type="button" class="button plain" @click="reopen(each)">{{ t.notDone }}</button>
             <button v-else-if="hasRole('committee')" type="button" class="button" @click="reportDone(each)">{{ t.reportDone }}</button>
           </div>
-          <p class="soft">{{ nameOfCode(own ? each.community : each.department) }} · {{ t.dueOn }} {{ formatFullDate(each.due_on) }} · {{ t.amount }} {{ yuan(each.funding_fen) }}</p>
+          <p class="soft">{{ nameOfCode(own ? each.community : each.department) }} · {{ t.dueOn }} {{ formatFullDate(each.due_on) }} · {{ t.amount }} {{ formatYuan(each.funding_fen) }}</p>
           <p v-for="(report, index) in each.reports" :key="index" class="report">
             <span class="soft">{{ formatDateTime(report.at) }} · {{ nameOfCode(report.role === 'department' ? each.department : each.community) }} · {{ report.done ? t.reportDone : t.notDone }}</span>
             {{ report.text }}

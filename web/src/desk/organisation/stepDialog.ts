@@ -1,13 +1,9 @@
+import type { Option } from '../../forms/field'
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
-import { useAction } from '../../api/action'
+import { useAction, type Action } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import type { Answer, Body, Target } from '../../api/routes'
-
-export interface Option {
-  value: string
-  label: string
-}
 
 /** A field of a form. `yuan` is typed in yuan and sent in fen; `many` is several of `options`. */
 export interface Field<Name extends string = string> {
@@ -26,23 +22,23 @@ export interface Step {
   fields: Field[]
   version?: number
   body?: (answers: Record<string, unknown>) => object
-  then?: (receipt: unknown) => void
+  onDone?: (receipt: unknown) => void
 }
 
 /** A step as a page describes it: its fields are those of the route's body, and `body` adds what they leave out. */
-type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | 'fields' | 'body' | 'then'> & {
+type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | 'fields' | 'body' | 'onDone'> & {
   path: T
   fields: Field<Name>[]
   body?: (answers: NoInfer<Pick<Body<T>, Name>>) => NoInfer<Body<T>>
-  then?: (receipt: NoInfer<Answer<T, 'post'>>) => void
+  onDone?: (receipt: NoInfer<Answer<T, 'post'>>) => void
 } & NoInfer<Pick<Body<T>, Name> extends Body<T> ? unknown : { body: unknown }>
 
 interface StepDialog {
   step: ShallowRef<Step | null>
-  ask: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
+  openStep: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
   /** Take a step that needs no form. */
-  act: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => Promise<void>
-  sending: ReturnType<typeof useAction>
+  sendStep: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => Promise<void>
+  sending: Action
 }
 
 const KEY: InjectionKey<StepDialog> = Symbol()
@@ -54,8 +50,8 @@ export function provideStepDialog(): StepDialog {
   const dialog: StepDialog = {
     step,
     sending,
-    ask: (one: unknown) => void (step.value = one as Step),
-    act: (path, body) => sending.run(() => api.post<typeof path>(path, body).then(refreshAll)),
+    openStep: (opened: unknown) => (step.value = opened as Step),
+    sendStep: (path, body) => sending.run(() => api.post<typeof path>(path, body).then(refreshAll)),
   }
   provide(KEY, dialog)
   return dialog
@@ -63,7 +59,3 @@ export function provideStepDialog(): StepDialog {
 
 export const useStepDialog = (): StepDialog => inject(KEY)!
 
-const YUAN = new Intl.NumberFormat('en', { minimumFractionDigits: 2 })
-
-export const yuan = (fen: number): string => YUAN.format(fen / 100)
-export const squareMetres = (hundredths: number): string => (hundredths / 100).toLocaleString('en')

@@ -1,13 +1,18 @@
 <script setup lang="ts">
+import { canDownload } from '../../lib/capabilities'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, defineAsyncComponent, nextTick, reactive, ref, shallowRef } from 'vue'
-import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { OutlinePreview, PreviewedOutline } from '../../api/types'
 import type { NamedOutline } from '../../map/OutlineMap.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
-import { TEMPLATE } from './template'
+import TEMPLATE from './template.json'
 import { whereabouts } from './whereabouts'
 import { t } from './words'
 
@@ -17,17 +22,20 @@ const OutlineMap = defineAsyncComponent(() => import('../../map/OutlineMap.vue')
 const LARGEST_BYTES = 5 * 1024 * 1024
 const KINDS = ['unmatched', 'community', 'grid']
 const TIMEOUT_S = 120
+/** A sample for the survey bureau: a community and one of its grids. */
+const TEMPLATE_URL = `data:application/geo+json,${encodeURIComponent(JSON.stringify(TEMPLATE))}`
 
 const input = ref<HTMLInputElement>()
 const file = shallowRef<File>()
-const coordinates = ref<keyof typeof t.sources>('wgs-84')
-const meridian = ref<number | ''>('')
-const leavesUnmatched = ref(false)
-const allowsFar = ref(false)
+const form = useForm({
+  draft: false,
+  initial: { coordinates: 'wgs-84', meridian: '' as number | '', skipUnmatched: false, allowFar: false },
+  keepValues: true,
+})
+const { values } = form
 const preview = shallowRef<OutlinePreview>()
 /** Each preview gets a map of its own. */
 const previews = ref(0)
-const sending = useAction()
 const done = ref('')
 
 /** The codes of the places that are chosen by hand, by the labels of their features. */
@@ -51,9 +59,10 @@ const location = computed(() => drawn.value[drawn.value.length >> 1]?.polygons[0
 const canSave = computed(
   () =>
     outlines.value.length > unmatched.value.length &&
-    (leavesUnmatched.value || !unmatched.value.length) &&
-    (allowsFar.value || !far.value),
+    (values.skipUnmatched || !unmatched.value.length) &&
+    (values.allowFar || !far.value),
 )
+const canRetry = computed(() => form.error && !outlines.value.length && file.value && file.value.size <= LARGEST_BYTES)
 
 const countOf = (tier: string) => new Set(outlines.value.filter(each => each.tier === tier).map(each => each.code)).size
 const matched = computed(() => t.found(countOf('community'), countOf('grid')))
@@ -95,16 +104,16 @@ function assign(label: string, event: Event) {
   if (code) assigned.set(label, code)
   else assigned.delete(label)
   far.value = preview.value?.far ?? null
-  allowsFar.value = false
+  values.allowFar = false
 }
 
 const readPreview = (body: FormData) => api.post('/reference/outlines/preview', body, { timeoutS: TIMEOUT_S })
 
-function form(chosen = new Map<string, string>()): FormData {
+function buildUpload(chosen = new Map<string, string>()): FormData {
   const body = new FormData()
   if (chosen.size) body.append('assigned', JSON.stringify(Object.fromEntries(chosen)))
-  body.append('coordinates', coordinates.value)
-  if (meridian.value) body.append('meridian_deg', String(meridian.value))
+  body.append('coordinates', values.coordinates)
+  if (values.meridian) body.append('meridian_deg', String(values.meridian))
   body.append('file', file.value!)
   return body
 }
@@ -112,44 +121,41 @@ function form(chosen = new Map<string, string>()): FormData {
 async function choose() {
   file.value = input.value?.files?.[0]
   preview.value = undefined
-  meridian.value = sending.error = done.value = ''
-  leavesUnmatched.value = false
+  values.meridian = form.error = done.value = ''
+  values.skipUnmatched = false
   assigned.clear()
   assigning.value = undefined
   if (!file.value) return
-  if (file.value.size > LARGEST_BYTES) sending.error = t.tooLarge
-  else await check()
+  if (file.value.size > LARGEST_BYTES) form.error = t.tooLarge
+  else await form.submit(loadPreview)
 }
 
-async function check() {
-  allowsFar.value = false
-  await sending.run(
-    async () => {
-      preview.value = await readPreview(form())
-      far.value = preview.value.far
-      meridian.value = preview.value.meridian_deg ?? ''
-      previews.value += 1
-    },
-    () => (preview.value = undefined),
-  )
+async function loadPreview() {
+  values.allowFar = false
+  try {
+    preview.value = await readPreview(buildUpload())
+  } catch (error) {
+    preview.value = undefined
+    throw error
+  }
+  far.value = preview.value.far
+  values.meridian = preview.value.meridian_deg ?? ''
+  previews.value += 1
 }
 
 async function save() {
-  const body = form(assigned)
-  body.append('leave_unmatched', String(leavesUnmatched.value))
-  body.append('allow_far', String(allowsFar.value))
-  await sending.run(async () => {
-    if (assigned.size && !allowsFar.value) {
-      // The preview has checked the distances of matched features only.
-      far.value = (await readPreview(form(assigned))).far
-      if (far.value) return
-    }
-    const { items } = await api.post('/reference/outlines', body, { timeoutS: TIMEOUT_S })
-    done.value = t.saved(items.length)
-    preview.value = file.value = undefined
-    if (input.value) input.value.value = ''
-    emit('saved')
-  })
+  const body = buildUpload(assigned)
+  if (assigned.size && !values.allowFar) {
+    // The preview has checked the distances of matched features only.
+    far.value = (await readPreview(body)).far
+    if (far.value) return
+  }
+  body.append('leave_unmatched', String(values.skipUnmatched))
+  body.append('allow_far', String(values.allowFar))
+  const { items } = await form.post('/reference/outlines', body, { timeoutS: TIMEOUT_S })
+  forget()
+  done.value = t.saved(items.length)
+  emit('saved')
 }
 
 /** A browser reports no change if the same file is chosen again after it was corrected. */
@@ -160,32 +166,21 @@ function forget() {
 </script>
 
 <template>
-  <form @submit.prevent="save">
+  <AppForm :form="form" :action="save" :submit-label="outlines.length ? t.save : undefined" :disabled="!canSave">
     <p>{{ t.how }}</p>
-    <p class="links">
-      <a :href="TEMPLATE" download="template.geojson">{{ t.template }}</a>
+    <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
+    <p v-else class="links wrap">
+      <a :href="TEMPLATE_URL" download="template.geojson">{{ t.template }}</a>
       <a :href="href('/reference/outlines')" download="outlines.geojson">{{ t.present }}</a>
     </p>
-    <div class="field">
-      <label for="outline-file">{{ t.file }}</label>
-      <input id="outline-file" ref="input" class="input" type="file" :disabled="sending.busy" aria-describedby="outline-file-how" @click="forget" @change="choose">
-      <p id="outline-file-how" class="soft">{{ t.fileHow }}</p>
-    </div>
-    <div v-if="preview?.meridians.length" class="field">
-      <label for="outline-meridian">{{ t.meridian }}</label>
-      <select id="outline-meridian" v-model="meridian" class="input" :disabled="sending.busy" aria-describedby="outline-meridian-how" @change="check">
-        <option value="" disabled>{{ t.choose }}</option>
-        <option v-for="each in preview.meridians" :key="each.meridian_deg" :value="each.meridian_deg">{{ t.choice(whereabouts(each.longitude_deg, each.latitude_deg), each.meridian_deg) }}</option>
-      </select>
-      <p id="outline-meridian-how" class="soft">{{ t.meridianHow }}</p>
-    </div>
-    <div v-if="preview && !preview.in_metres" class="field">
-      <label for="outline-source">{{ t.source }}</label>
-      <select id="outline-source" v-model="coordinates" class="input" :disabled="sending.busy" aria-describedby="outline-source-how" @change="check">
-        <option v-for="(name, value) in t.sources" :key="value" :value="value">{{ name }}</option>
-      </select>
-      <p id="outline-source-how" class="soft">{{ t.sourceHow }}</p>
-    </div>
+    <FormField id="outline-file" v-slot="{ control }" :label="t.file" :hint="t.fileHow">
+      <input v-bind="control" ref="input" class="input" type="file" :disabled="form.busy" @click="forget" @change="choose">
+    </FormField>
+    <SelectField v-if="preview?.meridians.length" id="outline-meridian" v-model="values.meridian" :label="t.meridian" :hint="t.meridianHow" :disabled="form.busy" @change="form.submit(loadPreview)">
+      <option value="" disabled>{{ t.choose }}</option>
+      <option v-for="each in preview.meridians" :key="each.meridian_deg" :value="each.meridian_deg">{{ t.choice(whereabouts(each.longitude_deg, each.latitude_deg), each.meridian_deg) }}</option>
+    </SelectField>
+    <SelectField v-if="preview && !preview.in_metres" id="outline-source" v-model="values.coordinates" :label="t.source" :hint="t.sourceHow" :options="t.sources" :disabled="form.busy" @change="form.submit(loadPreview)" />
     <template v-if="preview && outlines.length">
       <div role="status"><h3>{{ matched }}</h3></div>
       <p v-if="countOf('grid') && !countOf('community')" class="soft">{{ t.onlyGrids }}</p>
@@ -199,43 +194,35 @@ function forget() {
         <ul>
           <li v-for="each in assignable" :key="each.label">
             <p><strong>{{ labelOf(each.label) }}</strong> {{ assigned.has(each.label) ? t.assignedTo(fullName(assigned.get(each.label)!)) : t.whys[each.unmatched!] }}</p>
-            <select v-if="assigning === each.label" id="outline-place" class="input" :aria-label="t.placeOf(labelOf(each.label))" :value="assigned.get(each.label) ?? ''" :disabled="sending.busy" @change="assign(each.label, $event)">
+            <select v-if="assigning === each.label" id="outline-place" class="input" :aria-label="t.placeOf(labelOf(each.label))" :value="assigned.get(each.label) ?? ''" :disabled="form.busy" @change="assign(each.label, $event)">
               <option value="">{{ t.unassigned }}</option>
               <optgroup v-for="group in choices" :key="group.name" :label="group.name">
                 <option v-for="code in group.codes" :key="code" :value="code">{{ fullName(code) }}</option>
               </optgroup>
             </select>
-            <button v-else-if="each.polygons.length" type="button" class="button" :disabled="sending.busy" @click="offerPlaces(each.label)">{{ assigned.has(each.label) ? t.reassign : t.assign }}</button>
+            <button v-else-if="each.polygons.length" type="button" class="button" :disabled="form.busy" @click="offerPlaces(each.label)">{{ assigned.has(each.label) ? t.reassign : t.assign }}</button>
           </li>
         </ul>
-        <label v-if="unmatched.length && unmatched.length < outlines.length" class="tick"><input v-model="leavesUnmatched" type="checkbox">{{ t.leave }}</label>
+        <CheckboxField v-if="unmatched.length && unmatched.length < outlines.length" v-model="values.skipUnmatched" :label="t.leave" />
       </section>
       <section v-if="far">
-        <p class="fault" role="alert">{{ t.far(labelOf(far.label), far.km) }}</p>
-        <label class="tick"><input v-model="allowsFar" type="checkbox">{{ t.allowFar }}</label>
+        <ErrorMessage :error="t.far(labelOf(far.label), far.km)" />
+        <CheckboxField v-model="values.allowFar" :label="t.allowFar" />
       </section>
       <details v-if="missing.length" class="fold">
         <summary>{{ t.missing(missing.length) }}</summary>
         <p class="soft">{{ missing.map(fullName).join(' · ') }}</p>
       </details>
     </template>
-    <p v-if="sending.busy && !preview" role="status">{{ t.reading }}</p>
-    <ErrorMessage :error="sending.error" />
+    <p v-if="form.busy && !preview" role="status">{{ t.reading }}</p>
     <p v-if="done" role="status">{{ done }}</p>
-    <button v-if="outlines.length" class="button main" :disabled="sending.busy || !canSave">{{ t.save }}</button>
-    <button v-else-if="sending.error && file && file.size <= LARGEST_BYTES" type="button" class="button" @click="check">{{ words.tryAgain }}</button>
-  </form>
+    <template v-if="canRetry" #buttons>
+      <button type="button" class="button" @click="form.submit(loadPreview)">{{ words.tryAgain }}</button>
+    </template>
+  </AppForm>
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--gap-4);
-}
-.links a {
-  display: inline-block;
-  margin-right: var(--gap-3);
-}
 li {
   display: flex;
   flex-wrap: wrap;

@@ -1,14 +1,20 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, useId } from 'vue'
-import { useAction } from '../../api/action'
+import { api } from '../../api/client'
+import { pollJob } from '../../api/poll'
+import { canDownload } from '../../lib/capabilities'
+import { localDay } from '../../time/calendar'
+import { useForm } from '../../forms/form'
+import EffectiveDateField from './EffectiveDateField.vue'
+import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { computed, onUnmounted, ref } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
 import { formatFullDate } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Additions from './Additions.vue'
 import Changes from './Changes.vue'
-import { today, touchedBy } from './data'
-import { runJob } from './job'
+import { touchedBy } from './data'
 import { isMapFile } from './mapFile'
 import { t } from './words'
 
@@ -16,18 +22,19 @@ import { t } from './words'
 const props = defineProps<{ only?: 'places' }>()
 const emit = defineEmits<{ saved: [] }>()
 
-const id = useId()
+const UPLOAD_TIMEOUT_S = 180
+const RUNNING_STATES = ['queued', 'checking', 'writing']
+
+const form = useForm({ draft: false, initial: { on: localDay(), coordinates: 'wgs-84' }, keepValues: true })
+const { values } = form
 const file = ref<File>()
-const on = ref(today())
-const coordinates = ref<keyof typeof t.coordinates>('wgs-84')
 const job = ref<ReferenceJobView>()
 const found = ref<ReferenceOutcome>()
-const sending = useAction()
 const done = ref('')
 /** What is imported is what was checked, even if the file is saved again meanwhile. */
 let checked: File
-let isWatched = true
-onUnmounted(() => (isWatched = false))
+const polling = new AbortController()
+onUnmounted(() => polling.abort())
 
 const cases = computed(() =>
   (found.value?.others ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0),
@@ -36,7 +43,7 @@ const cases = computed(() =>
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
   found.value = undefined
-  sending.error = done.value = ''
+  form.error = done.value = ''
 }
 
 /** A browser tells of no change when the same file is chosen again after it was corrected. */
@@ -52,65 +59,65 @@ function countsOf({ changed, communities }: ReferenceOutcome) {
 }
 const counts = computed(() => found.value && countsOf(found.value))
 
-async function send(isOnlyChecked: boolean) {
-  done.value = ''
-  if (props.only && isMapFile(file.value!.name)) return void (sending.error = t.mapFile)
-  if (isOnlyChecked) {
-    const bytes = await file.value!.arrayBuffer().catch(() => null)
-    if (!bytes) return void (sending.error = t.changedFile)
-    checked = new File([bytes], file.value!.name)
-  }
-  const body = new FormData()
-  if (!props.only) body.append('on', on.value)
-  body.append('dry_run', String(isOnlyChecked))
-  body.append('coordinates', coordinates.value)
-  body.append('file', checked)
-  const { outcome, refusal } = await runJob(body, told => !!(job.value = told) && isWatched)
-  if (!outcome) return void (sending.error = refusal?.detail ?? t.failed)
-  if (isOnlyChecked) return void (found.value = outcome)
-  const { places, others } = countsOf(outcome)
-  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(on.value))
-  emit('saved')
+function trackProgress(latest: ReferenceJobView): boolean {
+  job.value = latest
+  return RUNNING_STATES.includes(latest.state)
 }
 
-function submit() {
-  const isOnlyChecked = !found.value
+/** Upload the checked file and wait for the result. */
+async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceOutcome> {
   found.value = job.value = undefined
-  void sending.run(() => send(isOnlyChecked))
+  const body = new FormData()
+  if (!props.only) body.append('on', values.on)
+  body.append('dry_run', String(dryRun))
+  body.append('coordinates', values.coordinates)
+  body.append('file', checked)
+  // Not `form.post`: after a failed job, the same file must start a new one.
+  const started = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
+  const reload = () => api.get(url('/reference/jobs/{job_id}', started))
+  const { outcome, refusal } = await pollJob(started, reload, { isRunning: trackProgress, signal: polling.signal })
+  if (!outcome) throw new Error(refusal?.detail ?? t.failed)
+  return outcome
+}
+
+async function previewImport() {
+  done.value = ''
+  if (props.only && isMapFile(file.value!.name)) throw new Error(t.mapFile)
+  const bytes = await file.value!.arrayBuffer().catch(() => null)
+  if (!bytes) throw new Error(t.changedFile)
+  checked = new File([bytes], file.value!.name)
+  found.value = await runJob({ dryRun: true })
+}
+
+async function applyImport() {
+  const outcome = await runJob({ dryRun: false })
+  const { places, others } = countsOf(outcome)
+  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(values.on))
+  emit('saved')
 }
 </script>
 
 <template>
   <article :class="{ page: !only }">
     <header v-if="!only"><h2>{{ t.fromFile }}</h2></header>
-    <form @submit.prevent="submit">
-      <p v-if="only"><a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a></p>
-      <p v-else>
+    <AppForm :form="form" :action="found ? applyImport : previewImport" :submit-label="found?.changed ? t.apply : t.check" :disabled="found?.changed === 0">
+      <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
+      <p v-else-if="only"><a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a></p>
+      <p v-else class="wrap">
         {{ t.present }}
         <a v-for="(name, table) in t.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
       </p>
-      <div class="field">
-        <label :for="id">{{ only ? t.placesFile : t.file }}</label>
-        <input :id="id" class="input" type="file" required :disabled="sending.busy" :aria-describedby="`${id}-how`" @click="forget" @change="choose">
-        <p :id="`${id}-how`" class="soft">{{ only ? t.placesHow : t.fileHow }}</p>
-      </div>
-      <div v-if="!only" class="field">
-        <label for="coordinates">{{ t.coordinatesOf }}</label>
-        <select id="coordinates" v-model="coordinates" class="input" aria-describedby="coordinates-how" @change="found = undefined">
-          <option v-for="(name, value) in t.coordinates" :key="value" :value="value">{{ name }}</option>
-        </select>
-        <p id="coordinates-how" class="soft">{{ t.coordinatesHow }}</p>
-      </div>
-      <div v-if="!only" class="field">
-        <label for="on">{{ t.from }}</label>
-        <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how" @change="found = undefined">
-        <p id="on-how" class="soft">{{ t.fromHow }}</p>
-      </div>
-      <div v-if="sending.busy" role="status">
+      <FormField v-slot="{ control }" :label="only ? t.placesFile : t.file" :hint="only ? t.placesHow : t.fileHow">
+        <input v-bind="control" class="input" type="file" required :disabled="form.busy" @click="forget" @change="choose">
+      </FormField>
+      <template v-if="!only">
+        <SelectField id="coordinates" v-model="values.coordinates" :label="t.coordinatesOf" :hint="t.coordinatesHow" :options="t.coordinates" @change="found = undefined" />
+        <EffectiveDateField v-model="values.on" @change="found = undefined" />
+      </template>
+      <div v-if="form.busy" role="status">
         <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
         <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
       </div>
-      <ErrorMessage :error="sending.error" />
       <p v-if="done" role="status">{{ done }}</p>
       <section v-if="found && counts" role="status">
         <template v-if="counts.places">
@@ -122,24 +129,15 @@ function submit() {
         <p v-if="cases">{{ t.touches }}<strong> {{ t.cases(cases) }}</strong></p>
         <Changes :changes="found.others" named />
       </section>
-      <button class="button main" :disabled="sending.busy || found?.changed === 0">{{ found?.changed ? t.apply : t.check }}</button>
-    </form>
+    </AppForm>
   </article>
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--gap-4);
-}
 progress {
   width: 100%;
   height: 0.5rem;
   accent-color: var(--river);
-}
-a {
-  display: inline-block;
-  margin-right: var(--gap-3);
 }
 h3 {
   margin: 0 0 var(--gap-2);

@@ -1,71 +1,69 @@
 <script setup lang="ts">
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { ref, shallowRef } from 'vue'
-import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import type { CalendarView } from '../../api/types'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Reads the State Council's notice, pasted or as a file, and publishes it once its changes have been seen. */
 const emit = defineEmits<{ saved: [] }>()
-const text = ref('')
-const read = shallowRef<{ file: Blob; found: CalendarView }>()
+const form = useForm({ draft: 'holiday notice', initial: { text: '' } })
+const preview = shallowRef<{ file: Blob; calendar: CalendarView; title: string }>()
 const done = ref('')
-const sending = useAction()
 
-function send(file: Blob, isTrial: boolean): Promise<CalendarView> {
+function buildUpload(file: Blob, { dryRun }: { dryRun: boolean }): FormData {
   const body = new FormData()
-  body.append('dry_run', String(isTrial))
+  body.append('dry_run', String(dryRun))
   body.append('file', file)
-  return api.post('/calendar', body)
+  return body
 }
 
-const preview = (file: Blob) =>
-  sending.run(async () => {
-    ;[read.value, done.value] = [undefined, '']
-    read.value = { file, found: await send(file, true) }
-  })
+async function loadPreview(file: Blob) {
+  preview.value = undefined
+  done.value = ''
+  const calendar = await api.post('/calendar', buildUpload(file, { dryRun: true }))
+  preview.value = { file, calendar, title: t.noticeChanges(calendar.year, calendar.changes?.length ?? 0) }
+  // Keep the text until it is published.
+  return false
+}
 
-const noonOf = (day: string) => new Date(`${day}T12:00`)
-const previewText = () => preview(new Blob([text.value]))
+const previewText = () => loadPreview(new Blob([form.values.text]))
 
-function previewFile(event: Event) {
+async function previewFile(event: Event) {
   const input = event.target as HTMLInputElement
   const [file] = input.files ?? []
-  if (file) void preview(file).then(() => (input.value = ''))
+  if (file) await form.submit(() => loadPreview(file))
+  input.value = ''
 }
 
-const publish = () =>
-  sending.run(async () => {
-    const { year } = await send(read.value!.file, false)
-    ;[read.value, text.value, done.value] = [undefined, '', t.noticePublished(year)]
-    emit('saved')
-  })
+async function publish() {
+  const { year } = await form.post('/calendar', buildUpload(preview.value!.file, { dryRun: false }))
+  preview.value = undefined
+  done.value = t.noticePublished(year)
+  emit('saved')
+}
 </script>
 
 <template>
-  <div class="stack reading">
-    <div class="field">
-      <label for="notice">{{ t.notice }}</label>
-      <textarea id="notice" v-model="text" class="input" rows="3" :placeholder="t.noticeHow" @input="read = undefined" />
-    </div>
-    <div><button type="button" class="button" :disabled="sending.busy || !text.trim()" @click="previewText">{{ t.readNotice }}</button></div>
-    <div class="field">
-      <label for="year-file">{{ t.yearFile }}</label>
-      <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="previewFile">
-      <p id="year-file-how" class="soft">{{ t.yearFileHow }}</p>
-    </div>
-    <ErrorMessage :error="sending.error" />
-    <section v-if="read" class="stack" :aria-label="t.noticeChanges(read.found.year, read.found.changes?.length ?? 0)">
-      <h3>{{ t.noticeChanges(read.found.year, read.found.changes?.length ?? 0) }}</h3>
-      <p v-if="read.found.is_partial">{{ t.noticeIsPartial }}</p>
+  <AppForm :form="form" :action="previewText" class="reading">
+    <TextField id="notice" v-model="form.values.text" :label="t.notice" rows="3" :placeholder="t.noticeHow" required @input="preview = undefined" />
+    <div><button class="button" :disabled="form.busy">{{ t.readNotice }}</button></div>
+    <FormField id="year-file" v-slot="{ control }" :label="t.yearFile" :hint="t.yearFileHow">
+      <input v-bind="control" type="file" class="input" :disabled="form.busy" @change="previewFile">
+    </FormField>
+    <section v-if="preview" class="stack" :aria-label="preview.title">
+      <h3>{{ preview.title }}</h3>
+      <p v-if="preview.calendar.is_partial">{{ t.noticeIsPartial }}</p>
       <ul class="changes">
-        <li v-for="{ day, works } in read.found.changes" :key="day">{{ t.changedDay(noonOf(day), works) }}</li>
+        <li v-for="{ day, works } in preview.calendar.changes" :key="day">{{ t.changedDay(day, works) }}</li>
       </ul>
-      <div><button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publishNotice }}</button></div>
+      <div><button type="button" class="button main" :disabled="form.busy" @click="form.submit(publish)">{{ t.publishNotice }}</button></div>
     </section>
     <p v-if="done" role="status">{{ done }}</p>
-  </div>
+  </AppForm>
 </template>
 
 <style scoped>

@@ -1,8 +1,11 @@
 <script setup lang="ts">
+import { toOptions } from './data'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
 import { computed } from 'vue'
 import { DefineCategoryLimits, DefinePlaceLimits } from '../../api/lengths'
 import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
-import { nameOf } from '../../words/words'
 import { valuesOf, type Kind } from './data'
 import type { Fields } from './form'
 import { t } from './words'
@@ -22,77 +25,39 @@ const streets = computed(
   () => new Set(places.value.map(each => (each.street_office ? each.name_zh : each.street)).filter(Boolean)),
 )
 
-function chooseTier(tier: string) {
-  fields.value = { ...fields.value, tier, parent: '', street: '' }
+function clearParents() {
+  fields.value.parent = fields.value.street = ''
 }
 </script>
 
 <template>
-  <template v-if="!code">
-    <div v-if="kind === 'place'" class="field">
-      <label for="tier">{{ t.fields.tier }}</label>
-      <select id="tier" class="input" :value="fields.tier" @change="chooseTier(($event.target as HTMLSelectElement).value)">
-        <option value="grid">{{ t.tiers.grid }}</option>
-        <option value="community">{{ t.tiers.community }}</option>
-      </select>
-    </div>
-    <div v-if="kind === 'place' && fields.tier === 'grid'" class="field">
-      <label for="parent">{{ t.fields.parent }}</label>
-      <select id="parent" v-model="fields.parent" class="input" required>
-        <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </select>
-    </div>
-    <div v-if="kind === 'category'" class="field">
-      <label for="parent">{{ t.firstLevel }}</label>
-      <select id="parent" v-model="fields.parent" class="input">
-        <option value="">{{ t.newFirstLevel }}</option>
-        <option v-for="each in firstLevels" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </select>
-    </div>
+  <template v-if="!code && kind === 'place'">
+    <SelectField id="tier" v-model="fields.tier" :label="t.fields.tier!" @change="clearParents">
+      <option value="grid">{{ t.tiers.grid }}</option>
+      <option value="community">{{ t.tiers.community }}</option>
+    </SelectField>
+    <SelectField v-if="fields.tier === 'grid'" id="parent" v-model="fields.parent" name="parent" :label="t.fields.parent!" :options="toOptions(communities)" required />
   </template>
-  <div class="field"><label for="name-zh">{{ t.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" v-bind="DefinePlaceLimits.name_zh" required></div>
-  <div class="field"><label for="name-en">{{ t.englishName }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en"></div>
-  <div v-if="kind === 'place' && fields.tier === 'community'" class="field">
-    <label for="street">{{ t.fields.street }}</label>
-    <input id="street" v-model.trim="fields.street" class="input" v-bind="DefinePlaceLimits.street" list="streets" autocomplete="off" aria-describedby="street-how">
-    <datalist id="streets"><option v-for="each in streets" :key="each" :value="each" /></datalist>
-    <p id="street-how" class="soft">{{ t.streetHow }}</p>
-  </div>
+  <SelectField v-if="!code && kind === 'category'" id="parent" v-model="fields.parent" name="parent" :label="t.firstLevel" :options="toOptions(firstLevels)">
+    <option value="">{{ t.newFirstLevel }}</option>
+  </SelectField>
+  <TextField id="name-zh" v-model="fields.name_zh" name="name_zh" :label="t.fields.name_zh!" v-bind="DefinePlaceLimits.name_zh" required />
+  <TextField id="name-en" v-model="fields.name_en" name="name_en" :label="t.englishName" v-bind="DefinePlaceLimits.name_en" />
+  <TextField v-if="kind === 'place' && fields.tier === 'community'" id="street" v-model="fields.street" name="street" :label="t.fields.street!" :hint="t.streetHow" v-bind="DefinePlaceLimits.street" list="streets">
+    <datalist id="streets"><option v-for="street in streets" :key="street" :value="street" /></datalist>
+  </TextField>
   <template v-if="hasTask">
-    <div class="field">
-      <label for="department">{{ t.fields.department }}</label>
-      <select id="department" v-model="fields.department" class="input" required>
-        <option v-for="each in departments" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </select>
-    </div>
-    <div class="field">
-      <label for="limit">{{ t.fields.limit }}</label>
-      <input id="limit" v-model="fields.limit" class="input" v-bind="DefineCategoryLimits.limit" aria-describedby="limit-how" required>
-      <p id="limit-how" class="soft">{{ t.limitHow }}</p>
-    </div>
-    <div class="field">
-      <label for="kind">{{ t.fields.kind }}</label>
-      <select id="kind" v-model="fields.kind" class="input" required>
-        <option v-for="(name, value) in t.caseKinds" :key="value" :value="value">{{ name }}</option>
-      </select>
-    </div>
-    <div class="field">
-      <label for="urgency">{{ t.fields.urgency }}</label>
-      <select id="urgency" v-model="fields.urgency" class="input" required>
-        <option v-for="(name, value) in t.urgencies" :key="value" :value="value">{{ name }}</option>
-      </select>
-    </div>
-    <label class="tick"><input v-model="fields.small" type="checkbox">{{ t.fields.small }}</label>
-    <label class="tick"><input v-model="fields.photos" type="checkbox">{{ t.fields.photos }}</label>
+    <SelectField id="department" v-model="fields.department" name="department" :label="t.fields.department!" :options="toOptions(departments)" required />
+    <TextField id="limit" v-model="fields.limit" name="limit" :label="t.fields.limit!" :hint="t.limitHow" v-bind="DefineCategoryLimits.limit" required />
+    <SelectField id="kind" v-model="fields.kind" :label="t.fields.kind!" :options="t.caseKinds" required />
+    <SelectField id="urgency" v-model="fields.urgency" :label="t.fields.urgency!" :options="t.urgencies" required />
+    <CheckboxField v-model="fields.small" :label="t.fields.small!" />
+    <CheckboxField v-model="fields.photos" :label="t.fields.photos!" />
   </template>
   <template v-if="code && kind !== 'department'">
-    <label class="tick"><input v-model="fields.closed" type="checkbox"><span>{{ t.close }}<small class="soft">{{ t.closeHow }}</small></span></label>
-    <div v-if="kind === 'place' && fields.closed" class="field">
-      <label for="successor">{{ t.fields.successor }}</label>
-      <select id="successor" v-model="fields.successor" class="input">
-        <option value="">{{ t.noSuccessor }}</option>
-        <option v-for="each in successors" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </select>
-    </div>
+    <CheckboxField v-model="fields.closed" :label="t.close" :hint="t.closeHow" />
+    <SelectField v-if="kind === 'place' && fields.closed" id="successor" v-model="fields.successor" name="successor" :label="t.fields.successor!" :options="toOptions(successors)">
+      <option value="">{{ t.noSuccessor }}</option>
+    </SelectField>
   </template>
 </template>

@@ -1,12 +1,14 @@
 <script setup lang="ts">
+import { localDay } from '../../time/calendar'
+import { useForm } from '../../forms/form'
+import EffectiveDateField from './EffectiveDateField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, ref } from 'vue'
-import { useAction } from '../../api/action'
 import { formatFullDate } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import Changes from './Changes.vue'
-import { changes, today, type Item, type Kind } from './data'
-import { differences, fieldsOf, send } from './form'
+import { changes, type Item, type Kind } from './data'
+import { differences, fieldsOf } from './form'
 import ItemFields from './ItemFields.vue'
 import Removal from './Removal.vue'
 import Touched from './Touched.vue'
@@ -16,23 +18,33 @@ import { t } from './words'
 const props = defineProps<{ kind: Kind; item: Item | undefined }>()
 const emit = defineEmits<{ saved: [code: string]; removed: [] }>()
 
-const fields = ref(fieldsOf(props.item))
-const on = ref(today())
-const sending = useAction()
+const PATHS = {
+  category: '/reference/categories',
+  department: '/reference/departments',
+  place: '/reference/places',
+} as const
+
+const form = useForm({
+  draft: `reference item ${props.item?.key ?? props.kind}`,
+  initial: { ...fieldsOf(props.item), on: localDay() },
+  keepValues: true,
+})
+const { values } = form
 const done = ref('')
 const own = computed(() =>
   changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code),
 )
 
 async function save() {
-  sending.error = done.value = ''
-  const changed = differences(props.kind, props.item, fields.value)
-  if (!Object.keys(changed).length) return void (done.value = t.unchanged)
-  await sending.run(async () => {
-    const { code } = await send(props.kind, props.item?.value.code, on.value, changed)
-    done.value = t.saved(formatFullDate(on.value))
-    emit('saved', code)
-  })
+  const changed = differences(props.kind, props.item, { ...values, street: values.street.trim() })
+  const isUnchanged = !Object.keys(changed).length
+  done.value = isUnchanged ? t.unchanged : ''
+  if (isUnchanged) return
+  // The server assigns the code of a new item.
+  const code = props.item?.value.code
+  const saved = await form.post(PATHS[props.kind], { ...changed, code: code!, on: values.on })
+  done.value = t.saved(formatFullDate(values.on))
+  emit('saved', saved.code)
 }
 </script>
 
@@ -43,17 +55,11 @@ async function save() {
       <p class="soft">{{ t.kinds[kind] }}<template v-if="item && kind !== 'place'"> · {{ item.value.code }}</template><template v-if="item?.isClosed"> · {{ t.closed }}</template></p>
     </header>
     <Touched v-if="item" :kind="kind" :code="item.value.code" />
-    <form @submit.prevent="save">
-      <ItemFields v-model="fields" :kind="kind" :code="item?.value.code" />
-      <div class="field">
-        <label for="on">{{ t.from }}</label>
-        <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
-        <p id="on-how" class="soft">{{ t.fromHow }}</p>
-      </div>
-      <ErrorMessage :error="sending.error" />
+    <AppForm :form="form" :action="save" :submit-label="t.save">
+      <ItemFields :model-value="values" :kind="kind" :code="item?.value.code" />
+      <EffectiveDateField v-model="values.on" />
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
-    </form>
+    </AppForm>
     <Removal v-if="item && kind === 'place' && !item.isClosed" :code="item.value.code" @removed="emit('removed')" />
     <section v-if="own.length" class="history">
       <h3>{{ t.history }}</h3>

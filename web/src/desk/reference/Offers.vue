@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
-import { useAction } from '../../api/action'
+import OfferForm from './OfferForm.vue'
+import { computed, ref } from 'vue'
 import type { CategoryView } from '../../api/types'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
-import { changes, items, readReference, today, valuesOf } from './data'
-import { send } from './form'
-import { offersFor, type Offer } from './offers'
+import { changes, items } from './data'
+import { offersFor } from './offers'
 import { t } from './words'
 
 /** 推荐类别: frequent kinds of calls for which the district has no category yet. */
@@ -16,25 +14,7 @@ const offered = computed(() =>
     changes.value.filter(each => each.kind === 'category').map(each => each.code),
   ),
 )
-const departments = computed(() => valuesOf('department'))
-const chosen = reactive(
-  Object.fromEntries(
-    offered.value.map(({ code, department }) => [
-      code,
-      departments.value.some(each => each.code === department) ? department : '',
-    ]),
-  ),
-)
-const added = ref('')
-const sending = useAction()
-const limitOf = ({ limit }: Offer): string => limit.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit))
-
-const accept = ({ code, ...fields }: Offer) =>
-  sending.run(async () => {
-    await send('category', code, today(), { ...fields, department: chosen[code]! })
-    await readReference()
-    added.value = t.offerAdded(nameOf(fields))
-  })
+const done = ref('')
 </script>
 
 <template>
@@ -43,23 +23,9 @@ const accept = ({ code, ...fields }: Offer) =>
       <h2>{{ t.offers }}</h2>
       <p class="soft">{{ offered.length ? t.offersHow : t.noOffers }}</p>
     </header>
-    <p v-if="added" role="status">{{ added }}</p>
-    <ErrorMessage :error="sending.error" />
-    <form v-for="each in offered" :key="each.code" class="offer" :aria-label="nameOf(each)" @submit.prevent="accept(each)">
-      <p><strong>{{ nameOf(each) }}</strong> <span class="soft">{{ limitOf(each) }}</span></p>
-      <select v-model="chosen[each.code]" class="input" :aria-label="t.fields.department" required>
-        <option v-for="one in departments" :key="one.code" :value="one.code">{{ nameOf(one) }}</option>
-      </select>
-      <button class="button" :disabled="sending.busy">{{ t.acceptOffer }}</button>
-    </form>
+    <div class="stack">
+      <p v-if="done" role="status">{{ done }}</p>
+      <OfferForm v-for="offer in offered" :key="offer.code" :offer="offer" @added="done = t.offerAdded(nameOf(offer))" />
+    </div>
   </article>
 </template>
-
-<style scoped>
-.page .offer {
-  display: grid;
-  align-items: center;
-  gap: var(--gap-3);
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
-}
-</style>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { WriteReplyLimits } from '../../api/lengths'
 import ReplyList from '../../steps/ReplyList.vue'
 import { t } from './words'
 
 /** 常用语: the texts that all staff of the district find ready when they write. */
-const text = ref('')
+const { values } = useForm({ draft: 'ready-made text', initial: { text: '' } })
 </script>
 
 <template>
@@ -14,12 +15,9 @@ const text = ref('')
       <h2>{{ t.replies }}</h2>
       <p class="soft">{{ t.repliesHow }}</p>
     </header>
-    <form @submit.prevent>
-      <div class="field">
-        <label for="reply">{{ t.newReply }}</label>
-        <textarea id="reply" v-model="text" class="input" v-bind="WriteReplyLimits.text" />
-      </div>
-      <ReplyList :text="text" @chosen="text = $event" />
-    </form>
+    <div class="stack">
+      <TextField id="reply" v-model="values.text" :label="t.newReply" rows="2" v-bind="WriteReplyLimits.text" />
+      <ReplyList :text="values.text" @chosen="values.text = $event" />
+    </div>
   </article>
 </template>

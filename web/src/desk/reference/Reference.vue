@@ -1,4 +1,8 @@
 <script setup lang="ts">
+import { formatLimit } from './data'
+import SearchField from '../../ui/SearchField.vue'
+import ActionMenu from '../../ui/ActionMenu.vue'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { t as nearby } from '../../case/public/words'
@@ -69,7 +73,7 @@ function rowOf({ key, value, isClosed }: Item): Row {
   const hints = [
     'tier' in value ? (value.street ?? (value.tier === 'grid' && nameOfCode('place', value.parent!))) : value.code,
     'department' in value && value.department && nameOf(itemOf('department', value.department)?.value),
-    'limit' in value && value.limit?.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit)),
+    'limit' in value && value.limit && formatLimit(value.limit),
   ]
   return {
     key,
@@ -115,25 +119,27 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
         <select v-model="kind" class="input" :aria-label="t.kind">
           <option v-for="(name, value) in t.kinds" :key="value" :value="value">{{ name }}</option>
         </select>
-        <input v-model="search" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
+        <SearchField v-model="search" :label="t.find" is-local />
         <div class="actions">
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ t.add }}</button>
           <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">{{ t.offers }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
-          <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
-          <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
-          <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
-          <button type="button" class="button" @click="choose(PUBLIC)">{{ nearby.categories }}</button>
-          <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
-          <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
-          <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
+          <ActionMenu>
+            <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
+            <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
+            <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
+            <button type="button" class="button" @click="choose(PUBLIC)">{{ nearby.categories }}</button>
+            <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
+            <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
+            <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
+          </ActionMenu>
         </div>
         <div class="count">
           <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
           <label class="soft"><input v-model="withClosed" type="checkbox"> {{ t.showClosed }}</label>
         </div>
       </div>
-      <div v-if="loading.error" class="aside"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.error" class="aside"><ErrorMessage :error="loading.error" /><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!items" class="aside">{{ words.loading }}</p>
       <p v-else-if="!rows.length" class="aside" data-empty>{{ t.nothingFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosen" @choose="choose" />
@@ -156,7 +162,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
     </article>
     <Hours v-else-if="chosen === HOURS" @saved="load" />
     <Year v-else-if="year" :key="year.year" :year="year" @saved="load" />
-    <ItemPage v-else-if="kind !== 'time'" :key="chosen" :kind="kind" :item="item" @saved="saved" @removed="removed" />
+    <ItemPage v-else-if="kind !== 'time'" :key="keyOf(kind, code)" :kind="kind" :item="item" @saved="saved" @removed="removed" />
   </Panes>
 </template>
 
@@ -164,9 +170,10 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
 .actions {
   display: flex;
   flex-wrap: wrap;
+  justify-content: flex-end;
   gap: var(--gap-2);
 }
-.actions .button {
+.actions > .button {
   flex: 1 0 auto;
 }
 </style>

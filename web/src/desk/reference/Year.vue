@@ -1,10 +1,9 @@
 <script setup lang="ts">
+import { useForm } from '../../forms/form'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, ref, watch } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { monthsOf, isWeekend } from './days'
 import HolidayNotice from './HolidayNotice.vue'
 import Touched from './Touched.vue'
@@ -14,40 +13,34 @@ import { t } from './words'
 const props = defineProps<{ year: CalendarView }>()
 const emit = defineEmits<{ saved: [] }>()
 
-/** The days that differ from Monday to Friday. */
-const published = () => new Set([...props.year.holidays, ...props.year.working_weekends])
-const unusual = ref(published())
-watch(
-  () => props.year.version,
-  () => (unusual.value = published()),
-)
-const sending = useAction()
+const form = useForm({
+  draft: false,
+  // Exceptions to the Monday-to-Friday week.
+  initial: () => ({ exceptions: [...props.year.holidays, ...props.year.working_weekends] }),
+  keepValues: true,
+})
+const { values } = form
+watch(() => props.year.version, form.reset)
 const done = ref('')
 const months = computed(() => monthsOf(props.year.year))
 
-const state = (day: string) => (unusual.value.has(day) ? (isWeekend(day) ? 'worked' : 'free') : '')
-function name(day: string) {
-  const worked = isWeekend(day) === unusual.value.has(day)
-  return `${Number(day.slice(8))} ${worked ? t.works : t.rests}`
-}
+const isException = (day: string) => values.exceptions.includes(day)
+const isWorkingDay = (day: string) => (isWeekend(day) ? isException(day) : !isException(day))
+const dayLabel = (day: string) => `${Number(day.slice(8))} ${isWorkingDay(day) ? t.works : t.rests}`
+const dayClasses = (day: string) => (isWeekend(day) ? { weekend: true, worked: isException(day) } : { free: isException(day) })
 
 function toggle(day: string) {
-  if (!unusual.value.delete(day)) unusual.value.add(day)
+  values.exceptions = isException(day) ? values.exceptions.filter(other => other !== day) : [...values.exceptions, day]
 }
 
-function run(action: () => Promise<void>) {
+async function publish() {
   done.value = ''
-  return sending.run(action)
+  const days = [...values.exceptions].sort()
+  const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
+  await form.post(url('/calendar/{year}', props.year), body)
+  done.value = t.publishedNow
+  emit('saved')
 }
-
-const publish = () =>
-  run(async () => {
-    const days = [...unusual.value].sort()
-    const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
-    await api.post(url('/calendar/{year}', props.year), body)
-    done.value = t.publishedNow
-    emit('saved')
-  })
 </script>
 
 <template>
@@ -57,33 +50,33 @@ const publish = () =>
       <p class="soft">{{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}</p>
     </header>
     <Touched kind="time" code="" />
-    <form @submit.prevent="publish">
+    <div class="stack">
       <HolidayNotice @saved="emit('saved')" />
-      <p class="soft">{{ t.daysHow }}</p>
-      <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
-      <div class="months">
-        <section v-for="month in months" :key="month.number" :aria-label="t.month(month.number)">
-          <h3>{{ t.month(month.number) }}</h3>
-          <div class="days">
-            <span v-for="each in t.weekdays" :key="each" class="soft" aria-hidden="true">{{ each }}</span>
-            <button
-              v-for="(day, index) in month.days"
-              :key="day"
-              type="button"
-              :class="[state(day), { weekend: isWeekend(day) }]"
-              :style="index ? undefined : { gridColumnStart: month.firstColumn }"
-              :aria-label="name(day)"
-              @click="toggle(day)"
-            >
-              {{ Number(day.slice(8)) }}
-            </button>
-          </div>
-        </section>
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
-    </form>
+      <AppForm :form="form" :action="publish" :submit-label="t.publish" secondary>
+        <p class="soft">{{ t.daysHow }}</p>
+        <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
+        <div class="months">
+          <section v-for="month in months" :key="month.number" :aria-label="t.month(month.number)">
+            <h3>{{ t.month(month.number) }}</h3>
+            <div class="days">
+              <span v-for="each in t.weekdays" :key="each" class="soft" aria-hidden="true">{{ each }}</span>
+              <button
+                v-for="(day, index) in month.days"
+                :key="day"
+                type="button"
+                :class="dayClasses(day)"
+                :style="index ? undefined : { gridColumnStart: month.firstColumn }"
+                :aria-label="dayLabel(day)"
+                @click="toggle(day)"
+              >
+                {{ Number(day.slice(8)) }}
+              </button>
+            </div>
+          </section>
+        </div>
+        <p v-if="done" role="status">{{ done }}</p>
+      </AppForm>
+    </div>
   </article>
 </template>
 
@@ -102,7 +95,7 @@ h3 {
   text-align: center;
   grid-template-columns: repeat(7, 1fr);
 }
-button:not(.main) {
+button {
   min-height: 2.25rem;
   padding: 0;
   border: 1px solid transparent;
@@ -111,7 +104,7 @@ button:not(.main) {
   font-variant-numeric: tabular-nums;
   cursor: pointer;
 }
-button:not(.main):hover {
+button:hover {
   border-color: var(--edge);
 }
 .days .weekend {

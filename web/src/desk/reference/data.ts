@@ -1,3 +1,6 @@
+import { localDay } from '../../time/calendar'
+import type { Option } from '../../forms/field'
+import { t } from './words'
 import { computed, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -11,7 +14,6 @@ import type {
   ReferenceChange,
 } from '../../api/types'
 import { isOffered } from '../../session/session'
-import { now } from '../../time/clock'
 import { nameOf } from '../../words/words'
 import { readStaff, staff } from '../accounts/staff'
 
@@ -24,11 +26,7 @@ export const changes = shallowRef<ReferenceChange[]>([])
 export const years = shallowRef<CalendarView[]>([])
 export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids: {}, departments: {} })
 
-const DISTRICT_AHEAD_MS = 8 * 3_600_000
 const YEARS_AHEAD = 2
-
-/** The district's day by the system's clock; China has no summer time. */
-export const today = (): string => new Date(now() + DISTRICT_AHEAD_MS).toISOString().slice(0, 10)
 
 export const keyOf = (kind: string, code: string): string => `${kind}/${code}`
 const itemsOf = (kind: Kind, values: Value[]): Item[] =>
@@ -65,7 +63,7 @@ export async function readReference(): Promise<void> {
 }
 
 async function readYears(): Promise<void> {
-  const first = Number(today().slice(0, 4))
+  const first = Number(localDay().slice(0, 4))
   years.value = await Promise.all(
     Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))),
   )
@@ -76,6 +74,11 @@ export const itemOf = (kind: string, code: string): Item | undefined => byKey.va
 export const nameOfCode = (kind: string, code: string): string => nameOf(itemOf(kind, code)?.value) || code
 export const valuesOf = <Some extends Value>(kind: Kind): Some[] =>
   (items.value ?? []).filter(each => each.kind === kind && !each.isClosed).map(each => each.value as Some)
+
+export const toOptions = (values: Value[]): Option[] => values.map(value => ({ value: value.code, label: nameOf(value) }))
+
+/** Spell out a time limit such as `3wd`. */
+export const formatLimit = (limit: string): string => limit.replace(/(\d+)(\D+)/, (_, count, unit) => t.within(count, unit))
 
 export interface Touched {
   cases: number
@@ -108,5 +111,5 @@ function isHeldAt(
   isMeant: (code?: string | null) => boolean,
 ): boolean {
   const place = { place: grid ?? community, department }[kind]
-  return isMeant(place) && (!last || last >= today())
+  return isMeant(place) && (!last || last >= localDay())
 }

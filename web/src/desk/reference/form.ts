@@ -1,8 +1,7 @@
-import { api } from '../../api/client'
-import type { CategoryView, PlaceView, ReferenceChange } from '../../api/types'
+import { formatLimit } from './data'
+import type { CategoryView, PlaceView } from '../../api/types'
 import { inChinese } from '../../words/words'
-import type { Item, Kind } from './data'
-import { t } from './words'
+import { type Item, type Kind } from './data'
 
 /** What the form of an item holds; an empty text is none. */
 export interface Fields {
@@ -21,11 +20,6 @@ export interface Fields {
   closed: boolean
 }
 
-const PATHS = {
-  category: '/reference/categories',
-  department: '/reference/departments',
-  place: '/reference/places',
-} as const
 const SENT: Record<Kind, (keyof Fields)[]> = {
   category: ['parent', 'name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
   department: ['name_zh', 'name_en'],
@@ -64,7 +58,7 @@ export function fieldsOf(item?: Item): Fields {
     kind: kind ?? '',
     department: department ?? '',
     urgency: urgency ?? '',
-    limit: limit?.replace(/(\d+)(\D+)/, (code, n, unit) => (inChinese() ? t.within(n, unit) : code)) ?? '',
+    limit: inChinese() ? formatLimit(limit ?? '') : (limit ?? ''),
     small: !!small,
     photos: !!photos,
     closed: item.isClosed,
@@ -77,16 +71,10 @@ export function fieldsOf(item?: Item): Fields {
  */
 export function differences(kind: Kind, item: Item | undefined, fields: Fields): Partial<Fields> {
   const before = item && fieldsOf(item)
-  const changed = SENT[kind].filter(name =>
-    before ? (fields[name] !== '' || name === 'street') && fields[name] !== before[name] : fields[name],
-  )
+  const changed = SENT[kind].filter(name => {
+    if (!before) return !!fields[name]
+    // Only the street can be cleared.
+    return fields[name] !== before[name] && (fields[name] !== '' || name === 'street')
+  })
   return Object.fromEntries(changed.map(name => [name, fields[name]]))
 }
-
-/** Send the change of one item; a new one has no code yet. Throws: Problem, Unreachable. */
-export const send = (
-  kind: Kind,
-  code: string | undefined,
-  on: string,
-  changed: Partial<Fields>,
-): Promise<ReferenceChange> => api.post(PATHS[kind], { ...changed, code: code!, on })

@@ -1,3 +1,4 @@
+import { formatAs } from '../../time/format'
 import { bilingual } from '../../words/words'
 
 const zh = {
@@ -41,7 +42,6 @@ const zh = {
   buildingRenamed: (name: string): string => `已改名为“${name}”。`,
   removeBuilding: (name: string): string => `删除“${name}”和其中的各户？变更记录会保留。`,
   buildingRemoved: (name: string): string => `已删除“${name}”。`,
-  leaveBuilding: '取消',
   keep: '不删除',
   fields: {
     name_zh: '中文名称',
@@ -127,8 +127,8 @@ const zh = {
   yearFileHow: '通知的 Word、网页或文本文件；也可以是表格，两列：日期、是否上班。',
   noticeChanges: (year: number, n: number): string => `${year}年的通知：${n ? `有${n}天要改` : '和现在的日历一致'}`,
   noticeIsPartial: '这里只有一部分节假日，其余日期保持不变。',
-  changedDay: (day: Date, works: boolean): string =>
-    `${day.toLocaleDateString('zh-CN', { dateStyle: 'full' })} 改为${works ? '上班' : '休息'}`,
+  changedDay: (day: string, works: boolean): string =>
+    `${formatAs(day, { dateStyle: 'full' })} 改为${works ? '上班' : '休息'}`,
   publishNotice: '核对无误，公布',
   noticePublished: (year: number): string => `${year}年的日历已公布，新的期限马上按它计算。`,
   weekdays: ['一', '二', '三', '四', '五', '六', '日'],
@@ -137,6 +137,7 @@ const zh = {
   // A file
   file: '文件',
   fileHow: '表格（.xlsx、.xls、.et、.ods）或文本（.csv）。只改文件中有的行和列，其余不变。',
+  downloadInBrowser: '要下载文件，请在浏览器中打开本页。',
   present: '下载现有数据，改好后再导入：',
   tables: { communities: '社区和网格', categories: '类别', departments: '部门', places: '地点（含编码）' },
   placesFile: '社区和网格名单',
@@ -213,7 +214,6 @@ const en: typeof zh = {
   buildingRenamed: name => `It is now called “${name}”.`,
   removeBuilding: name => `Remove “${name}” and its homes? The change stays on record.`,
   buildingRemoved: name => `“${name}” is removed.`,
-  leaveBuilding: 'Cancel',
   keep: 'Keep it',
   fields: {
     name_zh: 'Chinese name',
@@ -302,14 +302,15 @@ const en: typeof zh = {
   noticeChanges: (year, n) => `Notice for ${year}: ${n === 1 ? 'one day changes' : `${n || 'no'} days change`}`,
   noticeIsPartial: 'It has only some holidays. All other days stay as they are.',
   changedDay: (day, works) =>
-    `${day.toLocaleDateString('en-GB', { dateStyle: 'full' })} becomes a ${works ? 'working day' : 'day off'}`,
+    `${formatAs(day, { dateStyle: 'full' })} becomes a ${works ? 'working day' : 'day off'}`,
   publishNotice: 'Publish these changes',
   noticePublished: year => `${year} is published. New due dates are counted by it at once.`,
   weekdays: ['Mo', 'Tu', 'We', 'Th', 'Fr', 'Sa', 'Su'],
-  month: n => new Intl.DateTimeFormat('en', { month: 'long', timeZone: 'UTC' }).format(new Date(Date.UTC(2026, n - 1))),
+  month: n => formatAs(Date.UTC(2026, n - 1), { month: 'long' }),
 
   file: 'File',
   fileHow: 'A workbook (.xlsx, .xls, .et, .ods) or text (.csv). Rows and columns that it lacks stay as they are.',
+  downloadInBrowser: 'To download files, open this page in a browser.',
   present: 'Download what there is, change it and import it again:',
   tables: {
     communities: 'Communities and grids',

@@ -15,7 +15,10 @@ const whole = computed(() => {
   const lastYear = props.lastYear?.groups.length ? groupOf(props.lastYear, DISTRICT).reported : null
   return t.whole(now, now - before, lastYear === null ? null : now - lastYear)
 })
-const changes = computed(() => (props.before.groups.length ? changesOf(props.shown, props.before) : []))
+const changes = computed(() => {
+  if (!props.before.groups.length) return []
+  return changesOf(props.shown, props.before).map(change => ({ text: sentenceOf(change), href: casesBehind(props.shown, change.now, change.measure) }))
+})
 
 function sentenceOf({ measure, now, before, rose }: Change): string {
   const name = now.group === UNCLASSIFIED ? nameOfCode(now.group) : t.named[now.scope]!(nameOfCode(now.group))
@@ -31,7 +34,10 @@ function sentenceOf({ measure, now, before, rose }: Change): string {
     <p>{{ whole }}</p>
     <p v-if="lastYear" class="soft">{{ t.comparedWith(nameOfDays(before), nameOfDays(lastYear)) }}</p>
     <ul v-if="changes.length">
-      <li v-for="each in changes" :key="each.now.scope + each.now.group + each.measure"><a :href="casesBehind(shown, each.now, each.measure)">{{ sentenceOf(each) }}</a></li>
+      <li v-for="each in changes" :key="each.text">
+        <a v-if="each.href" :href="each.href">{{ each.text }}</a>
+        <template v-else>{{ each.text }}</template>
+      </li>
     </ul>
     <p v-else class="soft">{{ before.groups.length ? t.noChange : t.nothingBefore }}</p>
   </section>
@@ -48,12 +54,5 @@ ul {
 }
 li {
   margin-top: var(--gap-1);
-}
-a {
-  color: inherit;
-  text-decoration: none;
-}
-a[href]:hover {
-  text-decoration: underline;
 }
 </style>

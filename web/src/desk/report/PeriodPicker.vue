@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import { addDays } from '../../time/calendar'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { ref, watch } from 'vue'
-import { around, beside, isPossible, LONGEST_DAYS, plus, UNITS, type Period, type Unit } from './period'
+import { around, beside, isPossible, LONGEST_DAYS, UNITS, type Period, type Unit } from './period'
 import { t } from './words'
 
 /** A week, a month, a quarter or any days, with a step back and forth. */
@@ -14,7 +16,7 @@ watch(
   period,
   ({ since, until }) => {
     first.value = since
-    last.value = plus(until, -1)
+    last.value = addDays(until, -1)
     isWrong.value = false
   },
   { immediate: true },
@@ -26,7 +28,7 @@ function chooseUnit(event: Event) {
 }
 
 function chooseDays() {
-  const days = { since: first.value, until: Date.parse(last.value) ? plus(last.value, 1) : '' }
+  const days = { since: first.value, until: Date.parse(last.value) ? addDays(last.value, 1) : '' }
   isWrong.value = !isPossible(days, props.today)
   if (!isWrong.value) period.value = { unit: 'days', ...days }
 }
@@ -43,7 +45,7 @@ function chooseDays() {
     </template>
     <button type="button" class="button" @click="period = beside(period, -1)">{{ t.earlier[period.unit] }}</button>
     <button type="button" class="button" :disabled="period.until > today" @click="period = beside(period, 1)">{{ t.later[period.unit] }}</button>
-    <p v-if="isWrong" class="fault" role="alert">{{ t.wrongDays(LONGEST_DAYS) }}</p>
+    <ErrorMessage v-if="isWrong" :error="t.wrongDays(LONGEST_DAYS)" />
   </div>
 </template>
 

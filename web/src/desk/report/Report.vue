@@ -1,5 +1,10 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, watch } from 'vue'
+import { canPrint } from '../../lib/capabilities'
+import { canDownload } from '../../lib/capabilities'
+import { addDays } from '../../time/calendar'
+import { localDay } from '../../time/calendar'
+import PrintButton from '../../print/PrintButton.vue'
+import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
@@ -20,7 +25,7 @@ import Frame from '../Frame.vue'
 import Changes from './Changes.vue'
 import DepartmentSheets from './DepartmentSheets.vue'
 import Groups from './Groups.vue'
-import { compared, districtDay, periodOf, plus } from './period'
+import { compared, periodOf } from './period'
 import PeriodPicker from './PeriodPicker.vue'
 import { nameOfDays, readReview, readWorkload } from './review'
 import Review from './Review.vue'
@@ -30,7 +35,7 @@ import { t } from './words'
 const MOST_LATE = 15
 const LISTED = 100
 
-const today = districtDay(now())
+const today = localDay()
 const chosen = ref(periodOf(location.hash, today))
 watch(chosen, period => history.replaceState(history.state, '', `#${new URLSearchParams({ ...period })}`))
 const days = computed(() => compared(chosen.value, today))
@@ -103,16 +108,17 @@ const lateElsewhere = computed(() =>
 )
 
 const exporting = useAction()
-function exportAll() {
-  const shown = [reviews.value!, [work.value!, workBefore.value!], isPast.value, t.titles[chosen.value.unit]] as const
-  return exporting.run(async () => (await import('./exporting')).exportReview(...shown))
+const isExportReady = computed(() => work.value && workBefore.value && reviews.value?.before && reviews.value.lastYear)
+async function exportWorkbook() {
+  // Read these first: the period may change while the exporter loads.
+  const args = [reviews.value!, [work.value!, workBefore.value!], isPast.value, t.titles[chosen.value.unit]] as const
+  const { exportReview } = await import('./exporting')
+  await exportReview(...args)
 }
 
-async function print() {
-  // The departments' sheets stay on the page after they were printed.
+/** Department sheets stay mounted after printing, and would be printed instead of the report. */
+function unmountSheets() {
   mounted.value = null
-  await nextTick()
-  window.print()
 }
 
 usePageClass('has-report')
@@ -128,11 +134,12 @@ usePageClass('has-report')
           <p class="soft">{{ t.titles[chosen.unit] }}</p>
           <h2>{{ nameOfDays(period) }}</h2>
         </div>
-        <div class="ways">
+        <div class="ways unprinted">
           <PeriodPicker v-model="chosen" :today="today" />
-          <DepartmentSheets v-if="reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="chosen.unit === 'month'" />
-          <button type="button" class="button" :disabled="exporting.busy || !(work && workBefore && reviews?.before && reviews.lastYear)" @click="exportAll">{{ t.export }}</button>
-          <button type="button" class="button main" @click="print">{{ t.print }}</button>
+          <DepartmentSheets v-if="canPrint && reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="chosen.unit === 'month'" />
+          <button v-if="canDownload" type="button" class="button" :disabled="exporting.busy || !isExportReady" @click="exporting.run(exportWorkbook)">{{ t.export }}</button>
+          <p v-else class="soft">{{ t.exportInBrowser }}</p>
+          <PrintButton class="main" :prepare="unmountSheets">{{ t.print }}</PrintButton>
         </div>
       </header>
       <ErrorMessage :error="exporting.error" />
@@ -171,7 +178,7 @@ usePageClass('has-report')
           <Review v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
-            <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, plus(figures.until, -1))) }}</p>
+            <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, addDays(figures.until, -1))) }}</p>
             <dl class="numbers small">
               <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd><a :href="tableAddress({ figure: each.figure, since: figures.since, until: figures.until })">{{ each.percent }}</a></dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
             </dl>
@@ -280,9 +287,6 @@ section thead th {
   font-variant-numeric: tabular-nums;
 }
 @media print {
-  .ways {
-    display: none;
-  }
   .report {
     max-width: none;
     padding: 0;

@@ -1,10 +1,11 @@
+import { addDays } from '../../time/calendar'
 import { save } from '../../api/client'
 import type { GroupWork, PeriodReview, Share, Workload } from '../../api/types'
 import { nameOfCode, readNames } from '../../district/names'
 import { rateOf } from '../../words/rate'
 import { Workbook, type Cell } from '../cases/workbook/workbook'
 import { groupOf, RATES } from './changes'
-import { plus, type Days } from './period'
+import { type Days } from './period'
 import { countsOf, type Reviews } from './review'
 import { t } from './words'
 
@@ -18,7 +19,7 @@ const DISTRICT: Group = { scope: 'district', group: '*' }
 /** Room for a filter's button, in Latin letters. */
 const MARGIN = 4
 
-const datesOf = ({ since, until }: Days): string => `${since}–${plus(until, -1)}`
+const datesOf = ({ since, until }: Days): string => `${since}–${addDays(until, -1)}`
 const inPeriod = (figure: string, at: number): string => (at ? t.inPeriod(figure, t.periods[at]!) : figure)
 const percentOf = (share: Share | null | undefined): Cell =>
   share?.denominator ? rateOf(share.numerator, share.denominator) : undefined

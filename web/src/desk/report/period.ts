@@ -1,4 +1,8 @@
 /** The periods of a review. Days are `2026-01-31` and have no zone; `until` is the day after the last. */
+import { toLocalDay } from '../../time/calendar'
+import { daysBetween } from '../../time/calendar'
+import { addDays } from '../../time/calendar'
+
 export const UNITS = ['week', 'month', 'quarter', 'days'] as const
 export type Unit = (typeof UNITS)[number]
 
@@ -11,55 +15,50 @@ export interface Period extends Days {
 }
 
 export const LONGEST_DAYS = 366
-const DAY_MS = 86_400_000
 const WEEK_DAYS = 7
 const YEAR_WEEKS = 52
 const YEAR_MONTHS = 12
 const MONTHS = { month: 1, quarter: 3 }
-const DISTRICT_AHEAD_MS = 8 * 3_600_000
 
-const dayAt = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
-export const districtDay = (ms: number): string => dayAt(ms + DISTRICT_AHEAD_MS)
-export const plus = (day: string, days: number): string => dayAt(Date.parse(day) + days * DAY_MS)
-const lengthOf = ({ since, until }: Days): number => (Date.parse(until) - Date.parse(since)) / DAY_MS
+const lengthOf = ({ since, until }: Days): number => daysBetween(since, until)
 const earlier = (one: string, other: string): string => (one < other ? one : other)
 
 function plusMonths(day: string, months: number): string {
   const date = new Date(day)
-  return dayAt(date.setUTCMonth(date.getUTCMonth() + months))
+  return toLocalDay(date.setUTCMonth(date.getUTCMonth() + months))
 }
 
 /** Return the week, the month or the quarter that has this day. Weeks begin on Monday. */
 export function around(unit: Exclude<Unit, 'days'>, day: string): Period {
   const date = new Date(day)
   if (unit === 'week') {
-    const since = plus(day, -((date.getUTCDay() + 6) % WEEK_DAYS))
-    return { unit, since, until: plus(since, WEEK_DAYS) }
+    const since = addDays(day, -((date.getUTCDay() + 6) % WEEK_DAYS))
+    return { unit, since, until: addDays(since, WEEK_DAYS) }
   }
-  const since = plusMonths(plus(day, 1 - date.getUTCDate()), -(date.getUTCMonth() % MONTHS[unit]))
+  const since = plusMonths(addDays(day, 1 - date.getUTCDate()), -(date.getUTCMonth() % MONTHS[unit]))
   return { unit, since, until: plusMonths(since, MONTHS[unit]) }
 }
 
 /** Return the period before, or after. */
 export function beside(period: Period, by: -1 | 1): Period {
   const { unit, since, until } = period
-  if (unit !== 'days') return around(unit, by < 0 ? plus(since, -1) : until)
-  return { unit, since: plus(since, by * lengthOf(period)), until: plus(until, by * lengthOf(period)) }
+  if (unit !== 'days') return around(unit, by < 0 ? addDays(since, -1) : until)
+  return { unit, since: addDays(since, by * lengthOf(period)), until: addDays(until, by * lengthOf(period)) }
 }
 
 /** A week is compared with a week, so that both have the same weekdays. */
 function yearEarlier({ unit, since, until }: Period): Days {
-  if (unit === 'week') return around(unit, plus(since, -YEAR_WEEKS * WEEK_DAYS))
+  if (unit === 'week') return around(unit, addDays(since, -YEAR_WEEKS * WEEK_DAYS))
   const first = plusMonths(since, -YEAR_MONTHS)
-  return { since: first, until: unit === 'days' ? plus(first, lengthOf({ since, until })) : around(unit, first).until }
+  return { since: first, until: unit === 'days' ? addDays(first, lengthOf({ since, until })) : around(unit, first).until }
 }
 
 /** Return the days to show and those to compare with. A period that is running ends today, and the others as early. */
 export function compared(period: Period, today: string): { shown: Days; before: Days; lastYear: Days } {
-  const shown = { since: period.since, until: earlier(period.until, plus(today, 1)) }
+  const shown = { since: period.since, until: earlier(period.until, addDays(today, 1)) }
   const cut = ({ since, until }: Days): Days => ({
     since,
-    until: shown.until < period.until ? earlier(until, plus(since, lengthOf(shown))) : until,
+    until: shown.until < period.until ? earlier(until, addDays(since, lengthOf(shown))) : until,
   })
   return { shown, before: cut(beside(period, -1)), lastYear: cut(yearEarlier(period)) }
 }
@@ -75,6 +74,6 @@ export function periodOf(fragment: string, today: string): Period {
   const given = new URLSearchParams(fragment.replace(/^#/, ''))
   const unit = UNITS.find(each => each === given.get('unit'))
   const days = { since: given.get('since') ?? '', until: given.get('until') ?? '' }
-  if (!unit || !isPossible(days, today)) return around('week', plus(today, -1))
+  if (!unit || !isPossible(days, today)) return around('week', addDays(today, -1))
   return unit === 'days' ? { unit, ...days } : around(unit, days.since)
 }

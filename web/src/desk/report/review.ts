@@ -1,3 +1,4 @@
+import { addDays } from '../../time/calendar'
 import { computed } from 'vue'
 import { read, type Reading } from '../../api/answers'
 import { url } from '../../api/routes'
@@ -5,7 +6,7 @@ import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
 import { formatFullDate, formatDateRange } from '../../time/format'
 import { percent } from '../../words/rate'
 import { tableAddress } from '../cases/address'
-import { plus, type Days } from './period'
+import { type Days } from './period'
 
 /** A period, and the two that it is compared with; those are null until they have come. */
 export interface Reviews {
@@ -36,7 +37,7 @@ export const readWorkload = (days: () => Days, { canWait = false } = {}) =>
   )
 
 export const nameOfDays = ({ since, until }: Days): string =>
-  plus(since, 1) === until ? formatFullDate(since) : formatDateRange(since, plus(until, -1))
+  addDays(since, 1) === until ? formatFullDate(since) : formatDateRange(since, addDays(until, -1))
 
 export const rateOf = (share: Share | null | undefined): string =>
   percent(share?.numerator ?? 0, share?.denominator ?? 0)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { today } from '../reference/data'
+import { localDay } from '../../time/calendar'
 import './setup.css'
 import { t } from './words'
 
@@ -12,7 +12,7 @@ defineProps<{ summary: string }>()
     <header><h2>{{ t.names.backup }}</h2></header>
     <div class="advice">
       <p>{{ t.backupHow }}</p>
-      <code>{{ t.backupCommand(today()) }}</code>
+      <code>{{ t.backupCommand(localDay()) }}</code>
       <p role="status"><strong>{{ summary || t.noBackup }}</strong></p>
       <ul class="points"><li v-for="each in t.backupRules" :key="each">{{ each }}</li></ul>
     </div>

@@ -19,7 +19,7 @@ const tick = (step: Tickable, ticked: boolean) =>
 </script>
 
 <template>
-  <footer>
+  <footer class="unprinted">
     <slot />
     <ErrorMessage :error="sending.error" />
     <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
@@ -47,11 +47,6 @@ footer {
   footer {
     padding-right: var(--gap-8);
     padding-left: var(--gap-8);
-  }
-}
-@media print {
-  footer {
-    display: none;
   }
 }
 </style>

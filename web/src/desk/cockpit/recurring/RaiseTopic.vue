@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { useAction } from '../../../api/action'
+import { useForm } from '../../../forms/form'
+import SelectField from '../../../forms/SelectField.vue'
+import TextField from '../../../forms/TextField.vue'
+import AppForm from '../../../forms/AppForm.vue'
 import { read } from '../../../api/answers'
-import { api } from '../../../api/client'
 import { RaiseProblemTopicLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt, ProblemSummary } from '../../../api/types'
-import { draft } from '../../../forms/legacyDraft'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import { nameOfProblem, placeOf } from './summary'
 import { t } from './words'
@@ -16,44 +16,27 @@ const props = defineProps<{ problem: ProblemSummary }>()
 const emit = defineEmits<{ done: [receipt: ProblemReceipt] }>()
 const { problem_id, category, case_ids } = props.problem
 const subjects = read(() => '/topics/subjects')
-const topicDraft = draft(
-  `problem-topic-${problem_id}`,
-  {
+const form = useForm({
+  draft: `problem-topic-${problem_id}`,
+  initial: {
     subject: '',
     title: category ? nameOfProblem(props.problem) : placeOf(props.problem),
     text: t.proposal(case_ids.length),
   },
-  [],
-)
-const { fields } = topicDraft
-const sending = useAction()
+})
+const { values } = form
 
-const raise = () =>
-  sending.run(async () => {
-    const receipt = await api.post(url('/recurring-problems/{problem_id}/topics', { problem_id }), fields.value)
-    topicDraft.clear()
-    emit('done', receipt)
-  })
+async function raiseTopic() {
+  emit('done', await form.post(url('/recurring-problems/{problem_id}/topics', { problem_id }), values))
+}
 </script>
 
 <template>
-  <form @submit.prevent="raise">
-    <div class="field">
-      <label for="topic-subject">{{ t.subject }}</label>
-      <select id="topic-subject" v-model="fields.subject" class="input" required>
-        <option v-for="each in subjects.answer.value?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </select>
-    </div>
-    <div class="field"><label for="topic-title">{{ t.topicTitle }}</label><input id="topic-title" v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseProblemTopicLimits.title" /></div>
-    <div class="field"><label for="topic-text">{{ t.topicText }}</label><textarea id="topic-text" v-model="fields.text" class="input" :readonly="sending.busy" rows="4" required v-bind="RaiseProblemTopicLimits.text" /></div>
-    <ErrorMessage :error="sending.error" />
-    <button type="submit" class="button main" :disabled="sending.busy">{{ t.raise }}</button>
-  </form>
+  <AppForm :form="form" :action="raiseTopic" :submit-label="t.raise">
+    <SelectField id="topic-subject" v-model="values.subject" name="subject" :label="t.subject" required>
+      <option v-for="subject in subjects.answer.value?.items" :key="subject.code" :value="subject.code">{{ nameOf(subject) }}</option>
+    </SelectField>
+    <TextField id="topic-title" v-model="values.title" name="title" :label="t.topicTitle" v-bind="RaiseProblemTopicLimits.title" required />
+    <TextField id="topic-text" v-model="values.text" name="text" :label="t.topicText" rows="4" v-bind="RaiseProblemTopicLimits.text" required />
+  </AppForm>
 </template>
-
-<style scoped>
-form {
-  display: grid;
-  gap: var(--gap-3);
-}
-</style>

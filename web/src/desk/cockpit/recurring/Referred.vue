@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
@@ -49,7 +50,7 @@ function certified(receipt: unknown) {
       </li>
     </ul>
     <template v-if="sending.error">
-      <p class="fault" role="alert">{{ sending.error }}</p>
+      <ErrorMessage :error="sending.error" />
       <button type="button" class="button" @click="link">{{ t.linkAgain }}</button>
     </template>
   </section>

@@ -1,8 +1,9 @@
+import { toLocalDay } from '../../../time/calendar'
+
 const MOST = 24
-const CHINA_MS = 8 * 3_600_000
 
 function indexOf(at: string): number {
-  const local = new Date(Date.parse(at) + CHINA_MS)
+  const local = new Date(toLocalDay(at))
   return local.getUTCFullYear() * 12 + local.getUTCMonth()
 }
 

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { localDay } from '../../time/calendar'
+import TextField from '../../forms/TextField.vue'
+import { t } from './words'
+
+const day = defineModel<string>({ required: true })
+</script>
+
+<template>
+  <TextField id="on" v-model="day" name="on" type="date" :label="t.from" :hint="t.fromHow" :min="localDay()" required />
+</template>

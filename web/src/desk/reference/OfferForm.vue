@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { formatLimit } from './data'
+import { toOptions } from './data'
+import { nameOf } from '../../words/words'
+import { localDay } from '../../time/calendar'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import AppForm from '../../forms/AppForm.vue'
+import type { Body } from '../../api/routes'
+import { readReference, valuesOf } from './data'
+import type { Offer } from './offers'
+import { t } from './words'
+
+/** Adds a recommended category, with the department that will handle it. */
+const { offer } = defineProps<{ offer: Offer }>()
+const emit = defineEmits<{ added: [] }>()
+
+const departments = valuesOf('department')
+const suggested = departments.find(({ code }) => code === offer.department)
+const form = useForm({ draft: false, initial: { department: suggested?.code ?? '' }, keepValues: true })
+
+async function addCategory() {
+  const category = { ...offer, ...form.values, on: localDay() } as Body<'/reference/categories'>
+  await form.post('/reference/categories', category)
+  emit('added')
+  await readReference()
+}
+</script>
+
+<template>
+  <AppForm :form="form" :action="addCategory" :submit-label="t.acceptOffer" secondary class="offer inline" :aria-label="nameOf(offer)">
+    <p><strong>{{ nameOf(offer) }}</strong> <span class="soft">{{ formatLimit(offer.limit) }}</span></p>
+    <SelectField v-model="form.values.department" :label="t.fields.department!" hide-label :options="toOptions(departments)" required />
+  </AppForm>
+</template>
+
+<style scoped>
+p {
+  flex: 1 1 10rem;
+  align-self: center;
+}
+</style>
