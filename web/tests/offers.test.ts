@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { offersFor } from '../src/desk/reference/offers'
+import { availableOffers } from '../src/desk/reference/offers'
 import offers from '../src/desk/reference/offers.json'
 import { likely } from '../src/words/everyday'
 
@@ -7,7 +7,7 @@ const known = (code: string, name_zh = '') => ({ code, name_zh, valid_to: null }
 
 test('an offer never replaces or repeats a category of the district', () => {
   const own = [known('02'), known('0280', '充电桩'), known('0207', '公交服务')]
-  expect(offersFor(own, ['0281']).map(each => each.code)).toEqual(['0282', '0284'])
+  expect(availableOffers(own, ['0281']).map(each => each.code)).toEqual(['0282', '0284'])
 })
 
 test.each([

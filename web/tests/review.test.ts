@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { PeriodReview, ReviewedGroup, Workload } from '../src/api/types'
-import { changesOf } from '../src/desk/report/changes'
+import { notableChanges } from '../src/desk/report/changes'
 import { reviewTable } from '../src/desk/report/exporting'
-import { around, beside, compared, periodOf } from '../src/desk/report/period'
+import { periodContaining, adjacentPeriod, comparisonRanges, parsePeriod } from '../src/desk/report/period'
 
 const share = (numerator: number, denominator: number) => ({ numerator, denominator })
 const review = (...groups: Partial<ReviewedGroup>[]): PeriodReview => ({
@@ -21,29 +21,32 @@ const review = (...groups: Partial<ReviewedGroup>[]): PeriodReview => ({
 })
 
 test('on a Monday the meeting opens with the week that is over', () => {
-  expect(periodOf('', '2026-12-28')).toEqual({ unit: 'week', since: '2026-12-21', until: '2026-12-28' })
-  expect(periodOf('', '2026-12-29').since).toBe('2026-12-28')
+  expect(parsePeriod('', '2026-12-28')).toEqual({ unit: 'week', since: '2026-12-21', until: '2026-12-28' })
+  expect(parsePeriod('', '2026-12-29').since).toBe('2026-12-28')
 })
 
 test.each(['unit=days&since=2026-13-01&until=2026-14-01', 'unit=month&since=2027-01-01&until=2027-02-01', 'unit=x'])(
   'an address with %s opens the usual week',
-  fragment => expect(periodOf(`#${fragment}`, '2026-12-28').since).toBe('2026-12-21'),
+  fragment => expect(parsePeriod(`#${fragment}`, '2026-12-28').since).toBe('2026-12-21'),
 )
 
 test('a running month ends today and is compared with as many days', () => {
-  expect(compared(around('month', '2028-03-10'), '2028-03-10')).toEqual({
+  expect(comparisonRanges(periodContaining('month', '2028-03-10'), '2028-03-10')).toEqual({
     shown: { since: '2028-03-01', until: '2028-03-11' },
     before: { since: '2028-02-01', until: '2028-02-11' },
     lastYear: { since: '2027-03-01', until: '2027-03-11' },
   })
-  expect(compared(around('month', '2028-03-30'), '2028-03-30').before.until).toBe('2028-03-01')
+  expect(comparisonRanges(periodContaining('month', '2028-03-30'), '2028-03-30').before.until).toBe('2028-03-01')
 })
 
 test('a month that is over is compared with whole months, and a week with the same weekdays', () => {
-  const { before, lastYear } = compared(around('month', '2028-02-29'), '2028-06-01')
+  const { before, lastYear } = comparisonRanges(periodContaining('month', '2028-02-29'), '2028-06-01')
   expect([before.until, lastYear.since, lastYear.until]).toEqual(['2028-02-01', '2027-02-01', '2027-03-01'])
-  expect(compared(around('week', '2026-12-23'), '2027-01-01').lastYear.since).toBe('2025-12-22')
-  expect(beside(around('quarter', '2027-03-31'), -1)).toMatchObject({ since: '2026-10-01', until: '2027-01-01' })
+  expect(comparisonRanges(periodContaining('week', '2026-12-23'), '2027-01-01').lastYear.since).toBe('2025-12-22')
+  expect(adjacentPeriod(periodContaining('quarter', '2027-03-31'), -1)).toMatchObject({
+    since: '2026-10-01',
+    until: '2027-01-01',
+  })
 })
 
 test('the largest change comes first, and chance is no news', () => {
@@ -53,7 +56,7 @@ test('the largest change comes first, and chance is no news', () => {
     { scope: 'category', group: '0202', reported: 12 },
   )
   const now = review({ reported: 104, on_time: share(60, 100) }, { group: 'ZJJ', reported: 3, on_time: share(0, 3) })
-  expect(changesOf(now, before).map(each => [each.now.group, each.measure, each.rose])).toEqual([
+  expect(notableChanges(now, before).map(each => [each.now.group, each.measure, each.rose])).toEqual([
     ['CGJ', 'on_time', false],
     ['0202', 'reported', false],
   ])

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Setup } from '../src/api/types'
-import { nextAfter, overviewOf, progressOf } from '../src/desk/setup/steps'
+import { nextOpenStep, overviewTexts, checklistProgress } from '../src/desk/setup/steps'
 
 const EMPTY: Setup = {
   ready: false,
@@ -16,13 +16,13 @@ const EMPTY: Setup = {
   ticked: [],
 }
 const progress = (setup: Partial<Setup>, district = '示例区') =>
-  progressOf({ setup: { ...EMPTY, ...setup }, district, backedUpAt: null })
+  checklistProgress({ setup: { ...EMPTY, ...setup }, district, backedUpAt: null })
 const done = (setup: Partial<Setup>) => progress(setup).flatMap(each => (each.isDone ? [each.step] : []))
 
 test('an empty installation has nothing done, and its files wait for the name and the places', () => {
   expect(progress({}, '').some(each => each.isDone)).toBe(false)
-  expect(progress({}, '').find(each => each.step === 'staff')?.after).toBe('district')
-  expect(progress({}).flatMap(each => (each.after === 'places' ? [each.step] : []))).toEqual([
+  expect(progress({}, '').find(each => each.step === 'staff')?.blockedBy).toBe('district')
+  expect(progress({}).flatMap(each => (each.blockedBy === 'places' ? [each.step] : []))).toEqual([
     'residents',
     'staff',
     'outlines',
@@ -41,17 +41,17 @@ test('e-mail alone does not reach residents, so the step of messages stays open'
 })
 
 test('after the last step comes the first one that was passed over', () => {
-  expect(nextAfter('backup', progress({ grids: 2 }))).toBe('residents')
+  expect(nextOpenStep('backup', progress({ grids: 2 }))).toBe('residents')
 })
 
 test('the overview asks for a first report until there is one', () => {
   const ready = { ...EMPTY, ready: true }
-  expect(overviewOf(ready, false).advice).toContain('登记第一件事')
-  expect(overviewOf(ready, true).advice).not.toContain('登记第一件事')
+  expect(overviewTexts(ready, false).advice).toContain('登记第一件事')
+  expect(overviewTexts(ready, true).advice).not.toContain('登记第一件事')
 })
 
 test('the overview warns while invited people have slips with a local address', () => {
-  const warning = (invited: number, site: string) => overviewOf({ ...EMPTY, invited, site }, false).warning
+  const warning = (invited: number, site: string) => overviewTexts({ ...EMPTY, invited, site }, false).warning
   expect(warning(5, 'http://127.0.0.1:8000/')).toContain('127.0.0.1')
   expect([warning(0, 'http://127.0.0.1:8000/'), warning(5, 'https://qiaotou.example')]).toEqual(['', ''])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { whereabouts } from '../src/desk/outlines/whereabouts'
+import { describeLocation } from '../src/desk/outlines/whereabouts'
 
 test.each([
   [113.3, 37.87, '太原以东约70公里'],
@@ -7,5 +7,5 @@ test.each([
   [115.98, 39.49, '北京西南约60公里'],
   [113.2, 23.7, '广州以北约60公里'],
 ])('a position is told by the nearest well-known city: %d, %d', (longitude, latitude, said) => {
-  expect(whereabouts(longitude, latitude)).toBe(said)
+  expect(describeLocation(longitude, latitude)).toBe(said)
 })

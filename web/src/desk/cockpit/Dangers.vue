@@ -3,31 +3,36 @@ import { inject } from 'vue'
 import type { LiveDanger } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { formatRelative } from '../../time/format'
-import { WITHOUT_CONTROLS } from './details'
+import { IS_WALL } from './links'
 import { t } from './words'
 
-/** The dangers to life that no rescuer has answered. A wall has room for one line. */
+/** Lists unanswered dangers to life. The wall display fits them on one line. */
 defineProps<{ dangers: LiveDanger[] }>()
-const isFixed = inject(WITHOUT_CONTROLS, false)
-const ON_WALL = 2
+const isWall = inject(IS_WALL, false)
+const MAX_ON_WALL = 2
 
-const textOf = ({ kind, community, certain, rescuer, signed, ...danger }: LiveDanger): string =>
+function rescueStatus({ rescuer, signed }: LiveDanger): string {
+  if (!rescuer) return t.noRescuer
+  return signed ? t.rescuing(nameOfCode(rescuer)) : t.rescueUnsigned(nameOfCode(rescuer))
+}
+
+const describeDanger = (danger: LiveDanger): string =>
   [
-    !certain && t.possibleDanger,
-    kind,
-    community && nameOfCode(community),
+    !danger.certain && t.possibleDanger,
+    danger.kind,
+    danger.community && nameOfCode(danger.community),
     formatRelative(Date.parse(danger.since)),
-    rescuer ? (signed ? t.rescuing : t.rescueUnsigned)(nameOfCode(rescuer)) : t.noRescuer,
+    rescueStatus(danger),
   ]
     .filter(Boolean)
     .join(' · ')
 </script>
 
 <template>
-  <section class="dangers" :class="{ fixed: isFixed }" :aria-label="t.dangers(dangers.length)">
+  <section class="dangers" :class="{ fixed: isWall }" :aria-label="t.dangers(dangers.length)">
     <h2>{{ t.dangers(dangers.length) }}</h2>
-    <p v-if="isFixed">{{ dangers.slice(0, ON_WALL).map(textOf).join(' ｜ ') }}</p>
-    <ul v-else><li v-for="each in dangers" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ textOf(each) }}</a></li></ul>
+    <p v-if="isWall">{{ dangers.slice(0, MAX_ON_WALL).map(describeDanger).join(' ｜ ') }}</p>
+    <ul v-else><li v-for="danger in dangers" :key="danger.case_id"><a :href="`/cases/${danger.case_id}`">{{ describeDanger(danger) }}</a></li></ul>
   </section>
 </template>
 

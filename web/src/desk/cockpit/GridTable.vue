@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { Overview } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { casesNow } from './details'
-import Figure from './Figure.vue'
+import FigureLink from './FigureLink.vue'
+import { currentCasesUrl } from './links'
 import { t } from './words'
 
 /** The grids with open cases, in the order of their codes: a grid has one worker, so grids are never ranked. */
@@ -15,8 +15,8 @@ defineProps<{ overview: Overview }>()
     <tbody>
       <tr v-for="{ group, open, late } in overview.grids" :key="group">
         <th scope="row">{{ nameOfCode(group) }}</th>
-        <td><Figure :value="open" :of="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :path="casesNow({ grid: group })" /></td>
-        <td :class="{ late }"><Figure v-if="late" :value="late" :of="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :path="casesNow({ grid: group, due: 'late' })" /></td>
+        <td><FigureLink :value="open" :label="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :href="currentCasesUrl({ grid: group })" /></td>
+        <td :class="{ late }"><FigureLink v-if="late" :value="late" :label="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :href="currentCasesUrl({ grid: group, due: 'late' })" /></td>
       </tr>
     </tbody>
   </table>

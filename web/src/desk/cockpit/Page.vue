@@ -1,43 +1,43 @@
 <script setup lang="ts">
-import { formatTime } from '../../time/format'
-import { addDays } from '../../time/calendar'
 import { computed } from 'vue'
 import { readNames } from '../../district/names'
 import { wide } from '../../router/router'
 import { hasRole } from '../../session/session'
+import { addDays } from '../../time/calendar'
+import { formatTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { dark } from '../../ui/theme'
 import Frame from '../Frame.vue'
+import CockpitTabs from './CockpitTabs.vue'
+import DailyChart from './DailyChart.vue'
 import Dangers from './Dangers.vue'
-import Days from './Days.vue'
-import District from './District.vue'
-import Grids from './Grids.vue'
+import DistrictMap from './DistrictMap.vue'
+import DueCases from './DueCases.vue'
 import GridTable from './GridTable.vue'
-import Months from './Months.vue'
-import Moved from './Moved.vue'
-import Needs from './Needs.vue'
-import { formatShortDate, most, readMap, readOverview } from './overview'
-import Rates from './Rates.vue'
+import GridTiles from './GridTiles.vue'
+import MonthlyTable from './MonthlyTable.vue'
+import { formatShortDate, busiestCodes, readMap, readOverview } from './overview'
+import RankingTable from './RankingTable.vue'
+import RecentActivity from './RecentActivity.vue'
 import Steps from './Steps.vue'
-import Views from './Views.vue'
 import { t } from './words'
 
-/** 驾驶舱: how the district stands now. Every number opens its cases and says how it is counted. */
-const ROWS = 5
-const HOLDERS = 5
+/** 驾驶舱: the district's live dashboard. Every number links to its cases and explains how it is counted. */
+const MAX_COMMUNITIES = 5
+const MAX_HOLDERS = 5
 const { reading, overview, steps, late, today } = readOverview()
-const { outlines, isInvented, hasNone } = readMap()
+const { outlines, isFictional, hasNoMap } = readMap()
 const hasDutyList = hasRole('inspector') || hasRole('operator') || hasRole('dispatcher')
 void readNames()
 
-const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
+const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], MAX_COMMUNITIES))
 </script>
 
 <template>
   <Frame :title="t.title">
     <div class="cockpit">
       <header>
-        <Views />
+        <CockpitTabs />
         <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
         <div class="ways">
           <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
@@ -50,28 +50,28 @@ const busiest = computed(() => most(overview.value?.communities ?? [], 'open', R
           <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
           <Steps :steps="steps" class="card whole" />
           <div class="side">
-            <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="card" />
-            <Days :days="overview.days" class="card" />
+            <DueCases :overview="overview" :late="late" :today="today" :max-holders="MAX_HOLDERS" class="card" />
+            <DailyChart :days="overview.days" class="card" />
           </div>
-          <section v-if="hasNone" class="card wide">
+          <section v-if="hasNoMap" class="card wide">
             <h2>{{ t.grids }}</h2>
-            <Grids :overview="overview" :communities="busiest" />
+            <GridTiles :overview="overview" :communities="busiest" />
             <p class="soft">{{ t.busiest }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
           </section>
           <section v-else class="card wide map">
             <h2>{{ t.grids }}</h2>
-            <District v-if="outlines" :overview="overview" :outlines="outlines" />
+            <DistrictMap v-if="outlines" :overview="overview" :outlines="outlines" />
             <details :open="wide.matches">
               <summary>{{ t.asTable }}</summary>
               <div><GridTable :overview="overview" /></div>
             </details>
-            <p class="soft">{{ wide.matches ? t.mapHow : t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
+            <p class="soft">{{ wide.matches ? t.mapHow : t.gridsHow }}<template v-if="isFictional"> · {{ t.invented }}</template></p>
           </section>
-          <Rates :overview="overview" of="communities" class="card half" />
-          <Rates :overview="overview" of="departments" class="card half" />
+          <RankingTable :overview="overview" groups="communities" class="card half" />
+          <RankingTable :overview="overview" groups="departments" class="card half" />
           <p class="soft whole">{{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}</p>
-          <section class="card half"><Months :months="overview.months" /></section>
-          <section class="card half"><h2>{{ t.moved }}</h2><Moved :moved="overview.moved" /></section>
+          <section class="card half"><MonthlyTable :months="overview.months" /></section>
+          <section class="card half"><h2>{{ t.moved }}</h2><RecentActivity :moved="overview.moved" /></section>
         </template>
       </Listing>
     </div>

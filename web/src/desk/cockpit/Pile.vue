@@ -1,25 +1,25 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** What stands at a step, as dots: a pile is seen before its number is read. Late cases come first. */
-const props = defineProps<{ cases: number; late: number; dot: number; columns: number }>()
+/** Draws a step's cases as dots, overdue ones first, so that a backlog is visible at a glance. */
+const props = defineProps<{ cases: number; late: number; casesPerDot: number; columns: number }>()
 
 const ROWS = 5
 const PITCH = 10
-const dotsOf = (cases: number) => Math.ceil(cases / props.dot)
-function path(from: number, to: number): string {
-  let drawn = ''
-  for (let n = from; n < to; n++) drawn += `M${Math.floor(n / ROWS) * PITCH + 5} ${(n % ROWS) * PITCH + 5}h0`
-  return drawn
+const countDots = (cases: number) => Math.ceil(cases / props.casesPerDot)
+function dotsPath(from: number, to: number): string {
+  let commands = ''
+  for (let n = from; n < to; n++) commands += `M${Math.floor(n / ROWS) * PITCH + 5} ${(n % ROWS) * PITCH + 5}h0`
+  return commands
 }
-const late = computed(() => dotsOf(props.late))
-const all = computed(() => Math.max(late.value, dotsOf(props.cases)))
+const lateDots = computed(() => countDots(props.late))
+const totalDots = computed(() => Math.max(lateDots.value, countDots(props.cases)))
 </script>
 
 <template>
   <svg :viewBox="`0 0 ${columns * PITCH} ${ROWS * PITCH}`" aria-hidden="true">
-    <path :d="path(late, all)" />
-    <path :d="path(0, late)" class="late" />
+    <path :d="dotsPath(lateDots, totalDots)" />
+    <path :d="dotsPath(0, lateDots)" class="late" />
   </svg>
 </template>
 

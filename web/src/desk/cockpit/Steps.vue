@@ -1,33 +1,33 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
 import type { StepCount } from '../../api/types'
-import { casesNow, WITHOUT_CONTROLS } from './details'
-import Figure from './Figure.vue'
-import { number } from './overview'
+import FigureLink from './FigureLink.vue'
+import { currentCasesUrl, IS_WALL } from './links'
+import { formatCount } from './overview'
 import Pile from './Pile.vue'
-import { scaleOf, WORKED } from './piles'
+import { pileScale, LAST_ACTIVE_STEP } from './piles'
 import { t } from './words'
 
-/** The six steps: what stands at each of them now, and how many cases have come as far. */
+/** Shows how many cases are at each of the six steps, and how many have reached it. */
 const props = defineProps<{ steps: (StepCount & { reached: number })[] }>()
-const isFixed = inject(WITHOUT_CONTROLS, false)
-const scale = computed(() => scaleOf(props.steps))
-/** The heading says what the cases wait for; the step's name goes with all that have reached it, and a wall has no room for it. */
-const howOf = ({ step, reached }: { step: number; reached: number }) =>
-  [!isFixed && t.step(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
+const isWall = inject(IS_WALL, false)
+const scale = computed(() => pileScale(props.steps))
+/** The step's name and how many cases have reached it. The wall display has no room for the name. */
+const caption = ({ step, reached }: { step: number; reached: number }) =>
+  [!isWall && t.step(step), step < 6 && t.reached(formatCount(reached))].filter(Boolean).join(' · ')
 </script>
 
 <template>
   <section class="steps" :aria-label="t.steps">
     <ol>
-      <li v-for="each in steps" :key="each.step" :data-step="each.step">
-        <h2>{{ t.stepIs(each.step) }}</h2>
-        <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="casesNow({ step: each.step })" /></p>
-        <Pile v-if="each.step <= WORKED" class="pile" :cases="each.cases" :late="each.late" v-bind="scale" />
-        <p class="how">{{ howOf(each) }}</p>
+      <li v-for="stage in steps" :key="stage.step" :data-step="stage.step">
+        <h2>{{ t.stepIs(stage.step) }}</h2>
+        <p class="here"><FigureLink :value="stage.cases" :label="t.stepIs(stage.step)" :formula="t.formulas.step(stage.step, formatCount(stage.reached))" :href="currentCasesUrl({ step: stage.step })" /></p>
+        <Pile v-if="stage.step <= LAST_ACTIVE_STEP" class="pile" :cases="stage.cases" :late="stage.late" v-bind="scale" />
+        <p class="how">{{ caption(stage) }}</p>
       </li>
     </ol>
-    <p class="soft dot">{{ t.dot(scale.dot) }}</p>
+    <p class="soft dot">{{ t.dot(scale.casesPerDot) }}</p>
   </section>
 </template>
 

@@ -1,34 +1,33 @@
 <script setup lang="ts">
-import { formatTime } from '../../time/format'
-import { formatAs } from '../../time/format'
 import { computed, onMounted, onUnmounted, provide } from 'vue'
 import { readNames } from '../../district/names'
 import SessionEnded from '../../session/SessionEnded.vue'
+import { formatTime, formatAs } from '../../time/format'
 import { words } from '../../words/words'
-import Busiest from './Busiest.vue'
+import BusiestCommunities from './BusiestCommunities.vue'
 import Dangers from './Dangers.vue'
-import { WITHOUT_CONTROLS } from './details'
-import District from './District.vue'
-import Grids from './Grids.vue'
-import Months from './Months.vue'
-import Moved from './Moved.vue'
-import Needs from './Needs.vue'
-import { most, readMap, readOverview } from './overview'
+import DistrictMap from './DistrictMap.vue'
+import DueCases from './DueCases.vue'
+import GridTiles from './GridTiles.vue'
+import { IS_WALL } from './links'
+import MonthlyTable from './MonthlyTable.vue'
+import { busiestCodes, readMap, readOverview } from './overview'
+import RecentActivity from './RecentActivity.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
-/** For a wall, read from five metres by people who are doing something else: five blocks, nothing to touch or scroll. */
-const ROWS = 5
-const HOLDERS = 3
-const MONTHS = 6
-const MOVES = 3
+/** The dashboard for a wall display: legible at a glance from five metres, with no controls or scrolling. */
+const MAX_COMMUNITIES = 5
+const MAX_HOLDERS = 3
+const MAX_MONTHS = 6
+const MAX_MOVEMENTS = 3
 const { reading, overview, steps, late, today } = readOverview()
 const { problem } = reading
-const { outlines, isInvented, hasNone } = readMap()
-const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
+const { outlines, isFictional, hasNoMap } = readMap()
+const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], MAX_COMMUNITIES))
 const formatDay = (at: string) => formatAs(at, { month: 'long', day: 'numeric', weekday: 'short' })
 void readNames()
-provide(WITHOUT_CONTROLS, true)
+provide(IS_WALL, true)
 onMounted(() => (document.documentElement.dataset.room = 'wall'))
 onUnmounted(() => delete document.documentElement.dataset.room)
 </script>
@@ -43,24 +42,24 @@ onUnmounted(() => delete document.documentElement.dataset.room)
       <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}</p>
     </header>
     <Steps :steps="steps" class="steps" />
-    <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="needs" />
-    <template v-if="hasNone">
+    <DueCases :overview="overview" :late="late" :today="today" :max-holders="MAX_HOLDERS" class="needs" />
+    <template v-if="hasNoMap">
       <section class="grids">
         <h2>{{ t.busiest }}</h2>
-        <Grids :overview="overview" :communities="busiest" />
+        <GridTiles :overview="overview" :communities="busiest" />
         <p class="soft">{{ t.gridsHow }}</p>
       </section>
-      <section><Months :months="overview.months.slice(-MONTHS)" /></section>
+      <section><MonthlyTable :months="overview.months.slice(-MAX_MONTHS)" /></section>
     </template>
     <template v-else>
-      <District v-if="outlines" :overview="overview" :outlines="outlines" :named="busiest" class="map" />
+      <DistrictMap v-if="outlines" :overview="overview" :outlines="outlines" :named="busiest" class="map" />
       <section class="grids">
         <h2>{{ t.busiest }}</h2>
-        <Busiest :overview="overview" :communities="busiest" />
-        <p class="soft">{{ t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
+        <BusiestCommunities :overview="overview" :communities="busiest" />
+        <p class="soft">{{ t.gridsHow }}<template v-if="isFictional"> · {{ t.invented }}</template></p>
       </section>
     </template>
-    <Moved :moved="overview.moved.slice(0, MOVES)" is-fixed class="moved" />
+    <RecentActivity :moved="overview.moved.slice(0, MAX_MOVEMENTS)" is-wall class="moved" />
   </main>
   <main v-else class="waiting"><p role="status">{{ problem ? words.unreachable : words.loading }}</p></main>
 </template>

@@ -1,20 +1,19 @@
 import { computed } from 'vue'
 import type { GroupCount } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { number } from './overview'
+import { formatCount } from './overview'
 import { t } from './words'
 
 const TONES = 4
 
-/** What is open and late in a grid. */
-export const textOf = ({ group, open, late }: GroupCount): string =>
-  `${nameOfCode(group)} ${t.open}${number(open)}${late ? ` ${t.lateOf(number(late))}` : ''}`
+export const describeCounts = ({ group, open, late }: GroupCount): string =>
+  `${nameOfCode(group)} ${t.open}${formatCount(open)}${late ? ` ${t.lateOf(formatCount(late))}` : ''}`
 
-/** The counts of places by their codes, and a tone from 0 to 4 that says how much is open. */
+/** Look up a place's counts, and its shade from 0 (no open cases) to 4 (the busiest). */
 export function useCounts(groups: () => GroupCount[]) {
   const counts = computed(() => new Map(groups().map(each => [each.group, each])))
-  const busiest = computed(() => Math.max(1, ...groups().map(({ open }) => open)))
-  const countOf = (group: string): GroupCount => counts.value.get(group) ?? { group, open: 0, late: 0, today: 0 }
-  const toneOf = ({ open }: GroupCount): number => Math.ceil((TONES * open) / busiest.value)
-  return { countOf, toneOf }
+  const maxOpen = computed(() => Math.max(1, ...groups().map(({ open }) => open)))
+  const getCounts = (group: string): GroupCount => counts.value.get(group) ?? { group, open: 0, late: 0, today: 0 }
+  const getShade = ({ open }: GroupCount): number => Math.ceil((TONES * open) / maxOpen.value)
+  return { getCounts, getShade }
 }

@@ -1,31 +1,31 @@
 import type { Overview } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { casesNow } from './details'
+import { currentCasesUrl } from './links'
 import { t } from './words'
 
-/** Who has to act on what is late, or due today. */
+/** A department, or a step outside departments, where cases are waiting. */
 export interface Holder {
   name: string
   cases: number
   path: string
 }
 
-/** What no department has waits for the guidance centre, or for a check or a return visit. */
-const APART = [1, 4]
+/** At these steps a case waits for the guidance centre, or for a check or return visit. */
+const STEPS_WITHOUT_DEPARTMENT = [1, 4]
 
-/** Return who has how much of it, those with most first; together they have all. */
-export function holdersOf(overview: Overview, due: 'late' | 'today'): Holder[] {
+/** Break down the overdue cases, or those due today, by holder, largest first. */
+export function countByHolder(overview: Overview, due: 'late' | 'today'): Holder[] {
   const departments = overview.departments.map(({ group, [due]: cases }) => ({
     name: nameOfCode(group),
     cases,
-    path: casesNow({ department: group, due }),
+    path: currentCasesUrl({ department: group, due }),
   }))
   const others = overview.steps
-    .filter(({ step }) => APART.includes(step))
+    .filter(({ step }) => STEPS_WITHOUT_DEPARTMENT.includes(step))
     .map(({ step, [due]: cases }) => ({
       name: t.stepIs(step),
       cases,
-      path: casesNow({ step, due }),
+      path: currentCasesUrl({ step, due }),
     }))
-  return [...departments, ...others].filter(({ cases }) => cases).sort((one, other) => other.cases - one.cases)
+  return [...departments, ...others].filter(({ cases }) => cases).sort((a, b) => b.cases - a.cases)
 }

@@ -1,73 +1,71 @@
-import { formatAs } from '../../time/format'
 import { computed, onUnmounted } from 'vue'
 import { read } from '../../api/answers'
 import { watchOverview } from '../../api/live'
 import type { GroupCount, RankedGroup } from '../../api/types'
 import { nameOfCode } from '../../district/names'
+import { formatAs } from '../../time/format'
 
-/** Without live changes, look by oneself. */
-const LOOK_AGAIN_MS = 90_000
+/** Fall back to polling if no update was pushed for this long. */
+const STALE_AFTER_MS = 90_000
 
-/** How the district stands, kept up to date while the page is open. */
+/** Load the district's figures and keep them up to date while the page is open. */
 export function readOverview() {
   const reading = read(() => '/figures/overview', { isPushed: true })
-  const leave = watchOverview(reading.set)
-  const timer = setInterval(
-    () => Date.now() - reading.at.value > LOOK_AGAIN_MS && void reading.refresh(),
-    LOOK_AGAIN_MS / 3,
-  )
+  const unsubscribe = watchOverview(reading.set)
+  const timer = setInterval(() => {
+    if (Date.now() - reading.at.value > STALE_AFTER_MS) void reading.refresh()
+  }, STALE_AFTER_MS / 3)
   onUnmounted(() => {
-    leave()
+    unsubscribe()
     clearInterval(timer)
   })
 
   const overview = reading.answer
-  /** Each step with how many have come as far: what stands there and at all later steps. */
+  /** `reached` counts the cases at a step and at all later ones. */
   const steps = computed(() => {
-    let reached = 0
-    return [...(overview.value?.steps ?? [])]
-      .reverse()
-      .map(each => ({ ...each, reached: (reached += each.cases) }))
-      .reverse()
+    const counts = overview.value?.steps ?? []
+    const casesFrom = (index: number) => counts.slice(index).reduce((total, step) => total + step.cases, 0)
+    return counts.map((step, index) => ({ ...step, reached: casesFrom(index) }))
   })
   const sum = (name: 'late' | 'today' | 'open') =>
-    computed(() => (overview.value?.communities ?? []).reduce((all, each) => all + each[name], 0))
+    computed(() => (overview.value?.communities ?? []).reduce((total, each) => total + each[name], 0))
   return { reading, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
 }
 
-/** What the map is drawn from. It changes so rarely that a page reads it once. */
+/** Load the map's outlines once; they rarely change. */
 export function readMap() {
   const { answer, problem } = read(() => '/reference/outlines', { isPushed: true })
   const outlines = computed(() => (answer.value?.features.length ? answer.value : null))
   return {
     outlines,
-    isInvented: computed(() => !!outlines.value?.features.some(({ properties }) => properties.fictional)),
-    hasNone: computed(() => !outlines.value && !!(answer.value || problem.value)),
+    isFictional: computed(() => !!outlines.value?.features.some(({ properties }) => properties.fictional)),
+    hasNoMap: computed(() => !outlines.value && !!(answer.value || problem.value)),
   }
 }
 
-export const number = (value: number): string => value.toLocaleString('en')
+export const formatCount = (value: number): string => value.toLocaleString('en')
 
-/** A name without what all of its kind have in common. */
+/** Return a community's name without its suffix or any note in brackets. */
 export const shortName = (code: string): string =>
   nameOfCode(code)
     .replace(/\s?\(.*\)/, '')
     .replace(/社区$| community$/, '')
 
-/** The groups with most of something, the first of equals by code. */
-export const most = (groups: GroupCount[], name: 'open' | 'late' | 'today', limit: number): GroupCount[] =>
+/** Return the codes of the groups with the most open cases. */
+export const busiestCodes = (groups: GroupCount[], limit: number): string[] =>
   groups
-    .filter(each => each[name])
-    .sort((one, other) => other[name] - one[name] || one.group.localeCompare(other.group))
+    .filter(({ open }) => open)
+    .sort((a, b) => b.open - a.open || a.group.localeCompare(b.group))
     .slice(0, limit)
+    .map(({ group }) => group)
 
-/** A community or a department: what waits there now, and its rate. */
-export interface Line extends GroupCount {
+/** A community's or department's current counts and its rate. */
+export interface RankingRow extends GroupCount {
   rate?: RankedGroup
 }
 
-/** Those with a rank first, by rank; then those with too few cases for one. */
-export function linesOf(groups: GroupCount[], rates: RankedGroup[]): Line[] {
+/** Join counts with rates. Ranked groups come first, then those with too few cases for a rank. */
+export function rankingRows(groups: GroupCount[], rates: RankedGroup[]): RankingRow[] {
   const counts = new Map(groups.map(each => [each.group, each]))
   const ranked = rates.filter(({ group, denominator }) => denominator || counts.has(group))
   const unranked = groups.filter(({ group }) => !rates.some(rate => rate.group === group))

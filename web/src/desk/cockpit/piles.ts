@@ -1,15 +1,16 @@
 import type { StepCount } from '../../api/types'
 
-/** Only the first four steps are work; what is closed waits for its days to pass. */
-export const WORKED = 4
+/** Cases at later steps are closed and need no work. */
+export const LAST_ACTIVE_STEP = 4
 const ROWS = 5
-const LEAST_COLUMNS = 14
-const MOST_COLUMNS = 24
+const MIN_COLUMNS = 14
+const MAX_COLUMNS = 24
 
-/** One scale for all piles, or they could not be compared: how many cases a dot is, and the width of the largest. */
-export function scaleOf(steps: StepCount[]): { dot: number; columns: number } {
-  const most = Math.max(0, ...steps.slice(0, WORKED).map(({ cases }) => cases))
-  let dot = 1
-  while (Math.ceil(most / dot) > ROWS * MOST_COLUMNS) dot *= dot.toString().startsWith('1') ? 5 : 2
-  return { dot, columns: Math.max(LEAST_COLUMNS, Math.ceil(most / dot / ROWS)) }
+/** Return one scale for all piles, so that they can be compared. A dot is 1, 5, 10, 50, 100… cases. */
+export function pileScale(steps: StepCount[]): { casesPerDot: number; columns: number } {
+  const maxCases = Math.max(0, ...steps.slice(0, LAST_ACTIVE_STEP).map(({ cases }) => cases))
+  let casesPerDot = 1
+  while (Math.ceil(maxCases / casesPerDot) > ROWS * MAX_COLUMNS)
+    casesPerDot *= casesPerDot.toString().startsWith('1') ? 5 : 2
+  return { casesPerDot, columns: Math.max(MIN_COLUMNS, Math.ceil(maxCases / casesPerDot / ROWS)) }
 }

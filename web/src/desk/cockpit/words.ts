@@ -149,5 +149,5 @@ const en: typeof zh = {
   },
 }
 
-/** The texts of the cockpit, which only those who open it load. */
+/** The texts of the cockpit. Loaded lazily. */
 export const t = bilingual(zh, en)

@@ -1,38 +1,37 @@
 <script setup lang="ts">
-import { localized } from '../../words/words'
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, shallowRef } from 'vue'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { formatExactTime } from '../../time/format'
-import { named, words } from '../../words/words'
+import { localized, named, words } from '../../words/words'
 import { t } from './words'
 
-/** The way of one case through the processes: each message, who has handled it, when and in how many tries. */
+/** Traces a case's messages: which service handled each, when, and after how many attempts. */
 const { state } = defineProps<{ state: Operations }>()
 const form = useForm({ draft: false, initial: { number: '' }, keepValues: true })
-const found = shallowRef<CaseMessages>()
-const silent = computed(() => (found.value?.silent ?? []).map(nameOf).join(t.and))
-const nameOf = (code: string) => named(state.names, code)
+const trace = shallowRef<CaseMessages>()
+const unreachableServices = computed(() => (trace.value?.silent ?? []).map(displayName).join(t.and))
+const displayName = (code: string) => named(state.names, code)
 
-async function look() {
-  found.value = undefined
+async function loadTrace() {
+  trace.value = undefined
   try {
-    found.value = await api.get(url('/operations/cases/{number}/messages', { number: form.values.number.trim() }))
+    trace.value = await api.get(url('/operations/cases/{number}/messages', { number: form.values.number.trim() }))
   } catch (error) {
     throw error instanceof Problem && error.status === 404 ? new Error(t.unknownCase) : error
   }
 }
 
-function received(message: TracedMessage, { service, state: progress, at, tries, reason }: Handling): string {
+function describeHandling(message: TracedMessage, { service, state: progress, at, tries, reason }: Handling): string {
   const seconds = at && ((Date.parse(at) - Date.parse(message.created_at)) / 1000).toFixed(1)
-  const what = t.progress[progress]!
-  const facts = [seconds ? t.after(what, seconds) : what, t.tries(tries), reason && localized(reason)]
-  return [nameOf(service), ...facts.filter(Boolean)].join(' ')
+  const status = t.progress[progress]!
+  const facts = [seconds ? t.after(status, seconds) : status, t.tries(tries), reason && localized(reason)]
+  return [displayName(service), ...facts.filter(Boolean)].join(' ')
 }
 </script>
 
@@ -40,21 +39,21 @@ function received(message: TracedMessage, { service, state: progress, at, tries,
   <section class="card">
     <h2>{{ t.caseMessages }}</h2>
     <p class="soft">{{ t.caseHow }}</p>
-    <AppForm :form="form" :action="look" :submit-label="t.look" secondary class="inline">
+    <AppForm :form="form" :action="loadTrace" :submit-label="t.look" secondary class="inline">
       <TextField v-model="form.values.number" :label="t.number" required />
     </AppForm>
     <p v-if="form.busy" role="status">{{ words.loading }}</p>
-    <p v-else-if="found && !found.items.length" role="status">{{ t.noMessages }}</p>
-    <p v-if="silent" role="status">{{ t.silent(silent) }}</p>
-    <ol v-if="found">
-      <li v-for="each in found.items" :key="each.id">
-        <time :datetime="each.created_at">{{ formatExactTime(each.created_at) }}</time>
+    <p v-else-if="trace && !trace.items.length" role="status">{{ t.noMessages }}</p>
+    <p v-if="unreachableServices" role="status">{{ t.silent(unreachableServices) }}</p>
+    <ol v-if="trace">
+      <li v-for="message in trace.items" :key="message.id">
+        <time :datetime="message.created_at">{{ formatExactTime(message.created_at) }}</time>
         <div>
-          <strong>{{ nameOf(each.service) }}</strong> <code>{{ each.type }}</code>
-          <p v-if="!each.sent_at" class="held">{{ t.notSent }}</p>
-          <p v-else-if="each.department" class="soft">{{ t.toDepartment(nameOf(each.department)) }}</p>
+          <strong>{{ displayName(message.service) }}</strong> <code>{{ message.type }}</code>
+          <p v-if="!message.sent_at" class="held">{{ t.notSent }}</p>
+          <p v-else-if="message.department" class="soft">{{ t.toDepartment(displayName(message.department)) }}</p>
           <ul v-else>
-            <li v-for="one in each.received" :key="one.service" :class="one.state === 'applied' ? 'soft' : 'held'">{{ received(each, one) }}</li>
+            <li v-for="handling in message.received" :key="handling.service" :class="handling.state === 'applied' ? 'soft' : 'held'">{{ describeHandling(message, handling) }}</li>
           </ul>
         </div>
       </li>
@@ -63,9 +62,6 @@ function received(message: TracedMessage, { service, state: progress, at, tries,
 </template>
 
 <style scoped>
-h2 {
-  font-size: var(--size-l);
-}
 form {
   max-width: 28rem;
 }

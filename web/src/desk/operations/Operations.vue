@@ -4,50 +4,52 @@ import { formatTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import Frame from '../Frame.vue'
+import ActiveAlerts from './ActiveAlerts.vue'
 import CaseMessages from './CaseMessages.vue'
-import Parked from './Parked.vue'
-import Parts from './Parts.vue'
-import Problems from './Problems.vue'
+import HealthTables from './HealthTables.vue'
+import ParkedMessages from './ParkedMessages.vue'
 import Runbook from './Runbook.vue'
 import { readOperations } from './state'
-import Texts from './Texts.vue'
-import Trial from './Trial.vue'
+import TestMessageForm from './TestMessageForm.vue'
+import TextTemplates from './TextTemplates.vue'
 import Undelivered from './Undelivered.vue'
 import { t } from './words'
 
-/** 运行: how the system itself is. What is wrong comes first, then its parts. */
+/** 运行: the system health page. */
 const reading = readOperations()
 const state = reading.answer
-const wrong = computed(() => state.value?.problems.filter(({ urgency }) => urgency !== 'early').length ?? 0)
-const early = computed(() => (state.value?.problems.length ?? 0) - wrong.value)
-const headline = computed(() => (wrong.value ? t.wrong(wrong.value) : early.value ? t.early(early.value) : t.well))
+const problemCount = computed(() => state.value?.problems.filter(({ urgency }) => urgency !== 'early').length ?? 0)
+const warningCount = computed(() => (state.value?.problems.length ?? 0) - problemCount.value)
+const headline = computed(() => {
+  if (problemCount.value) return t.wrong(problemCount.value)
+  return warningCount.value ? t.early(warningCount.value) : t.well
+})
 /** The most urgent problem comes first. */
-const worst = computed(() => state.value?.problems[0]?.urgency)
-const page = ref('')
-const isOpen = computed({ get: () => !!page.value, set: wanted => !wanted && (page.value = '') })
+const highestUrgency = computed(() => state.value?.problems[0]?.urgency)
+const runbookPage = ref('')
 </script>
 
 <template>
   <Frame :title="t.title">
     <div class="operations">
-      <p v-if="reading.why()" role="alert" class="card away">{{ reading.why() }}</p>
+      <p v-if="reading.outageMessage()" role="alert" class="card away">{{ reading.outageMessage() }}</p>
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="state">
           <header>
-            <h2 :class="worst"><span role="status">{{ headline }}</span></h2>
+            <h2 :class="highestUrgency"><span role="status">{{ headline }}</span></h2>
             <p class="soft">{{ t.asOf(formatTime(state.at)) }}</p>
           </header>
-          <Problems :state="state" @open="page = $event" />
-          <Parked v-if="state.services.some(({ parked }) => parked)" :state="state" />
-          <Parts :state="state" @open="page = $event" />
+          <ActiveAlerts :state="state" @open="runbookPage = $event" />
+          <ParkedMessages v-if="state.services.some(({ parked }) => parked)" :state="state" />
+          <HealthTables :state="state" @open="runbookPage = $event" />
           <Undelivered />
-          <Trial />
+          <TestMessageForm />
           <CaseMessages :state="state" />
-          <Texts />
+          <TextTemplates />
         </template>
       </Listing>
     </div>
-    <Sheet v-model="isOpen" :title="t.runbook"><Runbook v-if="page" v-model="page" /></Sheet>
+    <Sheet :model-value="!!runbookPage" :title="t.runbook" @update:model-value="runbookPage = ''"><Runbook v-if="runbookPage" v-model="runbookPage" /></Sheet>
   </Frame>
 </template>
 

@@ -1,17 +1,20 @@
 <script setup lang="ts">
-import { localized } from '../../words/words'
+import { ReplayParkedLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import type { ParkedView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import { ReplayParkedLimits } from '../../api/lengths'
-import type { ParkedView } from '../../api/types'
+import { localized } from '../../words/words'
 import { t } from './words'
 
 const { message, serviceName } = defineProps<{ message: ParkedView; serviceName: string }>()
 const emit = defineEmits<{ done: [] }>()
 // A message that is parked again needs a new request.
-const form = useForm({ draft: `replay ${message.service} ${message.key} ${message.parked_at}`, initial: { reason: '' } })
+const form = useForm({
+  draft: `replay ${message.service} ${message.key} ${message.parked_at}`,
+  initial: { reason: '' },
+})
 
 async function replay() {
   await form.post(url('/operations/parked/{service}/{key}/replay', message), { because: form.values.reason.trim() })

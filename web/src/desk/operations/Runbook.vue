@@ -3,36 +3,38 @@ import { computed, shallowRef, watch } from 'vue'
 import { getResponse } from '../../api/client'
 import { url } from '../../api/routes'
 import { words } from '../../words/words'
-import { blocksOf } from './runbook'
+import { parseBlocks } from './runbook'
 
 /** A page of the runbook, with links to the others. */
 const page = defineModel<string>({ required: true })
-const text = shallowRef('')
-const failed = shallowRef(false)
-const blocks = computed(() => blocksOf(text.value))
+/** Headings are demoted below the dialog's title. */
+const TAGS = { h1: 'h3', h2: 'h4', p: 'p', ul: 'ul', ol: 'ol' }
+const markdown = shallowRef('')
+const hasFailed = shallowRef(false)
+const blocks = computed(() => parseBlocks(markdown.value))
 
 watch(
   page,
   async name => {
-    const answer = await getResponse(url('/operations/runbook/{page}', { page: name })).catch(() => null)
-    failed.value = !answer?.ok
-    if (answer?.ok) text.value = await answer.text()
+    const response = await getResponse(url('/operations/runbook/{page}', { page: name })).catch(() => null)
+    hasFailed.value = !response?.ok
+    if (response?.ok) markdown.value = await response.text()
   },
   { immediate: true },
 )
 </script>
 
 <template>
-  <p v-if="failed" role="alert">{{ words.unreachable }}</p>
-  <p v-else-if="!text" role="status">{{ words.loading }}</p>
+  <p v-if="hasFailed" role="alert">{{ words.unreachable }}</p>
+  <p v-else-if="!markdown" role="status">{{ words.loading }}</p>
   <article v-else lang="en">
-    <component :is="{ h1: 'h3', h2: 'h4' }[each.kind as 'h1'] ?? each.kind" v-for="(each, at) in blocks" :key="at">
-      <component :is="each.kind === 'ul' || each.kind === 'ol' ? 'li' : 'span'" v-for="(line, row) in each.lines" :key="row">
-        <template v-for="(piece, place) in line" :key="place">
-          <strong v-if="piece.kind === 'strong'">{{ piece.text }}</strong>
-          <code v-else-if="piece.kind === 'code'">{{ piece.text }}</code>
-          <button v-else-if="piece.page" type="button" @click="page = piece.page">{{ piece.text }}</button>
-          <template v-else>{{ piece.text }}</template>
+    <component :is="TAGS[block.kind]" v-for="(block, blockIndex) in blocks" :key="blockIndex">
+      <component :is="block.kind === 'ul' || block.kind === 'ol' ? 'li' : 'span'" v-for="(line, lineIndex) in block.lines" :key="lineIndex">
+        <template v-for="(span, spanIndex) in line" :key="spanIndex">
+          <strong v-if="span.kind === 'strong'">{{ span.text }}</strong>
+          <code v-else-if="span.kind === 'code'">{{ span.text }}</code>
+          <button v-else-if="span.page" type="button" @click="page = span.page">{{ span.text }}</button>
+          <template v-else>{{ span.text }}</template>
         </template>
       </component>
     </component>

@@ -12,22 +12,19 @@ const reading = read(() => '/operations/undelivered')
     <h2>{{ t.undelivered }}</h2>
     <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
-      <li v-for="each in reading.answer.value.items" :key="each.channel + each.state + each.reason">
-        <strong class="count">{{ t.times(each.count) }}</strong>
+      <li v-for="failure in reading.answer.value.items" :key="failure.channel + failure.state + failure.reason">
+        <strong class="count">{{ t.times(failure.count) }}</strong>
         <div>
-          <p><b>{{ t.channels[each.channel] }}</b> {{ t.outcomes[each.state] }}</p>
-          <p>{{ t.vendors[each.reason] }} <code>{{ each.reason }}</code></p>
+          <p><b>{{ t.channels[failure.channel] }}</b> {{ t.outcomes[failure.state] }}</p>
+          <p>{{ t.vendors[failure.reason] }} <code>{{ failure.reason }}</code></p>
         </div>
-        <p class="soft"><time :datetime="each.last_at">{{ formatDateTime(each.last_at) }}</time><template v-if="each.case_number"><br>{{ t.lastCase(each.case_number) }}</template></p>
+        <p class="soft"><time :datetime="failure.last_at">{{ formatDateTime(failure.last_at) }}</time><template v-if="failure.case_number"><br>{{ t.lastCase(failure.case_number) }}</template></p>
       </li>
     </ul>
   </section>
 </template>
 
 <style scoped>
-h2 {
-  font-size: var(--size-l);
-}
 li {
   display: flex;
   flex-wrap: wrap;

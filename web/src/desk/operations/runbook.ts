@@ -1,54 +1,54 @@
-/** The part of Markdown that the runbook is written in. */
+/** A block in the subset of Markdown that the runbook uses. */
 export interface Block {
   kind: 'h1' | 'h2' | 'p' | 'ul' | 'ol'
-  /** The lines of a list, or one text. */
-  lines: Piece[][]
+  /** One entry for each list item; other blocks have a single entry. */
+  lines: Span[][]
 }
 
-export interface Piece {
+export interface Span {
   text: string
   kind?: 'strong' | 'code' | 'link'
-  /** The page of the runbook that a link leads to; other documents are in the folder `docs`. */
+  /** The runbook page that a link points to. Unset for links to other documents. */
   page?: string | undefined
 }
 
-const STARTS: readonly [Block['kind'], RegExp][] = [
+const BLOCK_PREFIXES: readonly [Block['kind'], RegExp][] = [
   ['h1', /^# /],
   ['h2', /^## /],
   ['ul', /^- /],
   ['ol', /^\d+\. /],
 ]
-const MARKED = /\*\*(.+?)\*\*|`(.+?)`|\[(.+?)\]\((.+?)\)/g
+const INLINE_MARKUP = /\*\*(.+?)\*\*|`(.+?)`|\[(.+?)\]\((.+?)\)/g
 
-/** Read a page. Lines that begin with a space, or follow a text, continue what is before them. */
-export function blocksOf(markdown: string): Block[] {
-  const texts: { kind: Block['kind']; lines: string[] }[] = []
-  let isOpen = false
+/** Parse a runbook page. A line without a prefix continues the paragraph or list item above it. */
+export function parseBlocks(markdown: string): Block[] {
+  const blocks: { kind: Block['kind']; lines: string[] }[] = []
+  let canContinue = false
   for (const line of markdown.split('\n')) {
-    const [kind, start] = STARTS.find(([, begins]) => begins.test(line)) ?? ['p', /^/]
-    const last = texts[texts.length - 1]
-    if (!line.trim()) isOpen = false
-    else if (kind === 'p' && isOpen && last) last.lines.push(`${last.lines.pop()} ${line.trim()}`)
+    const [kind, prefix] = BLOCK_PREFIXES.find(([, pattern]) => pattern.test(line)) ?? ['p', /^/]
+    const last = blocks[blocks.length - 1]
+    if (!line.trim()) canContinue = false
+    else if (kind === 'p' && canContinue && last) last.lines.push(`${last.lines.pop()} ${line.trim()}`)
     else {
-      const text = line.replace(start, '').trim()
+      const text = line.replace(prefix, '').trim()
       if (last?.kind === kind && (kind === 'ul' || kind === 'ol')) last.lines.push(text)
-      else texts.push({ kind, lines: [text] })
-      isOpen = kind !== 'h1' && kind !== 'h2'
+      else blocks.push({ kind, lines: [text] })
+      canContinue = kind !== 'h1' && kind !== 'h2'
     }
   }
-  return texts.map(({ kind, lines }) => ({ kind, lines: lines.map(piecesOf) }))
+  return blocks.map(({ kind, lines }) => ({ kind, lines: lines.map(parseSpans) }))
 }
 
-function piecesOf(text: string): Piece[] {
-  const pieces: Piece[] = []
-  let at = 0
-  for (const found of text.matchAll(MARKED)) {
-    const [all, strong, code, link, target] = found
-    pieces.push({ text: text.slice(at, found.index) })
-    if (strong) pieces.push({ text: strong, kind: 'strong' })
-    else if (code) pieces.push({ text: code, kind: 'code' })
-    else pieces.push({ text: link!, kind: 'link', page: /^([\w-]+)\.md/.exec(target!)?.[1] })
-    at = found.index + all.length
+function parseSpans(text: string): Span[] {
+  const spans: Span[] = []
+  let position = 0
+  for (const match of text.matchAll(INLINE_MARKUP)) {
+    const [markup, strong, code, link, target] = match
+    spans.push({ text: text.slice(position, match.index) })
+    if (strong) spans.push({ text: strong, kind: 'strong' })
+    else if (code) spans.push({ text: code, kind: 'code' })
+    else spans.push({ text: link!, kind: 'link', page: /^([\w-]+)\.md/.exec(target!)?.[1] })
+    position = match.index + markup.length
   }
-  return [...pieces, { text: text.slice(at) }].filter(({ text: shown }) => shown)
+  return [...spans, { text: text.slice(position) }].filter(span => span.text)
 }

@@ -5,23 +5,25 @@ import { getResponse } from '../../api/client'
 import type { Operations } from '../../api/types'
 import { t } from './words'
 
-const EVERY_MS = 3000
+const REFRESH_MS = 3000
 
-/** The state of the system, read again every few seconds while somebody looks; and in words why there is nothing new. */
-export function readOperations(): Reading<Operations> & { why: () => string } {
+/** Poll the system's health while the page is visible. `outageMessage` explains a failed poll. */
+export function readOperations(): Reading<Operations> & { outageMessage: () => string } {
   const reading = read(() => '/operations')
-  const away = ref<keyof typeof t.away | null>(null)
-  watch(reading.problem, async problem => (away.value = problem && (await whoIsAway(problem))))
-  const timer = setInterval(() => document.visibilityState === 'visible' && void reading.refresh(), EVERY_MS)
+  const outage = ref<keyof typeof t.away | null>(null)
+  watch(reading.problem, async problem => (outage.value = problem && (await diagnoseOutage(problem))))
+  const timer = setInterval(() => {
+    if (document.visibilityState === 'visible') void reading.refresh()
+  }, REFRESH_MS)
   onScopeDispose(() => clearInterval(timer))
-  return { ...reading, why: () => (away.value ? t.away[away.value] : '') }
+  return { ...reading, outageMessage: () => (outage.value ? t.away[outage.value] : '') }
 }
 
-/** Without the database nobody's session can be checked, but the gateway still says how it is. */
-async function whoIsAway(problem: Error): Promise<keyof typeof t.away | null> {
+/** Find out what is down. `/healthz` needs no session, so it answers even without the database. */
+async function diagnoseOutage(problem: Error): Promise<keyof typeof t.away | null> {
   if (problem instanceof Problem && problem.status < 500) return null
   const health = await getResponse('/healthz')
-    .then(answer => answer.json())
+    .then(response => response.json())
     .catch(() => null)
   if (!health) return 'gateway'
   return health.checks?.database === false ? 'database' : null

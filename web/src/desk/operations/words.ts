@@ -319,5 +319,5 @@ const en: typeof zh = {
   quiet: 'no alert',
 }
 
-/** The texts of the page of operators. What an alert says comes from the system. */
+/** The texts of the operations page. Alert texts come from the server. */
 export const t = bilingual(zh, en)

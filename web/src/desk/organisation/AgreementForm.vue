@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import CheckboxField from '../../forms/CheckboxField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
 import type { AgreementView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import { t } from './words'
 
-/** Drafts an agreement with its promises, or the one that renews another. */
+/** Drafts a new agreement with its pledges, or a renewal. */
 const { renews } = defineProps<{ renews: AgreementView | null }>()
 const emit = defineEmits<{ saved: [] }>()
 const form = useForm({
@@ -41,9 +41,9 @@ async function save() {
     <CheckboxField v-model="terms.part_time_seat" :label="t.seat" />
     <fieldset class="stack">
       <legend>{{ t.pledges }}</legend>
-      <div v-for="(each, index) in terms.pledges" :key="index" class="pledge">
-        <TextField v-model="each.about" :label="t.pledge" hide-label v-bind="PledgeLimits.about" required :placeholder="t.pledge" />
-        <TextField v-model="each.due_on" :label="t.dueOn" hide-label type="date" :min="terms.starts_on" :max="terms.ends_on" required />
+      <div v-for="(pledge, index) in terms.pledges" :key="index" class="pledge">
+        <TextField v-model="pledge.about" :label="t.pledge" hide-label v-bind="PledgeLimits.about" required :placeholder="t.pledge" />
+        <TextField v-model="pledge.due_on" :label="t.dueOn" hide-label type="date" :min="terms.starts_on" :max="terms.ends_on" required />
         <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ t.remove }}</button>
       </div>
       <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ t.addPledge }}</button>

@@ -11,20 +11,20 @@ import AgreementForm from './AgreementForm.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** 共驻共建: the agreements of one's community, by the names of the units. */
+/** 共驻共建: the agreements between the user's community and its partner organisations. */
 const reading = read(() => '/agreements')
-const found = reading.answer
-const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
+const agreements = reading.answer
+const editor = shallowRef<{ renews: AgreementView | null } | null>(null)
 const { openStep, sendStep } = useStepDialog()
 const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) =>
   url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
-const withReason = (
+const askForReason = (
   title: string,
   path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>,
 ) => openStep({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
 
-function saved() {
-  drafting.value = null
+function onSaved() {
+  editor.value = null
   void reading.refresh()
 }
 </script>
@@ -32,40 +32,40 @@ function saved() {
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ t.parts.agreements }}</h2><p v-if="found" class="soft">{{ t.agreementsHow(found.kept, found.due) }}</p></div>
-      <button v-if="hasRole('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ t.draftAgreement }}</button>
+      <div><h2>{{ t.parts.agreements }}</h2><p v-if="agreements" class="soft">{{ t.agreementsHow(agreements.kept, agreements.due) }}</p></div>
+      <button v-if="hasRole('clerk')" type="button" class="button main" @click="editor = { renews: null }">{{ t.draftAgreement }}</button>
     </header>
-    <Listing :reading="reading" :empty="!found?.items.length" :nothing="t.noAgreements">
+    <Listing :reading="reading" :empty="!agreements?.items.length" :nothing="t.noAgreements">
       <ul class="stack">
-        <li v-for="each in found?.items" :key="each.agreement_id" class="card">
+        <li v-for="agreement in agreements?.items" :key="agreement.agreement_id" class="card">
           <header class="wrap apart">
             <div>
-              <h3>{{ each.unit }} <span class="tag" :class="{ good: each.state === 'running' }">{{ t.agreementStates[each.state] }}</span></h3>
-              <p class="soft">{{ [formatDateRange(each.starts_on, each.ends_on), each.contact, each.part_time_seat && t.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
+              <h3>{{ agreement.unit }} <span class="tag" :class="{ good: agreement.state === 'running' }">{{ t.agreementStates[agreement.state] }}</span></h3>
+              <p class="soft">{{ [formatDateRange(agreement.starts_on, agreement.ends_on), agreement.contact, agreement.part_time_seat && t.partTime, agreement.reason].filter(Boolean).join(' · ') }}</p>
             </div>
-            <div v-if="hasRole('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
-              <button type="button" class="button plain" @click="withReason(`${t.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ t.end }}</button>
-              <button v-if="each.state === 'draft'" type="button" class="button" @click="sendStep(url('/agreements/{agreement_id}/signatures', each), {})">{{ t.sign }}</button>
-              <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ t.renew }}</button>
+            <div v-if="hasRole('clerk') && ['draft', 'running'].includes(agreement.state)" class="wrap">
+              <button type="button" class="button plain" @click="askForReason(`${t.end} · ${agreement.unit}`, url('/agreements/{agreement_id}/end', agreement))">{{ t.end }}</button>
+              <button v-if="agreement.state === 'draft'" type="button" class="button" @click="sendStep(url('/agreements/{agreement_id}/signatures', agreement), {})">{{ t.sign }}</button>
+              <button v-else type="button" class="button" @click="editor = { renews: agreement }">{{ t.renew }}</button>
             </div>
           </header>
-          <p v-if="each.days_left !== null" class="notice">{{ t.daysLeft(each.days_left) }}</p>
+          <p v-if="agreement.days_left !== null" class="notice">{{ t.daysLeft(agreement.days_left) }}</p>
           <ul class="rows">
-            <li v-for="pledge in each.pledges" :key="pledge.commitment_id" class="wrap apart">
+            <li v-for="pledge in agreement.pledges" :key="pledge.commitment_id" class="wrap apart">
               <p>{{ pledge.about }} <span class="soft">{{ formatFullDate(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
               <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
-              <div v-else-if="hasRole('clerk') && each.state !== 'draft'" class="wrap">
-                <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ t.drop }}</button>
-                <button type="button" class="button" @click="sendStep(pledgeUrl(each, pledge), {})">{{ t.kept }}</button>
+              <div v-else-if="hasRole('clerk') && agreement.state !== 'draft'" class="wrap">
+                <button type="button" class="button plain" @click="askForReason(pledge.about, pledgeUrl(agreement, pledge))">{{ t.drop }}</button>
+                <button type="button" class="button" @click="sendStep(pledgeUrl(agreement, pledge), {})">{{ t.kept }}</button>
               </div>
             </li>
           </ul>
         </li>
       </ul>
     </Listing>
-    <Sheet :model-value="!!drafting" :title="t.draftAgreement" @update:model-value="drafting = null">
-      <AgreementForm v-if="drafting" :renews="drafting.renews" @saved="saved" />
+    <Sheet :model-value="!!editor" :title="t.draftAgreement" @update:model-value="editor = null">
+      <AgreementForm v-if="editor" :renews="editor.renews" @saved="onSaved" />
     </Sheet>
   </div>
 </template>

@@ -1,76 +1,76 @@
 <script setup lang="ts">
-import { formatSquareMetres } from './format'
-import { formatYuan } from './format'
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
-import { t as care } from '../../care/words'
+import { t as careWords } from '../../care/words'
 import { localized } from '../../words/words'
+import { formatSquareMetres, formatYuan } from './format'
 import { t } from './words'
 
-/** What a reorganisation does: the units before and after with equal totals, and who and what goes where. */
+/** Compares the units before and after a reorganisation, and lists the places, staff and premises that move. */
 const { file, effects, nameOf } = defineProps<{
   file: ReorganisationFile
   effects: Effects
   nameOf: (code: string) => string
 }>()
-type When = 'before' | 'after'
+type Phase = 'before' | 'after'
 // Only the district sees the plan, and the cases and money behind it.
 const preview = file.plan ? read(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).answer : null
 
-function numbers(code: string, size: UnitSize, when: When): number[] {
-  const held = preview?.value?.funds.find(({ community }) => community === code)?.[`${when}_fen`] ?? 0
-  return [
-    size.grids,
-    size.households,
-    size.staff,
-    size.area_hundredths_m2,
-    size.activity_hundredths_m2,
-    ...(preview?.value ? [held] : []),
-  ]
+const STAFF_COLUMN = 2
+const AREA_COLUMNS = [3, 4]
+const FUNDS_COLUMN = 5
+
+function rowValues(code: string, size: UnitSize, phase: Phase): number[] {
+  const fundsFen = preview?.value?.funds.find(({ community }) => community === code)?.[`${phase}_fen`] ?? 0
+  const sizes = [size.grids, size.households, size.staff, size.area_hundredths_m2, size.activity_hundredths_m2]
+  return preview?.value ? [...sizes, fundsFen] : sizes
 }
-const written = (value: number, column: number): string =>
-  column === 5 ? formatYuan(value) : column > 2 ? formatSquareMetres(value) : value.toLocaleString('en')
+
+function formatCell(value: number, column: number): string {
+  if (column === FUNDS_COLUMN) return formatYuan(value)
+  return AREA_COLUMNS.includes(column) ? formatSquareMetres(value) : value.toLocaleString('en')
+}
 
 const tables = computed(() =>
-  (['before', 'after'] as const).map(when => {
+  (['before', 'after'] as const).map(phase => {
     const rows = effects.units.flatMap(each =>
-      each[when] ? [{ name: localized(each.name), numbers: numbers(each.code, each[when], when) }] : [],
+      each[phase] ? [{ name: localized(each.name), numbers: rowValues(each.code, each[phase], phase) }] : [],
     )
     const columns = rows[0]?.numbers.map((_, index) => index) ?? []
-    const atDistrict = Math.max(0, when === 'after' ? effects.staff_to_district : -effects.staff_to_district)
+    const atDistrict = Math.max(0, phase === 'after' ? effects.staff_to_district : -effects.staff_to_district)
     const totals = columns.map(column =>
-      rows.reduce((sum, row) => sum + row.numbers[column]!, column === 2 ? atDistrict : 0),
+      rows.reduce((sum, row) => sum + row.numbers[column]!, column === STAFF_COLUMN ? atDistrict : 0),
     )
-    return { when, rows, columns, atDistrict, totals }
+    return { phase, rows, columns, atDistrict, totals }
   }),
 )
-const touched = computed(() => [
+const affectedCounts = computed(() => [
   preview?.value?.open_cases,
   preview?.value?.open_orders,
   file.staff.length,
   effects.premises.length,
 ])
-const way = (before: string | null, after: string | null): string =>
+const formatMove = (before: string | null, after: string | null): string =>
   `${before ? nameOf(before) : t.isNew} → ${after ? nameOf(after) : t.ends}`
 </script>
 
 <template>
   <dl v-if="preview && !file.public.in_force_on" class="card figures">
-    <div v-for="(label, index) in t.touched" :key="label"><dt class="soft">{{ label }}</dt><dd><b>{{ touched[index] ?? '…' }}</b></dd></div>
+    <div v-for="(label, index) in t.touched" :key="label"><dt class="soft">{{ label }}</dt><dd><b>{{ affectedCounts[index] ?? '…' }}</b></dd></div>
   </dl>
   <div class="both">
-    <section v-for="{ when, rows, columns, atDistrict, totals } in tables" :key="when" class="card">
-      <h3>{{ t[when] }}</h3>
-      <div class="scrolls" tabindex="0" role="region" :aria-label="t[when]">
+    <section v-for="{ phase, rows, columns, atDistrict, totals } in tables" :key="phase" class="card">
+      <h3>{{ t[phase] }}</h3>
+      <div class="scrolls" tabindex="0" role="region" :aria-label="t[phase]">
         <table>
           <thead><tr><th>{{ t.unit }}</th><th v-for="column in columns" :key="column" class="number">{{ t.columns[column] }}</th></tr></thead>
           <tbody>
-            <tr v-for="row in rows" :key="row.name"><th scope="row">{{ row.name }}</th><td v-for="column in columns" :key="column" class="number">{{ written(row.numbers[column]!, column) }}</td></tr>
-            <tr v-if="atDistrict"><th scope="row">{{ t.toDistrict }}</th><td v-for="column in columns" :key="column" class="number">{{ column === 2 ? atDistrict : '' }}</td></tr>
+            <tr v-for="row in rows" :key="row.name"><th scope="row">{{ row.name }}</th><td v-for="column in columns" :key="column" class="number">{{ formatCell(row.numbers[column]!, column) }}</td></tr>
+            <tr v-if="atDistrict"><th scope="row">{{ t.toDistrict }}</th><td v-for="column in columns" :key="column" class="number">{{ column === STAFF_COLUMN ? atDistrict : '' }}</td></tr>
           </tbody>
-          <tfoot><tr><th scope="row">{{ t.total }}</th><td v-for="column in columns" :key="column" class="number">{{ written(totals[column]!, column) }}</td></tr></tfoot>
+          <tfoot><tr><th scope="row">{{ t.total }}</th><td v-for="column in columns" :key="column" class="number">{{ formatCell(totals[column]!, column) }}</td></tr></tfoot>
         </table>
       </div>
     </section>
@@ -79,19 +79,19 @@ const way = (before: string | null, after: string | null): string =>
   <section class="card">
     <details v-if="preview?.under_way.length" class="fold" open>
       <summary>{{ t.underWay }} · {{ preview.under_way.length }}</summary>
-      <ul class="rows"><li v-for="each in preview.under_way" :key="each.about" class="wrap apart"><span>{{ t.kinds[each.kind] }} · {{ each.title }}</span><span class="soft">{{ way(each.community, each.heir) }}</span></li></ul>
+      <ul class="rows"><li v-for="matter in preview.under_way" :key="matter.about" class="wrap apart"><span>{{ t.kinds[matter.kind] }} · {{ matter.title }}</span><span class="soft">{{ formatMove(matter.community, matter.heir) }}</span></li></ul>
     </details>
     <details class="fold">
       <summary>{{ t.grids }} · {{ effects.places.length }}</summary>
-      <ul class="rows"><li v-for="each in effects.places" :key="each.code" class="wrap apart"><span>{{ localized(each.name) }}</span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
+      <ul class="rows"><li v-for="place in effects.places" :key="place.code" class="wrap apart"><span>{{ localized(place.name) }}</span><span class="soft">{{ formatMove(place.before, place.after) }}</span></li></ul>
     </details>
     <details class="fold">
       <summary>{{ t.staff }} · {{ file.staff.length }}</summary>
-      <ul class="rows"><li v-for="each in file.staff" :key="each.account_id" class="wrap apart"><span>{{ each.name }} <span v-if="each.secretary" class="tag good">{{ t.secretary }}</span></span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
+      <ul class="rows"><li v-for="person in file.staff" :key="person.account_id" class="wrap apart"><span>{{ person.name }} <span v-if="person.secretary" class="tag good">{{ t.secretary }}</span></span><span class="soft">{{ formatMove(person.before, person.after) }}</span></li></ul>
     </details>
     <details class="fold">
       <summary>{{ t.premises }} · {{ effects.premises.length }}</summary>
-      <ul class="rows"><li v-for="each in effects.premises" :key="each.listing_id" class="wrap apart"><span>{{ each.name }} · {{ t.area(formatSquareMetres(each.area_hundredths_m2)) }}</span><span class="soft">{{ way(each.before, each.after) }} · {{ care.uses[each.use_before] }} → {{ care.uses[each.use_after] }}</span></li></ul>
+      <ul class="rows"><li v-for="room in effects.premises" :key="room.listing_id" class="wrap apart"><span>{{ room.name }} · {{ t.area(formatSquareMetres(room.area_hundredths_m2)) }}</span><span class="soft">{{ formatMove(room.before, room.after) }} · {{ careWords.uses[room.use_before] }} → {{ careWords.uses[room.use_after] }}</span></li></ul>
     </details>
   </section>
 </template>

@@ -8,16 +8,16 @@ import { formatFullDate } from '../../time/format'
 import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 
-/** The elections that new communities need, and what those that have ended hand over. */
+/** Tracks the elections of new communities and the handovers of dissolved ones. */
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
-const rowsOf = <Item>(items: Item[], key: (item: Item) => string): Item[][] =>
-  [...new Set(items.map(key))].map(one => items.filter(each => key(each) === one))
-const elections = computed(() => rowsOf(file.public.elections, each => each.community))
-const handover = computed(() => rowsOf(file.handover, each => each.place))
-const short = (day: string): string => day.slice(5)
+const groupBy = <Item>(items: Item[], key: (item: Item) => string): Item[][] =>
+  [...new Set(items.map(key))].map(groupKey => items.filter(each => key(each) === groupKey))
+const elections = computed(() => groupBy(file.public.elections, each => each.community))
+const handover = computed(() => groupBy(file.handover, each => each.place))
+const monthAndDay = (day: string): string => day.slice(5)
 const { openStep, sending } = useStepDialog()
 
-const elect = ({ community, body }: ElectionRecord) =>
+const recordElection = ({ community, body }: ElectionRecord) =>
   sending.run(async () => {
     const fields: Field<'document' | 'elected_on' | 'members'>[] = [
       { name: 'document', label: t.document },
@@ -26,16 +26,16 @@ const elect = ({ community, body }: ElectionRecord) =>
     if (body === 'committee') {
       const units = file.public.effects!.units.map(({ code }) => code)
       const { items } = await api.get('/organisation/staff')
-      const coming = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
-      const standing = items.filter(
-        each => coming.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')),
+      const incomingIds = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
+      const candidates = items.filter(
+        each => incomingIds.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')),
       )
-      standing.sort((a, b) => Number(coming.includes(b.account_id)) - Number(coming.includes(a.account_id)))
+      candidates.sort((a, b) => Number(incomingIds.includes(b.account_id)) - Number(incomingIds.includes(a.account_id)))
       fields.push({
         name: 'members',
         label: t.electedMembers,
         kind: 'many',
-        options: standing.map(each => ({ value: each.account_id, label: each.name })),
+        options: candidates.map(each => ({ value: each.account_id, label: each.name })),
       })
     }
     openStep({
@@ -46,14 +46,14 @@ const elect = ({ community, body }: ElectionRecord) =>
     })
   })
 
-const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
-  const before = row.find(({ day }) => day)
+const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
+  const signedItem = row.find(({ day }) => day)
   openStep({
     title: `${nameOf(place)} · ${t.things[kind]}`,
     path: url('/reorganisations/{reorganisation_id}/handover', file.public),
     fields: [
-      { name: 'giver', label: t.giver, value: before?.giver },
-      { name: 'taker', label: t.taker, value: before?.taker },
+      { name: 'giver', label: t.giver, value: signedItem?.giver },
+      { name: 'taker', label: t.taker, value: signedItem?.taker },
       { name: 'day', label: t.day, kind: 'date', value: localDay() },
     ],
     body: answers => ({ ...answers, place, kind }),
@@ -70,13 +70,13 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
     </header>
     <div class="scrolls" tabindex="0" role="region" :aria-label="t.handover">
       <table>
-        <thead><tr><th>{{ t.unit }}</th><th v-for="each in handover[0]" :key="each.kind">{{ t.things[each.kind] }}</th></tr></thead>
+        <thead><tr><th>{{ t.unit }}</th><th v-for="item in handover[0]" :key="item.kind">{{ t.things[item.kind] }}</th></tr></thead>
         <tbody>
           <tr v-for="row in handover" :key="row[0]!.place">
             <th scope="row">{{ nameOf(row[0]!.place) }} <span class="soft">→ {{ nameOf(row[0]!.heir) }}</span></th>
-            <td v-for="each in row" :key="each.kind">
-              <template v-if="each.day"><span class="tag good">✓ {{ short(each.day) }}</span><small class="soft">{{ each.giver }} → {{ each.taker }}</small></template>
-              <button v-else-if="file.steps.includes('sign_handover')" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(each.place)} ${t.things[each.kind]}`" @click="sign(each, row)">{{ t.record }}</button>
+            <td v-for="item in row" :key="item.kind">
+              <template v-if="item.day"><span class="tag good">✓ {{ monthAndDay(item.day) }}</span><small class="soft">{{ item.giver }} → {{ item.taker }}</small></template>
+              <button v-else-if="file.steps.includes('sign_handover')" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(item.place)} ${t.things[item.kind]}`" @click="signHandover(item, row)">{{ t.record }}</button>
               <span v-else class="soft">{{ t.notYet }}</span>
             </td>
           </tr>
@@ -87,14 +87,14 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   <section v-if="elections.length" class="card">
     <h3>{{ t.elections }}</h3>
     <table>
-      <thead><tr><th>{{ t.community }}</th><th v-for="each in elections[0]" :key="each.body">{{ t.elected[each.body] }}</th></tr></thead>
+      <thead><tr><th>{{ t.community }}</th><th v-for="election in elections[0]" :key="election.body">{{ t.elected[election.body] }}</th></tr></thead>
       <tbody>
         <tr v-for="row in elections" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
-          <td v-for="each in row" :key="each.body">
-            <span v-if="each.elected_on" class="tag good">✓ {{ formatFullDate(each.elected_on) }}</span>
-            <button v-if="file.steps.includes('record_election') && !(each.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(each.community)} ${t.elected[each.body]}`" @click="elect(each)">{{ t.record }}</button>
-            <span v-else-if="!each.elected_on" class="soft">{{ t.notYet }}</span>
+          <td v-for="election in row" :key="election.body">
+            <span v-if="election.elected_on" class="tag good">✓ {{ formatFullDate(election.elected_on) }}</span>
+            <button v-if="file.steps.includes('record_election') && !(election.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(election.community)} ${t.elected[election.body]}`" @click="recordElection(election)">{{ t.record }}</button>
+            <span v-else-if="!election.elected_on" class="soft">{{ t.notYet }}</span>
           </td>
         </tr>
       </tbody>

@@ -17,23 +17,25 @@ import StepForm from './StepForm.vue'
 import Tasks from './Tasks.vue'
 import { t } from './words'
 
-/** The organisation in parts; the address names one, and after a slash what is chosen in it. */
+/** The organisation page. The URL fragment is `tab` or `tab/selection`. */
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
-const PARTS: Record<string, [Component, string[]]> = {
-  tasks: [Tasks, ['department', 'committee']],
-  chart: [Chart, [...PLANNERS, 'department']],
-  reorganisations: [Reorganisations, PLANNERS],
-  funds: [Funds, PLANNERS],
-  agreements: [Agreements, ['clerk', 'committee']],
-  party: [Party, ['clerk', 'committee', 'department']],
+const TABS: Record<string, { component: Component; roles: string[] }> = {
+  tasks: { component: Tasks, roles: ['department', 'committee'] },
+  chart: { component: Chart, roles: [...PLANNERS, 'department'] },
+  reorganisations: { component: Reorganisations, roles: PLANNERS },
+  funds: { component: Funds, roles: PLANNERS },
+  agreements: { component: Agreements, roles: ['clerk', 'committee'] },
+  party: { component: Party, roles: ['clerk', 'committee', 'department'] },
 }
-const mine = Object.keys(PARTS).filter(name => PARTS[name]![1].some(hasRole))
+const allowedTabs = Object.keys(TABS).filter(name => TABS[name]!.roles.some(hasRole))
 const { chosen, choose } = useChoice()
-const part = computed(() => mine.find(name => name === chosen.value.split('/')[0]) ?? mine[0] ?? 'chart')
+const activeTab = computed(
+  () => allowedTabs.find(name => name === chosen.value.split('/')[0]) ?? allowedTabs[0] ?? 'chart',
+)
 const { step, sending } = provideStepDialog()
 void readNames(true)
 
-function done() {
+function onStepDone() {
   step.value = null
   refreshAll()
 }
@@ -43,14 +45,14 @@ function done() {
   <Frame :title="t.title">
     <div class="stack organisation">
       <nav class="wrap unprinted" :aria-label="t.title">
-        <button v-for="name in mine" :key="name" type="button" class="button plain" :aria-current="name === part ? 'page' : undefined" @click="choose(name)">{{ t.parts[name] }}</button>
+        <button v-for="name in allowedTabs" :key="name" type="button" class="button plain" :aria-current="name === activeTab ? 'page' : undefined" @click="choose(name)">{{ t.parts[name] }}</button>
       </nav>
       <p v-if="sending.error" class="notice bad" role="alert">{{ sending.error }}</p>
-      <Reorganisations v-if="part === 'reorganisations'" :chosen="chosen.split('/').slice(1)" @choose="choose(['reorganisations', ...$event].join('/'))" />
-      <component :is="PARTS[part]![0]" v-else />
+      <Reorganisations v-if="activeTab === 'reorganisations'" :chosen="chosen.split('/').slice(1)" @choose="choose(['reorganisations', ...$event].join('/'))" />
+      <component :is="TABS[activeTab]!.component" v-else />
     </div>
     <Sheet :model-value="!!step" :title="step?.title ?? ''" @update:model-value="step = null">
-      <StepForm v-if="step" :step="step" @done="done" />
+      <StepForm v-if="step" :step="step" @done="onStepDone" />
     </Sheet>
   </Frame>
 </template>

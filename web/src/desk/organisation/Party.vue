@@ -15,38 +15,38 @@ import { t } from './words'
 
 /** For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device. */
 const reading = read(() => '/party', { isPrivate: true })
-const found = reading.answer
-const isRefused = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
+const party = reading.answer
+const isForbidden = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
 const { openStep, sendStep, sending } = useStepDialog()
-const SORTS = ['branches', 'groups'] as const
+const UNIT_KINDS = ['branches', 'groups'] as const
 
-const save = (sort: (typeof SORTS)[number], unit?: BranchView) =>
+const editUnit = (unitKind: (typeof UNIT_KINDS)[number], unit?: BranchView) =>
   sending.run(async () => {
     const [grids, buildings] = await Promise.all([
-      api.get(url('/reference/places', { parent: found.value!.organisation })),
+      api.get(url('/reference/places', { parent: party.value!.organisation })),
       api.get(url('/reference/places', { tier: 'building' })),
     ])
-    const own =
-      sort === 'branches'
+    const eligiblePlaces =
+      unitKind === 'branches'
         ? grids.items
         : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
     openStep({
-      title: unit?.name ?? (sort === 'branches' ? t.addBranch : t.addGroup),
+      title: unit?.name ?? (unitKind === 'branches' ? t.addBranch : t.addGroup),
       path: '/party/units',
       fields: [
         { name: 'name', label: t.name, value: unit?.name },
         {
           name: 'places',
-          label: sort === 'branches' ? t.onGrids : t.inBuildings,
+          label: unitKind === 'branches' ? t.onGrids : t.inBuildings,
           kind: 'many',
           value: unit?.places,
-          options: own.map(each => ({ value: each.code, label: nameOf(each) })),
+          options: eligiblePlaces.map(each => ({ value: each.code, label: nameOf(each) })),
         },
       ],
       body: answers => ({ ...answers, ...(unit && { replaces: unit.unit_id }) }),
     })
   })
-const record = ({ offer_id }: OfferView) =>
+const recordService = ({ offer_id }: OfferView) =>
   openStep({
     title: t.service,
     path: url('/party/offers/{offer_id}/services', { offer_id }),
@@ -60,35 +60,35 @@ const record = ({ offer_id }: OfferView) =>
 
 <template>
   <div class="stack">
-    <header><h2>{{ nameOfCode(found?.organisation) || t.parts.party }}</h2><p class="soft">{{ t.partyHow }}</p></header>
-    <p v-if="isRefused" class="aside">{{ t.notSecretary }}</p>
+    <header><h2>{{ nameOfCode(party?.organisation) || t.parts.party }}</h2><p class="soft">{{ t.partyHow }}</p></header>
+    <p v-if="isForbidden" class="aside">{{ t.notSecretary }}</p>
     <Listing v-else :reading="reading" :empty="false" nothing="">
-      <template v-if="found">
+      <template v-if="party">
         <section class="card">
-          <h3>{{ t.offers(found.used, found.offers.length) }}</h3>
-          <p v-if="!found.offers.length" class="soft" data-empty>{{ t.noOffers }}</p>
+          <h3>{{ t.offers(party.used, party.offers.length) }}</h3>
+          <p v-if="!party.offers.length" class="soft" data-empty>{{ t.noOffers }}</p>
           <ul class="rows">
-            <li v-for="each in found.offers" :key="each.offer_id" class="wrap apart">
+            <li v-for="offer in party.offers" :key="offer.offer_id" class="wrap apart">
               <div>
-                <p><b>{{ each.name }}</b> · {{ each.offer }}</p>
-                <p class="soft">{{ [nameOfCode(found.is_community ? each.home : each.community), each.reach, each.certificate].filter(Boolean).join(' · ') }}</p>
-                <p v-for="(done, index) in each.services" :key="index" class="soft">✓ {{ formatFullDate(done.day) }} · {{ done.what }} · {{ done.minutes }} {{ t.minutes }}</p>
+                <p><b>{{ offer.name }}</b> · {{ offer.offer }}</p>
+                <p class="soft">{{ [nameOfCode(party.is_community ? offer.home : offer.community), offer.reach, offer.certificate].filter(Boolean).join(' · ') }}</p>
+                <p v-for="(service, index) in offer.services" :key="index" class="soft">✓ {{ formatFullDate(service.day) }} · {{ service.what }} · {{ service.minutes }} {{ t.minutes }}</p>
               </div>
-              <div v-if="found.is_community" class="wrap">
-                <button v-if="each.state === 'active'" type="button" class="button" @click="record(each)">{{ t.service }}</button>
+              <div v-if="party.is_community" class="wrap">
+                <button v-if="offer.state === 'active'" type="button" class="button" @click="recordService(offer)">{{ t.service }}</button>
                 <template v-else>
-                  <button type="button" class="button plain" @click="sendStep(url('/party/offers/{offer_id}/end', each), {})">{{ t.decline }}</button>
-                  <button type="button" class="button" @click="sendStep(url('/party/offers/{offer_id}/acceptance', each), {})">{{ t.accept }}</button>
+                  <button type="button" class="button plain" @click="sendStep(url('/party/offers/{offer_id}/end', offer), {})">{{ t.decline }}</button>
+                  <button type="button" class="button" @click="sendStep(url('/party/offers/{offer_id}/acceptance', offer), {})">{{ t.accept }}</button>
                 </template>
               </div>
             </li>
           </ul>
         </section>
-        <div v-if="found.is_community" class="both">
-          <section v-for="sort in SORTS" :key="sort" class="card">
-            <header class="wrap apart"><h3>{{ t[sort] }}</h3><button type="button" class="button" @click="save(sort)">{{ sort === 'branches' ? t.addBranch : t.addGroup }}</button></header>
+        <div v-if="party.is_community" class="both">
+          <section v-for="unitKind in UNIT_KINDS" :key="unitKind" class="card">
+            <header class="wrap apart"><h3>{{ t[unitKind] }}</h3><button type="button" class="button" @click="editUnit(unitKind)">{{ unitKind === 'branches' ? t.addBranch : t.addGroup }}</button></header>
             <ul class="rows">
-              <li v-for="each in found[sort]" :key="each.unit_id"><button type="button" class="button plain" @click="save(sort, each)">{{ each.name }}</button><span class="soft">{{ each.places.map(nameOfCode).join(' · ') }}</span></li>
+              <li v-for="unit in party[unitKind]" :key="unit.unit_id"><button type="button" class="button plain" @click="editUnit(unitKind, unit)">{{ unit.name }}</button><span class="soft">{{ unit.places.map(nameOfCode).join(' · ') }}</span></li>
             </ul>
           </section>
         </div>

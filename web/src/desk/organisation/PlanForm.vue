@@ -1,63 +1,65 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import CheckboxField from '../../forms/CheckboxField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed } from 'vue'
 import { DefinePlaceLimits, DraftReorganisationLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
-import { COMMUNITY, OFFICE, planOf, type PlanFields } from './plan'
+import { COMMUNITY, OFFICE, toPlanRequest, type PlanFields } from './plan'
 import PlanUnit from './PlanUnit.vue'
 import { t } from './words'
 
-/** The plan of a reorganisation: what is new, and what becomes of each unit that it concerns. */
-const { id, start, version, places } = defineProps<{
+/** Edits a reorganisation plan: the new units, and what happens to each affected one. */
+const { id, initial, version, places } = defineProps<{
   id: string
-  start: PlanFields
+  initial: PlanFields
   version: number
   places: PlaceView[]
   staff: MemberOfStaff[]
   listings: Listing[]
 }>()
-const emit = defineEmits<{ left: [id: string] }>()
-const form = useForm({ draft: `reorganisation ${id} ${version}`, initial: start })
+const emit = defineEmits<{ close: [id: string] }>()
+const form = useForm({ draft: `reorganisation ${id} ${version}`, initial })
 const plan = form.values
 
-const standing = (each: PlaceView): boolean => !plan.fates[each.code]?.startsWith('end')
-const named = (each: { code: string; name_zh: string; name_en: string }) => ({
+const survives = (each: PlaceView): boolean => !plan.fates[each.code]?.startsWith('end')
+const toOption = (each: { code: string; name_zh: string; name_en: string }) => ({
   value: each.code,
   label: nameOf(each) || each.code,
 })
-const founded = (isGrid: boolean) =>
-  plan.founded.filter(({ code, sort }) => code && isGrid !== [COMMUNITY, OFFICE].includes(sort))
+const newUnits = computed(() => plan.founded.filter(({ code }) => code))
+const isGrid = ({ sort }: { sort: string }) => sort !== COMMUNITY && sort !== OFFICE
 const units = computed(() => places.filter(({ code }) => plan.units.includes(code)))
-/** Where something can go: the new units, and those concerned that go on. */
-const communities = computed(() => [...founded(false), ...units.value.filter(standing)].map(named))
+/** Possible destinations: new units, and affected ones that are not dissolved. */
+const communities = computed(() =>
+  [...newUnits.value.filter(unit => !isGrid(unit)), ...units.value.filter(survives)].map(toOption),
+)
 const grids = computed(() =>
   [
-    ...founded(true),
-    ...places.filter(each => each.tier === 'grid' && plan.units.includes(each.parent!) && standing(each)),
-  ].map(named),
+    ...newUnits.value.filter(isGrid),
+    ...places.filter(each => each.tier === 'grid' && plan.units.includes(each.parent!) && survives(each)),
+  ].map(toOption),
 )
-const others = computed(() =>
+const addableUnits = computed(() =>
   places.filter(({ tier, code }) => tier === 'community' && !plan.units.includes(code)),
 )
 
-function add({ target }: Event) {
+function addUnit({ target }: Event) {
   const select = target as HTMLSelectElement
   plan.units.push(select.value)
   select.value = ''
 }
 
 async function save() {
-    const body = { title: plan.title, effective_on: plan.effective_on, plan: planOf(plan) }
-    const saved = await (id
-      ? form.post(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, { version })
-      : form.post('/reorganisations', body, { version }))
-    emit('left', saved.reorganisation_id)
+  const body = { title: plan.title, effective_on: plan.effective_on, plan: toPlanRequest(plan) }
+  const saved = await (id
+    ? form.post(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, { version })
+    : form.post('/reorganisations', body, { version }))
+  emit('close', saved.reorganisation_id)
 }
 </script>
 
@@ -70,28 +72,28 @@ async function save() {
     </div>
     <section class="card">
       <header class="wrap apart"><h3>{{ t.founded }}</h3><button type="button" class="button" @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })">{{ t.addUnit }}</button></header>
-      <div v-for="(each, index) in plan.founded" :key="index" class="wrap">
-        <TextField v-model.trim="each.code" :label="t.code" hide-label size="8" v-bind="DefinePlaceLimits.code" required :placeholder="t.code" />
-        <TextField v-model="each.name_zh" :label="t.nameZh" hide-label required :placeholder="t.nameZh" />
-        <TextField v-model="each.name_en" :label="t.nameEn" hide-label size="30" required :placeholder="t.nameEn" />
-        <select v-model="each.sort" class="input" :aria-label="t.sort">
+      <div v-for="(unit, index) in plan.founded" :key="index" class="wrap">
+        <TextField v-model.trim="unit.code" :label="t.code" hide-label size="8" v-bind="DefinePlaceLimits.code" required :placeholder="t.code" />
+        <TextField v-model="unit.name_zh" :label="t.nameZh" hide-label required :placeholder="t.nameZh" />
+        <TextField v-model="unit.name_en" :label="t.nameEn" hide-label size="30" required :placeholder="t.nameEn" />
+        <select v-model="unit.sort" class="input" :aria-label="t.sort">
           <option :value="COMMUNITY">{{ t.community }}</option>
           <option :value="OFFICE">{{ t.streetOffice }}</option>
-          <option v-for="one in communities.filter(({ value }) => value !== each.code)" :key="one.value" :value="one.value">{{ t.gridOf(one.label) }}</option>
+          <option v-for="community in communities.filter(({ value }) => value !== unit.code)" :key="community.value" :value="community.value">{{ t.gridOf(community.label) }}</option>
         </select>
         <button type="button" class="button plain" @click="plan.founded.splice(index, 1)">{{ t.remove }}</button>
       </div>
     </section>
     <header class="wrap apart">
       <div><h3>{{ t.concerned }}</h3><p class="soft">{{ t.workersHow }}</p></div>
-      <select class="input" :aria-label="t.addConcerned" @change="add"><option value="">{{ t.addConcerned }}</option><option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      <select class="input" :aria-label="t.addConcerned" @change="addUnit"><option value="">{{ t.addConcerned }}</option><option v-for="unit in addableUnits" :key="unit.code" :value="unit.code">{{ nameOf(unit) }}</option></select>
     </header>
-    <PlanUnit v-for="each in units" :key="each.code" :model-value="plan" :unit="each" v-bind="{ places, staff, listings, communities, grids }" />
+    <PlanUnit v-for="unit in units" :key="unit.code" :model-value="plan" :unit="unit" v-bind="{ places, staff, listings, communities, grids }" />
     <div class="card">
       <CheckboxField v-model="plan.pooled" :label="t.pooled" :hint="t.pooledHow" />
     </div>
     <template #buttons>
-      <button type="button" class="button plain" @click="emit('left', id)">{{ t.back }}</button>
+      <button type="button" class="button plain" @click="emit('close', id)">{{ t.back }}</button>
     </template>
   </AppForm>
 </template>

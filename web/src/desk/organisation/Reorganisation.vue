@@ -13,18 +13,18 @@ import Handover from './Handover.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** One reorganisation: where it stands, the next step, and what it does. */
+/** Shows a reorganisation's stage, next actions and effects. */
 const { id } = defineProps<{ id: string }>()
 const emit = defineEmits<{ edit: []; drafted: [id: string] }>()
-const COURSE = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
-const ASKED_AGAIN_MS = 5000
-const ids = { reorganisation_id: id }
-const reading = read(() => url('/reorganisations/{reorganisation_id}/file', ids))
+const STAGES = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
+const REFRESH_MS = 5000
+const pathParams = { reorganisation_id: id }
+const reading = read(() => url('/reorganisations/{reorganisation_id}/file', pathParams))
 const file = reading.answer
-const shown = computed(() => file.value!.public)
+const reorganisation = computed(() => file.value!.public)
 const can = (step: string): boolean => file.value!.steps.includes(step)
-const nameOf = (code: string): string => {
-  const { units = [], places = [] } = shown.value.effects ?? {}
+const placeName = (code: string): string => {
+  const { units = [], places = [] } = reorganisation.value.effects ?? {}
   return localized([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
 const { openStep, sendStep } = useStepDialog()
@@ -32,16 +32,21 @@ const { openStep, sendStep } = useStepDialog()
 const consult = () =>
   openStep({
     title: t.steps.consult!,
-    path: url('/reorganisations/{reorganisation_id}/consultation', ids),
+    path: url('/reorganisations/{reorganisation_id}/consultation', pathParams),
     fields: [
-      { name: 'until', label: t.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] },
+      {
+        name: 'until',
+        label: t.until,
+        kind: 'date',
+        value: [localDay(30), reorganisation.value.effective_on].sort()[0],
+      },
     ],
     version: file.value!.version,
   })
 const approve = () =>
   openStep({
     title: t.steps.approve!,
-    path: url('/reorganisations/{reorganisation_id}/approval', ids),
+    path: url('/reorganisations/{reorganisation_id}/approval', pathParams),
     fields: [
       { name: 'document', label: t.document },
       { name: 'opinions', label: t.opinions, kind: 'text' },
@@ -51,7 +56,7 @@ const approve = () =>
 const withdraw = () =>
   openStep({
     title: t.steps.withdraw!,
-    path: url('/reorganisations/{reorganisation_id}/withdrawal', ids),
+    path: url('/reorganisations/{reorganisation_id}/withdrawal', pathParams),
     fields: [{ name: 'reason', label: t.publicReason }],
   })
 const undo = () =>
@@ -59,17 +64,17 @@ const undo = () =>
     title: t.steps.undo!,
     path: '/reorganisations',
     fields: [
-      { name: 'title', label: t.planTitle, value: t.undoing(shown.value.title) },
+      { name: 'title', label: t.planTitle, value: t.undoing(reorganisation.value.title) },
       { name: 'effective_on', label: t.effectiveOn, kind: 'date' },
     ],
     body: answers => ({ ...answers, undoes: id }),
     onDone: receipt => emit('drafted', receipt.reorganisation_id),
   })
 
-// Nobody presses anything when its day comes.
-watch(file, (found, before, onCleanup) => {
-  if (before && found?.public.in_force_on !== before.public.in_force_on) void readNames(true)
-  const timer = found?.public.state === 'elected' ? setTimeout(reading.refresh, ASKED_AGAIN_MS) : undefined
+// The server puts it into force on its effective date, so poll for that.
+watch(file, (current, before, onCleanup) => {
+  if (before && current?.public.in_force_on !== before.public.in_force_on) void readNames(true)
+  const timer = current?.public.state === 'elected' ? setTimeout(reading.refresh, REFRESH_MS) : undefined
   onCleanup(() => clearTimeout(timer))
 })
 </script>
@@ -78,30 +83,30 @@ watch(file, (found, before, onCleanup) => {
   <Listing :reading="reading" :empty="false" nothing="">
     <article v-if="file" class="stack">
       <header>
-        <h2>{{ shown.title }}</h2>
-        <p class="soft">{{ [t.effective(formatFullDate(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
+        <h2>{{ reorganisation.title }}</h2>
+        <p class="soft">{{ [t.effective(formatFullDate(reorganisation.in_force_on ?? reorganisation.effective_on)), reorganisation.document].filter(Boolean).join(' · ') }}</p>
       </header>
       <section class="card">
-        <p v-if="shown.reason" class="notice">{{ t.states.withdrawn }} · {{ shown.reason }}</p>
+        <p v-if="reorganisation.reason" class="notice">{{ t.states.withdrawn }} · {{ reorganisation.reason }}</p>
         <ol v-else class="course" :aria-label="t.course">
-          <li v-for="(each, index) in COURSE" :key="each" :class="{ reached: index <= COURSE.indexOf(shown.state) }" :aria-current="each === shown.state ? 'step' : undefined">{{ t.states[each] }}</li>
+          <li v-for="(stage, index) in STAGES" :key="stage" :class="{ reached: index <= STAGES.indexOf(reorganisation.state) }" :aria-current="stage === reorganisation.state ? 'step' : undefined">{{ t.states[stage] }}</li>
         </ol>
-        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ nameOf(file.obstacle.item) }} {{ localized(file.obstacle.why) }}</p>
+        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ placeName(file.obstacle.item) }} {{ localized(file.obstacle.why) }}</p>
         <div class="wrap apart">
-          <p>{{ t.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ t.commentsUntil(formatFullDate(shown.consulted_until!)) }}</template></p>
+          <p>{{ t.next[reorganisation.state] }} <template v-if="reorganisation.state === 'consulted'">{{ t.commentsUntil(formatFullDate(reorganisation.consulted_until!)) }}</template></p>
           <div class="wrap unprinted">
             <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ t.steps.withdraw }}</button>
             <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
-            <button v-if="shown.in_force_on && hasRole('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
+            <button v-if="reorganisation.in_force_on && hasRole('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
             <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ t.steps.consult }}</button>
             <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ t.steps.approve }}</button>
-            <button v-if="can('settle')" type="button" class="button main" @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ t.steps.settle }}</button>
+            <button v-if="can('settle')" type="button" class="button main" @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', pathParams), {})">{{ t.steps.settle }}</button>
           </div>
         </div>
-        <p v-if="shown.opinions" class="soft">{{ shown.opinions }}</p>
+        <p v-if="reorganisation.opinions" class="soft">{{ reorganisation.opinions }}</p>
       </section>
-      <Effects v-if="shown.effects" :key="file.version" :file="file" :effects="shown.effects" :name-of="nameOf">
-        <Handover :file="file" :name-of="nameOf" />
+      <Effects v-if="reorganisation.effects" :key="file.version" :file="file" :effects="reorganisation.effects" :name-of="placeName">
+        <Handover :file="file" :name-of="placeName" />
       </Effects>
     </article>
   </Listing>

@@ -4,25 +4,25 @@ import { read } from '../../api/answers'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import Plan from './Plan.vue'
+import PlanEditor from './PlanEditor.vue'
 import Reorganisation from './Reorganisation.vue'
 import { t } from './words'
 
-/** The reorganisations, one of them, or the plan of one. `chosen` is its id, and `plan` while that is edited. */
+/** Shows the list, one reorganisation or its plan, when `chosen` is `[]`, `[id]` or `[id, 'plan']`. */
 const { chosen } = defineProps<{ chosen: string[] }>()
-const emit = defineEmits<{ choose: [what: string[]] }>()
+const emit = defineEmits<{ choose: [segments: string[]] }>()
 const NEW = 'new'
 const reading = read(() => '/reorganisations/files')
 const id = computed(() => chosen[0] ?? '')
 
-function show(one: string) {
+function show(selectedId: string) {
   void reading.refresh()
-  emit('choose', one ? [one] : [])
+  emit('choose', selectedId ? [selectedId] : [])
 }
 </script>
 
 <template>
-  <Plan v-if="id === NEW || chosen[1]" :id="id === NEW ? '' : id" :key="id" @left="show" />
+  <PlanEditor v-if="id === NEW || chosen[1]" :id="id === NEW ? '' : id" :key="id" @close="show" />
   <Reorganisation v-else-if="id" :id="id" :key="id" @edit="emit('choose', [id, 'plan'])" @drafted="show" />
   <div v-else class="stack">
     <header class="wrap apart">
@@ -31,13 +31,13 @@ function show(one: string) {
     </header>
     <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.none">
       <ul class="stack">
-        <li v-for="each in reading.answer.value?.items" :key="each.reorganisation_id" class="card">
+        <li v-for="item in reading.answer.value?.items" :key="item.reorganisation_id" class="card">
           <div class="wrap apart">
-            <button type="button" class="button plain" @click="show(each.reorganisation_id)">{{ each.title }}</button>
+            <button type="button" class="button plain" @click="show(item.reorganisation_id)">{{ item.title }}</button>
             <p class="wrap">
-              <span v-if="each.handover_overdue" class="tag bad">{{ t.overdue(each.handover_overdue) }}</span>
-              <span class="soft">{{ t.effective(formatFullDate(each.in_force_on ?? each.effective_on)) }}</span>
-              <span class="tag" :class="{ good: each.in_force_on }">{{ t.states[each.state] }}</span>
+              <span v-if="item.handover_overdue" class="tag bad">{{ t.overdue(item.handover_overdue) }}</span>
+              <span class="soft">{{ t.effective(formatFullDate(item.in_force_on ?? item.effective_on)) }}</span>
+              <span class="tag" :class="{ good: item.in_force_on }">{{ t.states[item.state] }}</span>
             </p>
           </div>
         </li>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import ChoiceField from '../../forms/ChoiceField.vue'
+import type { RequestOptions } from '../../api/client'
+import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import type { RequestOptions } from '../../api/client'
 import type { Field, Step } from './stepDialog'
 import { t } from './words'
 
-/** The form of a step. What is typed stays until the step is taken. */
+/** Renders and sends the form that a `Step` describes. */
 const { step } = defineProps<{ step: Step }>()
 const emit = defineEmits<{ done: [] }>()
 
@@ -32,7 +32,7 @@ const form = useForm<Record<string, any>>({
 })
 const { values } = form
 // The path and body were type-checked by `openStep`.
-const post = form.post as (path: string, body: object, options: RequestOptions) => Promise<unknown>
+const post = form.post as unknown as (path: string, body: object, options: RequestOptions) => Promise<unknown>
 
 function toRequestValue({ name, kind }: Field): unknown {
   if (values[name] === '') return undefined

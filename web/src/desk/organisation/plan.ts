@@ -1,10 +1,10 @@
 import type { Founding, PremisesUse, ReorganisationPlan, ReorganisationPlanGiven } from '../../api/types'
 
-/** A plan as it is edited. A choice is `move CODE`, `end CODE`, `department CODE`, or empty for none. */
+/** A plan's form values. `fates`, `posts` and `rooms` hold `move CODE`, `end CODE`, `department CODE` or ''. */
 export interface PlanFields {
   title: string
   effective_on: string
-  /** The units that are shown. */
+  /** The codes of the affected communities and street offices. */
   units: string[]
   /** `sort` is `community`, `office`, or the community of a new grid. */
   founded: (Pick<Founding, 'code' | 'name_zh' | 'name_en'> & { sort: string })[]
@@ -20,12 +20,13 @@ export interface PlanFields {
 export const COMMUNITY = ' community'
 export const OFFICE = ' office'
 
-const chosen = (choices: Record<string, string>, verb: string): [string, string][] =>
+/** For the verb `move`, turn `{ a: 'move b', c: 'end d' }` into `[['a', 'b']]`. */
+const targetsForVerb = (choices: Record<string, string>, verb: string): [string, string][] =>
   Object.entries(choices).flatMap(([key, choice]) =>
     choice.startsWith(`${verb} `) ? [[key, choice.slice(verb.length + 1)]] : [],
   )
 
-export function edited(
+export function toPlanFields(
   title: string,
   effective_on: string,
   units: string[],
@@ -60,34 +61,26 @@ export function edited(
   }
 }
 
-export function planOf({
-  founded,
-  fates,
-  names,
-  posts,
-  secretaries,
-  rooms,
-  uses,
-  pooled,
-}: PlanFields): ReorganisationPlanGiven {
+export function toPlanRequest(fields: PlanFields): ReorganisationPlanGiven {
+  const { founded, fates, names, posts, secretaries, rooms, uses, pooled } = fields
   return {
-    founded: founded.map(({ sort, ...named }) => ({
-      ...named,
+    founded: founded.map(({ sort, ...unit }) => ({
+      ...unit,
       street_office: sort === OFFICE,
       community: sort === OFFICE || sort === COMMUNITY ? null : sort,
     })),
-    moved: chosen(fates, 'move').map(([place, to]) => ({ place, to })),
-    ended: chosen(fates, 'end').map(([place, heir]) => ({ place, heir })),
+    moved: targetsForVerb(fates, 'move').map(([place, to]) => ({ place, to })),
+    ended: targetsForVerb(fates, 'end').map(([place, heir]) => ({ place, heir })),
     renamed: Object.entries(names).map(([place, each]) => ({ place, ...each })),
     staff: [
-      ...chosen(posts, 'move').map(([account_id, community]) => ({
+      ...targetsForVerb(posts, 'move').map(([account_id, community]) => ({
         account_id,
         community,
         secretary: secretaries.includes(account_id),
       })),
-      ...chosen(posts, 'department').map(([account_id, department]) => ({ account_id, department })),
+      ...targetsForVerb(posts, 'department').map(([account_id, department]) => ({ account_id, department })),
     ],
-    premises: chosen(rooms, 'move').map(([listing_id, community]) => ({
+    premises: targetsForVerb(rooms, 'move').map(([listing_id, community]) => ({
       listing_id,
       community,
       use: (uses[listing_id] as PremisesUse) || null,

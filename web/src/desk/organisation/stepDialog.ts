@@ -1,11 +1,11 @@
-import type { Option } from '../../forms/field'
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
 import { useAction, type Action } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import type { Answer, Body, Target } from '../../api/routes'
+import type { Option } from '../../forms/field'
 
-/** A field of a form. `yuan` is typed in yuan and sent in fen; `many` is several of `options`. */
+/** `text` is multi-line, `yuan` is typed in yuan and sent in fen, and `one` and `many` choose from `options`. */
 export interface Field<Name extends string = string> {
   name: Name
   label: string
@@ -15,7 +15,7 @@ export interface Field<Name extends string = string> {
   isOptional?: boolean
 }
 
-/** A step with a short form. `body` makes what is sent of the answers. */
+/** A command with a short form. `body` builds the request from the answers. */
 export interface Step {
   title: string
   path: string
@@ -25,7 +25,7 @@ export interface Step {
   onDone?: (receipt: unknown) => void
 }
 
-/** A step as a page describes it: its fields are those of the route's body, and `body` adds what they leave out. */
+/** A `Step` checked against its route. `body` is required if the fields alone do not make a complete request. */
 type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | 'fields' | 'body' | 'onDone'> & {
   path: T
   fields: Field<Name>[]
@@ -36,7 +36,7 @@ type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | '
 interface StepDialog {
   step: ShallowRef<Step | null>
   openStep: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
-  /** Take a step that needs no form. */
+  /** Send a command that needs no form, then refresh the page's data. */
   sendStep: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => Promise<void>
   sending: Action
 }
@@ -58,4 +58,3 @@ export function provideStepDialog(): StepDialog {
 }
 
 export const useStepDialog = (): StepDialog => inject(KEY)!
-

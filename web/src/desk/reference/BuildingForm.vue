@@ -1,17 +1,17 @@
 <script setup lang="ts">
-import { nameOf } from '../../words/words'
+import { DefinePlaceLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { localDay } from '../../time/calendar'
+import type { PlaceView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import { DefinePlaceLimits } from '../../api/lengths'
-import type { PlaceView } from '../../api/types'
+import { localDay } from '../../time/calendar'
+import { nameOf } from '../../words/words'
 import { t } from './words'
 
 const { building } = defineProps<{ building: PlaceView }>()
 const emit = defineEmits<{ renamed: [name: string]; removed: []; cancel: [] }>()
-const form = useForm({ draft: `rename building ${building.code}`, initial: { name: building.name_zh } })
+const form = useForm({ draft: `rename-building ${building.code}`, initial: { name: building.name_zh } })
 
 async function rename() {
   const name = form.values.name.trim()

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import BuildingForm from './BuildingForm.vue'
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
@@ -7,28 +6,31 @@ import type { PlaceView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
-import { nameOfCode } from './data'
+import BuildingForm from './BuildingForm.vue'
+import { itemName } from './data'
 import { t } from './words'
 
 /** Finds a building by its name or grid, renames it, or removes it if it is empty. */
-const MOST = 30
+const MAX_SHOWN = 30
 const buildings = read(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
 const search = ref('')
-const gridOf = ({ parent }: PlaceView) => nameOfCode('place', parent!)
-const found = computed(() =>
-  (buildings.answer.value?.items ?? []).filter(each => `${nameOf(each)} ${gridOf(each)}`.includes(search.value.trim())),
+const gridName = ({ parent }: PlaceView) => itemName('place', parent!)
+const matches = computed(() =>
+  (buildings.answer.value?.items ?? []).filter(each =>
+    `${nameOf(each)} ${gridName(each)}`.includes(search.value.trim()),
+  ),
 )
-const chosen = ref('')
-const done = ref('')
+const editedCode = ref('')
+const statusMessage = ref('')
 
 function startEditing({ code }: PlaceView) {
-  chosen.value = code
-  done.value = ''
+  editedCode.value = code
+  statusMessage.value = ''
 }
 
 function finishEditing(message: string) {
-  chosen.value = ''
-  done.value = message
+  editedCode.value = ''
+  statusMessage.value = message
   void buildings.refresh()
 }
 
@@ -47,18 +49,18 @@ function onRenamed(name: string) {
     </header>
     <section>
       <SearchField v-model="search" :label="t.findBuilding" is-local />
-      <p role="status">{{ done }}</p>
-      <Listing :reading="buildings" :empty="!found.length" :nothing="t.nothingFound">
+      <p role="status">{{ statusMessage }}</p>
+      <Listing :reading="buildings" :empty="!matches.length" :nothing="t.nothingFound">
         <ul>
-          <li v-for="each in found.slice(0, MOST)" :key="each.code">
-            <BuildingForm v-if="each.code === chosen" :building="each" @renamed="onRenamed" @removed="finishEditing(t.buildingRemoved(nameOf(each)))" @cancel="chosen = ''" />
+          <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
+            <BuildingForm v-if="building.code === editedCode" :building="building" @renamed="onRenamed" @removed="finishEditing(t.buildingRemoved(nameOf(building)))" @cancel="editedCode = ''" />
             <template v-else>
-              <button type="button" class="button plain" @click="startEditing(each)">{{ nameOf(each) }}</button>
-              <span class="soft">{{ gridOf(each) }}</span>
+              <button type="button" class="button plain" @click="startEditing(building)">{{ nameOf(building) }}</button>
+              <span class="soft">{{ gridName(building) }}</span>
             </template>
           </li>
         </ul>
-        <p v-if="found.length > MOST" class="soft">{{ t.moreBuildings(found.length - MOST) }}</p>
+        <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
       </Listing>
     </section>
   </article>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { localDay } from '../../time/calendar'
 import TextField from '../../forms/TextField.vue'
+import { localDay } from '../../time/calendar'
 import { t } from './words'
 
 const day = defineModel<string>({ required: true })

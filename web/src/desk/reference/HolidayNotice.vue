@@ -1,18 +1,18 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { ref, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import type { CalendarView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** Reads the State Council's notice, pasted or as a file, and publishes it once its changes have been seen. */
+/** Imports the State Council's holiday notice, pasted or as a file, with a preview before publishing. */
 const emit = defineEmits<{ saved: [] }>()
-const form = useForm({ draft: 'holiday notice', initial: { text: '' } })
+const form = useForm({ draft: 'holiday-notice', initial: { text: '' } })
 const preview = shallowRef<{ file: Blob; calendar: CalendarView; title: string }>()
-const done = ref('')
+const statusMessage = ref('')
 
 function buildUpload(file: Blob, { dryRun }: { dryRun: boolean }): FormData {
   const body = new FormData()
@@ -23,7 +23,7 @@ function buildUpload(file: Blob, { dryRun }: { dryRun: boolean }): FormData {
 
 async function loadPreview(file: Blob) {
   preview.value = undefined
-  done.value = ''
+  statusMessage.value = ''
   const calendar = await api.post('/calendar', buildUpload(file, { dryRun: true }))
   preview.value = { file, calendar, title: t.noticeChanges(calendar.year, calendar.changes?.length ?? 0) }
   // Keep the text until it is published.
@@ -42,7 +42,7 @@ async function previewFile(event: Event) {
 async function publish() {
   const { year } = await form.post('/calendar', buildUpload(preview.value!.file, { dryRun: false }))
   preview.value = undefined
-  done.value = t.noticePublished(year)
+  statusMessage.value = t.noticePublished(year)
   emit('saved')
 }
 </script>
@@ -62,7 +62,7 @@ async function publish() {
       </ul>
       <div><button type="button" class="button main" :disabled="form.busy" @click="form.submit(publish)">{{ t.publishNotice }}</button></div>
     </section>
-    <p v-if="done" role="status">{{ done }}</p>
+    <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
   </AppForm>
 </template>
 

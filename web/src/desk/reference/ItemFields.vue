@@ -1,26 +1,25 @@
 <script setup lang="ts">
-import { toOptions } from './data'
-import CheckboxField from '../../forms/CheckboxField.vue'
-import SelectField from '../../forms/SelectField.vue'
-import TextField from '../../forms/TextField.vue'
 import { computed } from 'vue'
 import { DefineCategoryLimits, DefinePlaceLimits } from '../../api/lengths'
 import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
-import { valuesOf, type Kind } from './data'
-import type { Fields } from './form'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
+import { toOptions, activeValues, type Kind } from './data'
+import type { Fields } from './itemForm'
 import { t } from './words'
 
 const props = defineProps<{ kind: Kind; code: string | undefined }>()
 const fields = defineModel<Fields>({ required: true })
 
-const hasTask = computed(() => props.kind === 'category' && !!fields.value.parent)
-const places = computed(() => valuesOf<PlaceView>('place'))
+const isSubcategory = computed(() => props.kind === 'category' && !!fields.value.parent)
+const places = computed(() => activeValues<PlaceView>('place'))
 const communities = computed(() => places.value.filter(each => each.tier === 'community' && !each.street_office))
 const successors = computed(() =>
   places.value.filter(each => each.tier === fields.value.tier && each.code !== props.code),
 )
-const departments = computed(() => valuesOf<DepartmentView>('department'))
-const firstLevels = computed(() => valuesOf<CategoryView>('category').filter(each => !each.parent))
+const departments = computed(() => activeValues<DepartmentView>('department'))
+const topCategories = computed(() => activeValues<CategoryView>('category').filter(each => !each.parent))
 const streets = computed(
   () => new Set(places.value.map(each => (each.street_office ? each.name_zh : each.street)).filter(Boolean)),
 )
@@ -38,7 +37,7 @@ function clearParents() {
     </SelectField>
     <SelectField v-if="fields.tier === 'grid'" id="parent" v-model="fields.parent" name="parent" :label="t.fields.parent!" :options="toOptions(communities)" required />
   </template>
-  <SelectField v-if="!code && kind === 'category'" id="parent" v-model="fields.parent" name="parent" :label="t.firstLevel" :options="toOptions(firstLevels)">
+  <SelectField v-if="!code && kind === 'category'" id="parent" v-model="fields.parent" name="parent" :label="t.firstLevel" :options="toOptions(topCategories)">
     <option value="">{{ t.newFirstLevel }}</option>
   </SelectField>
   <TextField id="name-zh" v-model="fields.name_zh" name="name_zh" :label="t.fields.name_zh!" v-bind="DefinePlaceLimits.name_zh" required />
@@ -46,7 +45,7 @@ function clearParents() {
   <TextField v-if="kind === 'place' && fields.tier === 'community'" id="street" v-model="fields.street" name="street" :label="t.fields.street!" :hint="t.streetHow" v-bind="DefinePlaceLimits.street" list="streets">
     <datalist id="streets"><option v-for="street in streets" :key="street" :value="street" /></datalist>
   </TextField>
-  <template v-if="hasTask">
+  <template v-if="isSubcategory">
     <SelectField id="department" v-model="fields.department" name="department" :label="t.fields.department!" :options="toOptions(departments)" required />
     <TextField id="limit" v-model="fields.limit" name="limit" :label="t.fields.limit!" :hint="t.limitHow" v-bind="DefineCategoryLimits.limit" required />
     <SelectField id="kind" v-model="fields.kind" :label="t.fields.kind!" :options="t.caseKinds" required />

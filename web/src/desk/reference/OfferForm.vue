@@ -1,13 +1,11 @@
 <script setup lang="ts">
-import { formatLimit } from './data'
-import { toOptions } from './data'
-import { nameOf } from '../../words/words'
-import { localDay } from '../../time/calendar'
+import type { Body } from '../../api/routes'
+import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import type { Body } from '../../api/routes'
-import { readReference, valuesOf } from './data'
+import { localDay } from '../../time/calendar'
+import { nameOf } from '../../words/words'
+import { formatLimit, toOptions, loadReference, activeValues } from './data'
 import type { Offer } from './offers'
 import { t } from './words'
 
@@ -15,7 +13,7 @@ import { t } from './words'
 const { offer } = defineProps<{ offer: Offer }>()
 const emit = defineEmits<{ added: [] }>()
 
-const departments = valuesOf('department')
+const departments = activeValues('department')
 const suggested = departments.find(({ code }) => code === offer.department)
 const form = useForm({ draft: false, initial: { department: suggested?.code ?? '' }, keepValues: true })
 
@@ -23,7 +21,7 @@ async function addCategory() {
   const category = { ...offer, ...form.values, on: localDay() } as Body<'/reference/categories'>
   await form.post('/reference/categories', category)
   emit('added')
-  await readReference()
+  await loadReference()
 }
 </script>
 

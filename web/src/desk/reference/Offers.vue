@@ -1,31 +1,31 @@
 <script setup lang="ts">
-import OfferForm from './OfferForm.vue'
 import { computed, ref } from 'vue'
 import type { CategoryView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { changes, items } from './data'
-import { offersFor } from './offers'
+import OfferForm from './OfferForm.vue'
+import { availableOffers } from './offers'
 import { t } from './words'
 
-/** 推荐类别: frequent kinds of calls for which the district has no category yet. */
-const offered = computed(() =>
-  offersFor(
+/** 推荐类别: recommended categories that the district does not have yet. */
+const offers = computed(() =>
+  availableOffers(
     (items.value ?? []).filter(each => each.kind === 'category').map(each => each.value as CategoryView),
     changes.value.filter(each => each.kind === 'category').map(each => each.code),
   ),
 )
-const done = ref('')
+const statusMessage = ref('')
 </script>
 
 <template>
   <article class="page">
     <header>
       <h2>{{ t.offers }}</h2>
-      <p class="soft">{{ offered.length ? t.offersHow : t.noOffers }}</p>
+      <p class="soft">{{ offers.length ? t.offersHow : t.noOffers }}</p>
     </header>
     <div class="stack">
-      <p v-if="done" role="status">{{ done }}</p>
-      <OfferForm v-for="offer in offered" :key="offer.code" :offer="offer" @added="done = t.offerAdded(nameOf(offer))" />
+      <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
+      <OfferForm v-for="offer in offers" :key="offer.code" :offer="offer" @added="statusMessage = t.offerAdded(nameOf(offer))" />
     </div>
   </article>
 </template>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
-import { errorMessage } from '../../api/action'
-import { useForm } from '../../forms/form'
-import ChoiceField from '../../forms/ChoiceField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import type { Option } from '../../forms/field'
 import { computed, ref } from 'vue'
+import { errorMessage } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import type { PublicCategories } from '../../api/types'
 import { t } from '../../case/public/words'
+import AppForm from '../../forms/AppForm.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import type { Option } from '../../forms/field'
+import { useForm } from '../../forms/form'
 import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
-import { nameOfCode } from './data'
+import { itemName } from './data'
 
 /** 公开类别: the categories whose cases anybody may see. */
 const list = ref<PublicCategories>()
@@ -22,7 +22,7 @@ const optionsByParent = computed(() => {
   const groups = new Map<string, Option[]>()
   for (const code of list.value?.eligible ?? []) {
     const parent = code.slice(0, 2)
-    groups.set(parent, [...(groups.get(parent) ?? []), { value: code, label: nameOfCode('category', code) }])
+    groups.set(parent, [...(groups.get(parent) ?? []), { value: code, label: itemName('category', code) }])
   }
   return groups
 })
@@ -40,7 +40,8 @@ async function save() {
     if (!(error instanceof Problem && error.code === 'stale_version')) throw error
     // Show the colleague's list, so that it is not overwritten unseen.
     await load()
-    throw new Error(errorMessage(error))
+    form.error = errorMessage(error)
+    return
   }
   await load()
   isSaved.value = true
@@ -54,7 +55,7 @@ async function save() {
       <p class="soft">{{ t.categoriesHow }}</p>
     </header>
     <AppForm :form="form" :action="save" :submit-label="list && t.save" @change="isSaved = false">
-      <ChoiceField v-for="[parent, options] in optionsByParent" :key="parent" v-model="form.values.categories" :label="nameOfCode('category', parent)" :options="options" list />
+      <ChoiceField v-for="[parent, options] in optionsByParent" :key="parent" v-model="form.values.categories" :label="itemName('category', parent)" :options="options" list />
       <template #buttons>
         <button v-if="!list && form.error" type="button" class="button" @click="form.submit(load)">{{ words.tryAgain }}</button>
         <a class="button plain" href="/nearby">{{ t.title }}</a>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
+import { WriteReplyLimits } from '../../api/lengths'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
-import { WriteReplyLimits } from '../../api/lengths'
 import ReplyList from '../../steps/ReplyList.vue'
 import { t } from './words'
 
-/** 常用语: the texts that all staff of the district find ready when they write. */
-const { values } = useForm({ draft: 'ready-made text', initial: { text: '' } })
+/** 常用语: edits the canned replies that all staff share. */
+const { values } = useForm({ draft: 'ready-made-text', initial: { text: '' } })
 </script>
 
 <template>

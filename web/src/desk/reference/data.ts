@@ -1,6 +1,3 @@
-import { localDay } from '../../time/calendar'
-import type { Option } from '../../forms/field'
-import { t } from './words'
 import { computed, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -13,9 +10,12 @@ import type {
   PlaceView,
   ReferenceChange,
 } from '../../api/types'
+import type { Option } from '../../forms/field'
 import { isOffered } from '../../session/session'
+import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { readStaff, staff } from '../accounts/staff'
+import { t } from './words'
 
 export type Kind = 'category' | 'department' | 'place'
 export type Value = CategoryView | DepartmentView | PlaceView
@@ -28,17 +28,17 @@ export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids
 
 const YEARS_AHEAD = 2
 
-export const keyOf = (kind: string, code: string): string => `${kind}/${code}`
-const itemsOf = (kind: Kind, values: Value[]): Item[] =>
+export const itemKey = (kind: string, code: string): string => `${kind}/${code}`
+const toItems = (kind: Kind, values: Value[]): Item[] =>
   values.map(value => ({
     kind,
-    key: keyOf(kind, value.code),
+    key: itemKey(kind, value.code),
     isClosed: ('valid_to' in value && !isOffered(value)) || ('removed' in value && !!value.removed),
     value,
   }))
 
-/** Read all that these pages show, and what a change would touch. */
-export async function readReference(): Promise<void> {
+/** Load all reference data, with the open cases and staff that `changeImpact` needs. */
+export async function loadReference(): Promise<void> {
   const places = (tier: 'community' | 'grid') => api.get(url('/reference/places', { tier, ended: true }))
   const [categories, departments, communities, grids, changed, cases] = await Promise.all([
     api.get('/reference/categories'),
@@ -47,69 +47,73 @@ export async function readReference(): Promise<void> {
     places('grid'),
     api.get('/reference/changes'),
     api.get('/reference/open-cases'),
-    readYears(),
+    loadYears(),
     readStaff(),
   ])
   items.value = [
-    ...itemsOf('category', categories.items),
-    ...itemsOf('department', departments.items),
-    ...itemsOf(
+    ...toItems('category', categories.items),
+    ...toItems('department', departments.items),
+    ...toItems(
       'place',
-      [...communities.items, ...grids.items].sort((one, other) => one.code.localeCompare(other.code)),
+      [...communities.items, ...grids.items].sort((a, b) => a.code.localeCompare(b.code)),
     ),
   ]
   changes.value = changed.items
   openCases.value = cases
 }
 
-async function readYears(): Promise<void> {
+async function loadYears(): Promise<void> {
   const first = Number(localDay().slice(0, 4))
   years.value = await Promise.all(
     Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))),
   )
 }
 
-const byKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))
-export const itemOf = (kind: string, code: string): Item | undefined => byKey.value.get(keyOf(kind, code))
-export const nameOfCode = (kind: string, code: string): string => nameOf(itemOf(kind, code)?.value) || code
-export const valuesOf = <Some extends Value>(kind: Kind): Some[] =>
-  (items.value ?? []).filter(each => each.kind === kind && !each.isClosed).map(each => each.value as Some)
+const itemsByKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))
+export const findItem = (kind: string, code: string): Item | undefined => itemsByKey.value.get(itemKey(kind, code))
+export const itemName = (kind: string, code: string): string => nameOf(findItem(kind, code)?.value) || code
+export const activeValues = <T extends Value>(kind: Kind): T[] =>
+  (items.value ?? []).filter(each => each.kind === kind && !each.isClosed).map(each => each.value as T)
 
-export const toOptions = (values: Value[]): Option[] => values.map(value => ({ value: value.code, label: nameOf(value) }))
+export const toOptions = (values: Value[]): Option[] =>
+  values.map(value => ({ value: value.code, label: nameOf(value) }))
 
 /** Spell out a time limit such as `3wd`. */
-export const formatLimit = (limit: string): string => limit.replace(/(\d+)(\D+)/, (_, count, unit) => t.within(count, unit))
+export const formatLimit = (limit: string): string =>
+  limit.replace(/(\d+)(\D+)/, (_, count, unit) => t.within(count, unit))
 
-export interface Touched {
+export interface Impact {
   cases: number
   people: { id: string; name: string }[]
 }
 
-/** What a change of one item concerns: open cases, and who works at the place or in the department. */
-export function touchedBy(kind: string, code: string): Touched {
+/** Return the open cases and the staff that changing an item would affect. */
+export function changeImpact(kind: string, code: string): Impact {
   const { total, categories, departments, grids } = openCases.value
-  const isPart = (each: string | null | undefined): boolean => !!each && (each === code || parentOf(each) === code)
+  const isAffected = (each: string | null | undefined): boolean =>
+    !!each && (each === code || parentCode(each) === code)
   const sum = (counts: Record<string, number>) =>
-    Object.entries(counts).reduce((all, [each, number]) => all + (isPart(each) ? number : 0), 0)
+    Object.entries(counts).reduce((subtotal, [key, count]) => subtotal + (isAffected(key) ? count : 0), 0)
   const people = (staff.value ?? [])
-    .filter(({ state, appointments }) => state !== 'closed' && appointments.some(each => isHeldAt(each, kind, isPart)))
+    .filter(
+      ({ state, appointments }) =>
+        state !== 'closed' && appointments.some(each => isCurrentAppointmentIn(each, kind, isAffected)),
+    )
     .map(each => ({ id: each.account_id, name: each.display_name }))
-  const cases = { category: () => sum(categories), department: () => departments[code] ?? 0, place: () => sum(grids) }[
-    kind
-  ]
-  return { cases: cases?.() ?? total, people }
+  const casesByKind = { category: sum(categories), department: departments[code] ?? 0, place: sum(grids) }
+  return { cases: casesByKind[kind as Kind] ?? total, people }
 }
 
-function parentOf(code: string): string | null {
-  const value = (itemOf('category', code) ?? itemOf('place', code))?.value
+function parentCode(code: string): string | null {
+  const value = (findItem('category', code) ?? findItem('place', code))?.value
   return value && 'parent' in value ? value.parent : null
 }
 
-function isHeldAt(
+function isCurrentAppointmentIn(
   { grid, community, department, last_day: last }: Appointment,
   kind: string,
-  isMeant: (code?: string | null) => boolean,
+  isAffected: (code?: string | null) => boolean,
 ): boolean {
   const place = { place: grid ?? community, department }[kind]
-  return isMeant(place) && (!last || last >= localDay())
+  return isAffected(place) && (!last || last >= localDay())
 }

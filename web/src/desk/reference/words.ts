@@ -301,8 +301,7 @@ const en: typeof zh = {
   yearFileHow: 'The notice as a Word file, web page or text, or a table with the columns date and works.',
   noticeChanges: (year, n) => `Notice for ${year}: ${n === 1 ? 'one day changes' : `${n || 'no'} days change`}`,
   noticeIsPartial: 'It has only some holidays. All other days stay as they are.',
-  changedDay: (day, works) =>
-    `${formatAs(day, { dateStyle: 'full' })} becomes a ${works ? 'working day' : 'day off'}`,
+  changedDay: (day, works) => `${formatAs(day, { dateStyle: 'full' })} becomes a ${works ? 'working day' : 'day off'}`,
   publishNotice: 'Publish these changes',
   noticePublished: year => `${year} is published. New due dates are counted by it at once.`,
   weekdays: ['Mo', 'Tu', 'We', 'Th', 'Fr', 'Sa', 'Su'],

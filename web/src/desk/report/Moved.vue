@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { navigate } from '../../router/router'
 
-/** The weekly report's address, which messages and bookmarks have. */
+/** Redirects from the weekly report's old URL, which messages and bookmarks still use. */
 navigate('/cockpit/review', 'replaceState')
 </script>
 

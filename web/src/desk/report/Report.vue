@@ -1,9 +1,4 @@
 <script setup lang="ts">
-import { canPrint } from '../../lib/capabilities'
-import { canDownload } from '../../lib/capabilities'
-import { addDays } from '../../time/calendar'
-import { localDay } from '../../time/calendar'
-import PrintButton from '../../print/PrintButton.vue'
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
@@ -12,7 +7,10 @@ import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
+import { canPrint, canDownload } from '../../lib/capabilities'
+import PrintButton from '../../print/PrintButton.vue'
 import { mounted } from '../../print/sheet'
+import { addDays, localDay } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { formatDuration, formatDateTime, formatDateRange } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -20,98 +18,106 @@ import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
 import { tableAddress, type TableFilters } from '../cases/address'
-import Views from '../cockpit/Views.vue'
+import CockpitTabs from '../cockpit/CockpitTabs.vue'
 import Frame from '../Frame.vue'
-import Changes from './Changes.vue'
 import DepartmentSheets from './DepartmentSheets.vue'
-import Groups from './Groups.vue'
-import { compared, periodOf } from './period'
+import NotableChanges from './NotableChanges.vue'
+import { comparisonRanges, parsePeriod } from './period'
+import PeriodComparison from './PeriodComparison.vue'
 import PeriodPicker from './PeriodPicker.vue'
-import { nameOfDays, readReview, readWorkload } from './review'
-import Review from './Review.vue'
+import { formatPeriod, readReview, readWorkload } from './review'
 import { t } from './words'
+import WorkloadTable from './WorkloadTable.vue'
 
-/** 周报和月报: a period for the Monday meeting, beside the one before and a year earlier; on the screen and on paper. */
-const MOST_LATE = 15
-const LISTED = 100
+/** 周报和月报: the printable report of a period, compared with the previous period and the previous year. */
+const MAX_OVERDUE_SHOWN = 15
+const FETCH_LIMIT = 100
 
 const today = localDay()
-const chosen = ref(periodOf(location.hash, today))
-watch(chosen, period => history.replaceState(history.state, '', `#${new URLSearchParams({ ...period })}`))
-const days = computed(() => compared(chosen.value, today))
-const period = computed(() => days.value.shown)
+const selectedPeriod = ref(parsePeriod(location.hash, today))
+watch(selectedPeriod, period => history.replaceState(history.state, '', `#${new URLSearchParams({ ...period })}`))
+const ranges = computed(() => comparisonRanges(selectedPeriod.value, today))
+const period = computed(() => ranges.value.shown)
 
 const shown = readReview(() => period.value)
-const before = readReview(() => days.value.before)
-const lastYear = readReview(() => days.value.lastYear)
+const before = readReview(() => ranges.value.before)
+const lastYear = readReview(() => ranges.value.lastYear)
 const reviews = computed(
   () =>
     shown.answer.value && { shown: shown.answer.value, before: before.answer.value, lastYear: lastYear.answer.value },
 )
-const failed = computed(() => [shown, before, lastYear].filter(({ problem }) => problem.value))
-const found = readWorkload(() => period.value)
-const workBefore = readWorkload(() => days.value.before, { canWait: true }).answer
+const failedReadings = computed(() => [shown, before, lastYear].filter(({ problem }) => problem.value))
+const workloadReading = readWorkload(() => period.value)
+const previousWorkload = readWorkload(() => ranges.value.before, { canWait: true }).answer
 const isPast = computed(() => period.value.until <= today)
-const lastFigures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
+const loadedFigures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
   canWait: true,
 }).answer
 const figures = computed(() => {
-  const found = lastFigures.value
-  // Those of a running period end on the system's today, which is later if the page has been open overnight.
-  const fits = found && (isPast.value ? found.until === period.value.until : found.until > today)
-  return fits ? found : null
+  const loaded = loadedFigures.value
+  // A current period ends on the server's date, which is later than `today` if the page was left open overnight.
+  const matchesPeriod = loaded && (isPast.value ? loaded.until === period.value.until : loaded.until > today)
+  return matchesPeriod ? loaded : null
 })
-const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: LISTED }), { canWait: true }).answer
+const overdueOrders = read(() => url('/orders', { overdue: true, order: 'due', limit: FETCH_LIMIT }), {
+  canWait: true,
+}).answer
 void readNames()
 
-const work = found.answer
-const casesOf = (count: TableFilters['work']): string => tableAddress({ ...period.value, work: count })
-/** The numbers of the whole district, or of a street office. */
-const sumOf = (of: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
+const workload = workloadReading.answer
+const caseTableUrl = (count: TableFilters['work']): string => tableAddress({ ...period.value, work: count })
+/** Sum the communities of the whole district, or of one street office. */
+const sumWorkload = (source: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
   const sum = { reported: 0, closed: 0, open: 0, late: 0 }
-  for (const each of of?.communities ?? []) {
+  for (const each of source?.communities ?? []) {
     if (street && streetOf(each.group) !== street) continue
     for (const name of Object.keys(sum) as (keyof typeof sum)[]) sum[name] += each[name]
   }
   return sum
 }
-const district = computed(() => sumOf(work.value))
-const ofStreets = computed(() => streets.value.map(group => ({ group, ...sumOf(work.value, group) })))
+const districtTotals = computed(() => sumWorkload(workload.value))
+const streetTotals = computed(() => streets.value.map(group => ({ group, ...sumWorkload(workload.value, group) })))
 
 const rates = computed(() =>
   (figures.value?.groups[0]?.figures ?? [])
     .filter(({ figure, denominator }) => t.figures[figure] && denominator)
-    .map(({ figure, numerator, denominator }) => ({
-      figure,
-      numerator,
-      denominator,
-      percent: percent(numerator, denominator),
-    })),
+    .map(rate => ({ ...rate, percent: percent(rate.numerator, rate.denominator) })),
 )
 
-/** A period that is over brings its own late cases. */
-const late = computed<(LateCase | OrderView)[] | undefined>(() => work.value?.late_cases ?? lateNow.value?.items)
-const longest = computed(() =>
-  (late.value ?? [])
+/** For a past period, the server lists the cases that were overdue at its end. */
+const overdueCases = computed<(LateCase | OrderView)[] | undefined>(
+  () => workload.value?.late_cases ?? overdueOrders.value?.items,
+)
+const longestOverdue = computed(() =>
+  (overdueCases.value ?? [])
     .filter(({ due_at: due }) => due)
-    .sort((one, other) => Date.parse(one.due_at!) - Date.parse(other.due_at!))
-    .slice(0, MOST_LATE),
+    .sort((a, b) => Date.parse(a.due_at!) - Date.parse(b.due_at!))
+    .slice(0, MAX_OVERDUE_SHOWN),
 )
-const allLate = computed(() => `${late.value?.length ?? 0}${late.value?.length === LISTED ? '+' : ''}`)
-const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
+const overdueCountLabel = computed(
+  () => `${overdueCases.value?.length ?? 0}${overdueCases.value?.length === FETCH_LIMIT ? '+' : ''}`,
+)
+const caseTitle = (each: { excerpt?: string | null; category: string | null }) =>
   inOneLanguage(each.excerpt ?? '') || nameOfCode(each.category)
-const lateBy = (due: string) =>
-  formatDuration((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
+const formatDelay = (due: string) =>
+  formatDuration((workload.value?.late_cases ? Date.parse(workload.value.at) : now()) - Date.parse(due))
 
-const lateElsewhere = computed(() =>
-  (work.value?.departments ?? []).reduce((rest, each) => rest - each.late, district.value.late),
+const overdueOutsideDepartments = computed(() =>
+  (workload.value?.departments ?? []).reduce((rest, each) => rest - each.late, districtTotals.value.late),
 )
 
 const exporting = useAction()
-const isExportReady = computed(() => work.value && workBefore.value && reviews.value?.before && reviews.value.lastYear)
+const isExportReady = computed(
+  () => workload.value && previousWorkload.value && reviews.value?.before && reviews.value.lastYear,
+)
 async function exportWorkbook() {
   // Read these first: the period may change while the exporter loads.
-  const args = [reviews.value!, [work.value!, workBefore.value!], isPast.value, t.titles[chosen.value.unit]] as const
+  const args = [
+    reviews.value!,
+    [workload.value!, previousWorkload.value!],
+    isPast.value,
+    t.titles[selectedPeriod.value.unit],
+  ] as const
   const { exportReview } = await import('./exporting')
   await exportReview(...args)
 }
@@ -127,63 +133,63 @@ usePageClass('has-report')
 <template>
   <Frame :title="t.title">
     <article class="report">
-      <Views />
+      <CockpitTabs />
       <header>
         <div>
           <Letterhead on-paper />
-          <p class="soft">{{ t.titles[chosen.unit] }}</p>
-          <h2>{{ nameOfDays(period) }}</h2>
+          <p class="soft">{{ t.titles[selectedPeriod.unit] }}</p>
+          <h2>{{ formatPeriod(period) }}</h2>
         </div>
         <div class="ways unprinted">
-          <PeriodPicker v-model="chosen" :today="today" />
-          <DepartmentSheets v-if="canPrint && reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="chosen.unit === 'month'" />
+          <PeriodPicker v-model="selectedPeriod" :today="today" />
+          <DepartmentSheets v-if="canPrint && reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="selectedPeriod.unit === 'month'" />
           <button v-if="canDownload" type="button" class="button" :disabled="exporting.busy || !isExportReady" @click="exporting.run(exportWorkbook)">{{ t.export }}</button>
           <p v-else class="soft">{{ t.exportInBrowser }}</p>
           <PrintButton class="main" :prepare="unmountSheets">{{ t.print }}</PrintButton>
         </div>
       </header>
       <ErrorMessage :error="exporting.error" />
-      <Listing v-if="failed[0]" :reading="failed[0]" :empty="false" nothing="" />
-      <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
-      <Listing :reading="found" :empty="false" nothing="">
-        <template v-if="work">
+      <Listing v-if="failedReadings[0]" :reading="failedReadings[0]" :empty="false" nothing="" />
+      <NotableChanges v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
+      <Listing :reading="workloadReading" :empty="false" nothing="">
+        <template v-if="workload">
           <dl class="numbers">
-            <div><dt>{{ t.reported }}</dt><dd><a :href="casesOf('reported')">{{ district.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
-            <div><dt>{{ t.closed }}</dt><dd><a :href="casesOf('closed')">{{ district.closed }}</a></dd><dd v-if="workBefore" class="soft">{{ t.before(sumOf(workBefore).closed) }}</dd></div>
-            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a :href="casesOf('open')">{{ district.open }}</a></dd></div>
-            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: district.late }"><a :href="casesOf('late')">{{ district.late }}</a></dd></div>
+            <div><dt>{{ t.reported }}</dt><dd><a class="figure-link" :href="caseTableUrl('reported')">{{ districtTotals.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
+            <div><dt>{{ t.closed }}</dt><dd><a class="figure-link" :href="caseTableUrl('closed')">{{ districtTotals.closed }}</a></dd><dd v-if="previousWorkload" class="soft">{{ t.before(sumWorkload(previousWorkload).closed) }}</dd></div>
+            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a class="figure-link" :href="caseTableUrl('open')">{{ districtTotals.open }}</a></dd></div>
+            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: districtTotals.late }"><a class="figure-link" :href="caseTableUrl('late')">{{ districtTotals.late }}</a></dd></div>
           </dl>
           <div class="groups">
-            <Groups :title="t.communities" :groups="work.communities" by="community" :period="period" />
-            <div><Groups :title="t.departments" :groups="work.departments" by="lead" :period="period" /><p class="soft how">{{ t.departmentsHow }}</p></div>
-            <Groups v-if="ofStreets.length" :title="t.streets" :groups="ofStreets" by="street" :period="period" />
+            <WorkloadTable :title="t.communities" :groups="workload.communities" by="community" :period="period" />
+            <div><WorkloadTable :title="t.departments" :groups="workload.departments" by="lead" :period="period" /><p class="soft how">{{ t.departmentsHow }}</p></div>
+            <WorkloadTable v-if="streetTotals.length" :title="t.streets" :groups="streetTotals" by="street" :period="period" />
           </div>
           <section>
-            <h3>{{ t.longest }} <span v-if="longest.length" class="soft">{{ t.longestOf(longest.length, allLate) }}</span></h3>
+            <h3>{{ t.longest }} <span v-if="longestOverdue.length" class="soft">{{ t.longestOf(longestOverdue.length, overdueCountLabel) }}</span></h3>
             <p class="soft">{{ t.longestHow }}</p>
-            <p v-if="late && !longest.length" class="soft">{{ t.nothingLate }}</p>
+            <p v-if="overdueCases && !longestOverdue.length" class="soft">{{ t.nothingLate }}</p>
             <table v-else>
               <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
               <tbody>
-                <tr v-for="each in longest" :key="each.case_id">
-                  <td class="by">{{ lateBy(each.due_at!) }}</td>
-                  <td><a :href="`/cases/${each.case_id}`">{{ matterOf(each) }}</a><span class="soft number">{{ each.number }}</span></td>
-                  <td>{{ nameOfCode(each.community) }}</td>
-                  <td>{{ nameOfCode(each.department) }}</td>
+                <tr v-for="overdue in longestOverdue" :key="overdue.case_id">
+                  <td class="by">{{ formatDelay(overdue.due_at!) }}</td>
+                  <td><a :href="`/cases/${overdue.case_id}`">{{ caseTitle(overdue) }}</a><span class="soft number">{{ overdue.number }}</span></td>
+                  <td>{{ nameOfCode(overdue.community) }}</td>
+                  <td>{{ nameOfCode(overdue.department) }}</td>
                 </tr>
               </tbody>
             </table>
-            <p v-if="lateElsewhere > 0"><a :href="casesOf('late')">{{ t.lateElsewhere(lateElsewhere) }}</a></p>
+            <p v-if="overdueOutsideDepartments > 0"><a :href="caseTableUrl('late')">{{ t.lateElsewhere(overdueOutsideDepartments) }}</a></p>
           </section>
-          <Review v-if="reviews" :reviews="reviews" />
+          <PeriodComparison v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, addDays(figures.until, -1))) }}</p>
             <dl class="numbers small">
-              <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd><a :href="tableAddress({ figure: each.figure, since: figures.since, until: figures.until })">{{ each.percent }}</a></dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
+              <div v-for="rate in rates" :key="rate.figure"><dt>{{ t.figures[rate.figure] }}</dt><dd><a class="figure-link" :href="tableAddress({ figure: rate.figure, since: figures.since, until: figures.until })">{{ rate.percent }}</a></dd><dd class="soft">{{ rate.numerator }}/{{ rate.denominator }}</dd></div>
             </dl>
           </section>
-          <p class="soft">{{ t.asOf(formatDateTime(work.at)) }}</p>
+          <p class="soft">{{ t.asOf(formatDateTime(workload.at)) }}</p>
         </template>
       </Listing>
     </article>
@@ -234,13 +240,6 @@ h3 {
   font-size: 1.75rem;
   font-weight: 650;
   line-height: 1.3;
-}
-.numbers a {
-  color: inherit;
-  text-decoration: none;
-}
-.numbers a:hover {
-  text-decoration: underline;
 }
 .numbers dd {
   font-variant-numeric: tabular-nums;
@@ -303,6 +302,17 @@ section thead th {
 </style>
 
 <style>
+/* A linked number keeps its colour, which marks it as overdue or unreliable. */
+.figure-link {
+  display: inline-block;
+  min-width: 1.5rem;
+  min-height: 1.5rem;
+  color: inherit;
+  text-decoration: none;
+}
+.figure-link[href]:hover {
+  text-decoration: underline;
+}
 @media print {
   @page {
     size: A4;

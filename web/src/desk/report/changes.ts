@@ -2,37 +2,38 @@ import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
 
 export const SCOPES = ['category', 'community', 'department'] as const
 export const RATES = ['on_time', 'rework', 'returns', 'satisfaction'] as const
+export const DISTRICT = { scope: 'district', group: '*' }
 export type Rate = (typeof RATES)[number]
 
-/** As in the ranking of communities. */
-export const LEAST_CASES = 10
-const LEAST_DIFFERENCE = 3
-/** In standard deviations; a smaller change happens by chance in many a week. */
-const LEAST_WEIGHT = 2
-const MOST = 6
-const NONE: Share = { numerator: 0, denominator: 0 }
+/** A rate of fewer cases is unreliable. The ranking of communities uses the same minimum. */
+export const MIN_CASES = 10
+const MIN_DIFFERENCE = 3
+/** Smaller changes often happen by chance. */
+const MIN_Z_SCORE = 2
+const MAX_CHANGES = 6
+const EMPTY_SHARE: Share = { numerator: 0, denominator: 0 }
 
 /** Return a group's numbers, which are all zero if it had no case. */
-export const groupOf = (review: PeriodReview, { scope, group }: { scope: string; group: string }): ReviewedGroup =>
+export const groupFigures = (review: PeriodReview, { scope, group }: { scope: string; group: string }): ReviewedGroup =>
   review.groups.find(each => each.scope === scope && each.group === group) ?? {
     scope,
     group,
     reported: 0,
-    on_time: NONE,
-    rework: NONE,
-    satisfaction: NONE,
-    returns: scope === 'department' ? NONE : null,
+    on_time: EMPTY_SHARE,
+    rework: EMPTY_SHARE,
+    satisfaction: EMPTY_SHARE,
+    returns: scope === 'department' ? EMPTY_SHARE : null,
   }
 
-/** Return the groups of a scope that have cases in the period or had some in the one before, those with most first. */
-export function groupsOf(scope: string, review: PeriodReview, before: PeriodReview | null): ReviewedGroup[] {
-  const codes = [...review.groups, ...(before?.groups ?? [])].filter(each => each.scope === scope)
-  return [...new Set(codes.map(({ group }) => group))]
-    .map(group => groupOf(review, { scope, group }))
-    .sort((one, other) => other.reported - one.reported || one.group.localeCompare(other.group))
+/** Return the groups that have cases in either period, busiest first. */
+export function groupsInScope(scope: string, review: PeriodReview, before: PeriodReview | null): ReviewedGroup[] {
+  const groups = [...review.groups, ...(before?.groups ?? [])].filter(each => each.scope === scope)
+  return [...new Set(groups.map(({ group }) => group))]
+    .map(group => groupFigures(review, { scope, group }))
+    .sort((a, b) => b.reported - a.reported || a.group.localeCompare(b.group))
 }
 
-/** A number of a group that is not as it was. */
+/** The change in one measure of a group. `weight` is its absolute z-score. */
 export interface Change {
   measure: 'reported' | Rate
   now: ReviewedGroup
@@ -41,28 +42,31 @@ export interface Change {
   weight: number
 }
 
-const ofCounts = (now: number, before: number): number =>
-  Math.abs(now - before) < LEAST_DIFFERENCE ? 0 : (now - before) / Math.sqrt(now + before)
+const countZScore = (now: number, before: number): number =>
+  Math.abs(now - before) < MIN_DIFFERENCE ? 0 : (now - before) / Math.sqrt(now + before)
 
-function ofRates(now: Share | null | undefined, before: Share | null | undefined): number {
-  if (!now || !before || Math.min(now.denominator, before.denominator) < LEAST_CASES) return 0
-  const both = (now.numerator + before.numerator) / (now.denominator + before.denominator)
-  const spread = Math.sqrt(both * (1 - both) * (1 / now.denominator + 1 / before.denominator))
-  return spread && (now.numerator / now.denominator - before.numerator / before.denominator) / spread
+function rateZScore(now: Share | null | undefined, before: Share | null | undefined): number {
+  if (!now || !before || Math.min(now.denominator, before.denominator) < MIN_CASES) return 0
+  const pooledRate = (now.numerator + before.numerator) / (now.denominator + before.denominator)
+  const standardError = Math.sqrt(pooledRate * (1 - pooledRate) * (1 / now.denominator + 1 / before.denominator))
+  if (!standardError) return 0
+  return (now.numerator / now.denominator - before.numerator / before.denominator) / standardError
 }
 
-/** Return what has changed most, measured against chance: 1 case to 3 is no news, 100 to 150 is. */
-export function changesOf(review: PeriodReview, earlier: PeriodReview): Change[] {
-  return SCOPES.flatMap(scope => groupsOf(scope, review, earlier))
+/** Return the statistically most significant changes: from 100 to 150 cases counts, from 1 to 3 does not. */
+export function notableChanges(review: PeriodReview, earlier: PeriodReview): Change[] {
+  return SCOPES.flatMap(scope => groupsInScope(scope, review, earlier))
     .flatMap(now => {
-      const before = groupOf(earlier, now)
+      const before = groupFigures(earlier, now)
       return (['reported', ...RATES] as const).map(measure => {
-        const apart =
-          measure === 'reported' ? ofCounts(now.reported, before.reported) : ofRates(now[measure], before[measure])
-        return { measure, now, before, rose: apart > 0, weight: Math.abs(apart) }
+        const zScore =
+          measure === 'reported'
+            ? countZScore(now.reported, before.reported)
+            : rateZScore(now[measure], before[measure])
+        return { measure, now, before, rose: zScore > 0, weight: Math.abs(zScore) }
       })
     })
-    .filter(({ weight }) => weight >= LEAST_WEIGHT)
-    .sort((one, other) => other.weight - one.weight)
-    .slice(0, MOST)
+    .filter(({ weight }) => weight >= MIN_Z_SCORE)
+    .sort((a, b) => b.weight - a.weight)
+    .slice(0, MAX_CHANGES)
 }

@@ -1,41 +1,44 @@
-import { addDays } from '../../time/calendar'
 import { save } from '../../api/client'
 import type { GroupWork, PeriodReview, Share, Workload } from '../../api/types'
 import { nameOfCode, readNames } from '../../district/names'
+import { addDays } from '../../time/calendar'
 import { rateOf } from '../../words/rate'
 import { Workbook, type Cell } from '../cases/workbook/workbook'
-import { groupOf, RATES } from './changes'
-import { type Days } from './period'
-import { countsOf, type Reviews } from './review'
+import { DISTRICT, groupFigures, RATES } from './changes'
+import { type DateRange } from './period'
+import { formatFraction, type Reviews } from './review'
 import { t } from './words'
 
 interface Group {
   scope: string
   group: string
 }
-type Column = [heading: string, cell: (of: Group) => Cell]
+type Column = [heading: string, cell: (row: Group) => Cell]
 
-const DISTRICT: Group = { scope: 'district', group: '*' }
-/** Room for a filter's button, in Latin letters. */
-const MARGIN = 4
+/** Measured in Latin characters. */
+const FILTER_BUTTON_WIDTH = 4
 
-const datesOf = ({ since, until }: Days): string => `${since}–${addDays(until, -1)}`
-const inPeriod = (figure: string, at: number): string => (at ? t.inPeriod(figure, t.periods[at]!) : figure)
-const percentOf = (share: Share | null | undefined): Cell =>
+const formatRange = ({ since, until }: DateRange): string => `${since}–${addDays(until, -1)}`
+const periodHeading = (figure: string, index: number): string =>
+  index ? t.inPeriod(figure, t.periods[index]!) : figure
+const percentCell = (share: Share | null | undefined): Cell =>
   share?.denominator ? rateOf(share.numerator, share.denominator) : undefined
 /** Categories have no workload. */
-const workIn = ({ communities, departments }: Workload, scope: string): GroupWork[] | undefined =>
+const workloadInScope = ({ communities, departments }: Workload, scope: string): GroupWork[] | undefined =>
   ({ district: communities, community: communities, department: departments })[scope]
 /** A Chinese character is as wide as two Latin letters. */
-const widthOf = (cell: Cell): number => String(cell ?? '').replace(/[^ -~]/g, '  ').length
+const cellWidth = (cell: Cell): number => String(cell ?? '').replace(/[^ -~]/g, '  ').length
 
 function reportColumns(periods: PeriodReview[]): Column[] {
-  const count = (at: number, of: Group) => groupOf(periods[at]!, of).reported
+  const count = (index: number, row: Group) => groupFigures(periods[index]!, row).reported
   return [
     ...periods.map(
-      (each, at): Column => [`${inPeriod(t.figures.reported!, at)} ${datesOf(each)}`, of => count(at, of)],
+      (each, index): Column => [
+        `${periodHeading(t.figures.reported!, index)} ${formatRange(each)}`,
+        row => count(index, row),
+      ],
     ),
-    [t.change, of => count(0, of) - count(1, of)],
+    [t.change, row => count(0, row) - count(1, row)],
   ]
 }
 
@@ -46,13 +49,13 @@ function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
     ['open', t.openNow, t.openThen],
     ['late', t.lateNow, t.lateThen],
   ] as const
-  return counts.flatMap(([count, now, then]) =>
+  return counts.flatMap(([count, currentLabel, pastLabel]) =>
     work.map(
-      (period, at): Column => [
-        inPeriod(isPast || at ? then : now, at),
-        of =>
-          workIn(period, of.scope)
-            ?.filter(each => of === DISTRICT || each.group === of.group)
+      (period, index): Column => [
+        periodHeading(isPast || index ? pastLabel : currentLabel, index),
+        row =>
+          workloadInScope(period, row.scope)
+            ?.filter(each => row === DISTRICT || each.group === row.group)
             .reduce((sum, each) => sum + each[count], 0),
       ],
     ),
@@ -61,9 +64,12 @@ function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
 
 const rateColumns = (periods: PeriodReview[]): Column[] =>
   RATES.flatMap((rate): Column[] => [
-    [t.inCases(t.figures[rate]!), of => countsOf(groupOf(periods[0]!, of)[rate])],
+    [t.inCases(t.figures[rate]!), row => formatFraction(groupFigures(periods[0]!, row)[rate])],
     ...periods.map(
-      (each, at): Column => [inPeriod(t.inPercent(t.figures[rate]!), at), of => percentOf(groupOf(each, of)[rate])],
+      (each, index): Column => [
+        periodHeading(t.inPercent(t.figures[rate]!), index),
+        row => percentCell(groupFigures(each, row)[rate]),
+      ],
     ),
   ])
 
@@ -76,14 +82,14 @@ export function reviewTable(
   const columns = [...reportColumns(periods), ...workColumns(work, isPast), ...rateColumns(periods)]
   const groups = ['community', 'department', 'category'].flatMap(scope => {
     const reviewed = periods.flatMap(each => each.groups).filter(each => each.scope === scope)
-    const codes = [...reviewed, ...work.flatMap(each => workIn(each, scope) ?? [])].map(each => each.group)
+    const codes = [...reviewed, ...work.flatMap(each => workloadInScope(each, scope) ?? [])].map(each => each.group)
     return [...new Set(codes)].sort().map(group => ({ scope, group }))
   })
   return {
     headings: [...t.headings, ...columns.map(([heading]) => heading)],
-    rows: [DISTRICT, ...groups].map(of => [
-      ...(of === DISTRICT ? [t.district, t.district] : [t.scopes[of.scope], nameOfCode(of.group)]),
-      ...columns.map(([, cell]) => cell(of)),
+    rows: [DISTRICT, ...groups].map(row => [
+      ...(row === DISTRICT ? [t.district, t.district] : [t.scopes[row.scope], nameOfCode(row.group)]),
+      ...columns.map(([, cell]) => cell(row)),
     ]),
   }
 }
@@ -99,11 +105,11 @@ export async function exportReview(
   const periods = [shown, before, lastYear].flatMap(each => each ?? [])
   const { headings, rows } = reviewTable(periods, work, isPast)
   const workbook = new Workbook(
-    headings.map((name, at) => ({
+    headings.map((name, index) => ({
       name,
-      width: MARGIN + Math.max(widthOf(name), ...rows.map(row => widthOf(row[at]))),
+      width: FILTER_BUTTON_WIDTH + Math.max(cellWidth(name), ...rows.map(row => cellWidth(row[index]))),
     })),
   )
   workbook.add(rows)
-  save(await workbook.finish(), `${title}-${datesOf(shown)}.xlsx`)
+  save(await workbook.finish(), `${title}-${formatRange(shown)}.xlsx`)
 }

@@ -1,79 +1,85 @@
 /** The periods of a review. Days are `2026-01-31` and have no zone; `until` is the day after the last. */
-import { toLocalDay } from '../../time/calendar'
-import { daysBetween } from '../../time/calendar'
-import { addDays } from '../../time/calendar'
+import { toLocalDay, daysBetween, addDays } from '../../time/calendar'
 
 export const UNITS = ['week', 'month', 'quarter', 'days'] as const
 export type Unit = (typeof UNITS)[number]
 
-export interface Days {
+export interface DateRange {
   since: string
   until: string
 }
-export interface Period extends Days {
+export interface Period extends DateRange {
   unit: Unit
 }
 
-export const LONGEST_DAYS = 366
+export const MAX_DAYS = 366
 const WEEK_DAYS = 7
 const YEAR_WEEKS = 52
 const YEAR_MONTHS = 12
-const MONTHS = { month: 1, quarter: 3 }
+const MONTHS_PER_UNIT = { month: 1, quarter: 3 }
 
-const lengthOf = ({ since, until }: Days): number => daysBetween(since, until)
-const earlier = (one: string, other: string): string => (one < other ? one : other)
+const countDays = ({ since, until }: DateRange): number => daysBetween(since, until)
+const minDay = (one: string, other: string): string => (one < other ? one : other)
 
-function plusMonths(day: string, months: number): string {
+function addMonths(day: string, months: number): string {
   const date = new Date(day)
   return toLocalDay(date.setUTCMonth(date.getUTCMonth() + months))
 }
 
-/** Return the week, the month or the quarter that has this day. Weeks begin on Monday. */
-export function around(unit: Exclude<Unit, 'days'>, day: string): Period {
+/** Weeks begin on Monday. */
+export function periodContaining(unit: Exclude<Unit, 'days'>, day: string): Period {
   const date = new Date(day)
   if (unit === 'week') {
     const since = addDays(day, -((date.getUTCDay() + 6) % WEEK_DAYS))
     return { unit, since, until: addDays(since, WEEK_DAYS) }
   }
-  const since = plusMonths(addDays(day, 1 - date.getUTCDate()), -(date.getUTCMonth() % MONTHS[unit]))
-  return { unit, since, until: plusMonths(since, MONTHS[unit]) }
+  const since = addMonths(addDays(day, 1 - date.getUTCDate()), -(date.getUTCMonth() % MONTHS_PER_UNIT[unit]))
+  return { unit, since, until: addMonths(since, MONTHS_PER_UNIT[unit]) }
 }
 
-/** Return the period before, or after. */
-export function beside(period: Period, by: -1 | 1): Period {
+export function adjacentPeriod(period: Period, direction: -1 | 1): Period {
   const { unit, since, until } = period
-  if (unit !== 'days') return around(unit, by < 0 ? addDays(since, -1) : until)
-  return { unit, since: addDays(since, by * lengthOf(period)), until: addDays(until, by * lengthOf(period)) }
+  if (unit !== 'days') return periodContaining(unit, direction < 0 ? addDays(since, -1) : until)
+  return {
+    unit,
+    since: addDays(since, direction * countDays(period)),
+    until: addDays(until, direction * countDays(period)),
+  }
 }
 
-/** A week is compared with a week, so that both have the same weekdays. */
-function yearEarlier({ unit, since, until }: Period): Days {
-  if (unit === 'week') return around(unit, addDays(since, -YEAR_WEEKS * WEEK_DAYS))
-  const first = plusMonths(since, -YEAR_MONTHS)
-  return { since: first, until: unit === 'days' ? addDays(first, lengthOf({ since, until })) : around(unit, first).until }
+/** A week goes back by 52 weeks, so that the weekdays line up. */
+function yearEarlier({ unit, since, until }: Period): DateRange {
+  if (unit === 'week') return periodContaining(unit, addDays(since, -YEAR_WEEKS * WEEK_DAYS))
+  const first = addMonths(since, -YEAR_MONTHS)
+  return {
+    since: first,
+    until: unit === 'days' ? addDays(first, countDays({ since, until })) : periodContaining(unit, first).until,
+  }
 }
 
-/** Return the days to show and those to compare with. A period that is running ends today, and the others as early. */
-export function compared(period: Period, today: string): { shown: Days; before: Days; lastYear: Days } {
-  const shown = { since: period.since, until: earlier(period.until, addDays(today, 1)) }
-  const cut = ({ since, until }: Days): Days => ({
+/** Return the ranges to compare. An unfinished period ends today, and the other two are cut to the same length. */
+export function comparisonRanges(
+  period: Period,
+  today: string,
+): { shown: DateRange; before: DateRange; lastYear: DateRange } {
+  const shown = { since: period.since, until: minDay(period.until, addDays(today, 1)) }
+  const truncate = ({ since, until }: DateRange): DateRange => ({
     since,
-    until: shown.until < period.until ? earlier(until, addDays(since, lengthOf(shown))) : until,
+    until: shown.until < period.until ? minDay(until, addDays(since, countDays(shown))) : until,
   })
-  return { shown, before: cut(beside(period, -1)), lastYear: cut(yearEarlier(period)) }
+  return { shown, before: truncate(adjacentPeriod(period, -1)), lastYear: truncate(yearEarlier(period)) }
 }
 
 const isDay = (text: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))
 
-/** Return whether these days have begun, and are not too many. */
-export const isPossible = (days: Days, today: string): boolean =>
-  isDay(days.since) && isDay(days.until) && days.since <= today && lengthOf(days) > 0 && lengthOf(days) <= LONGEST_DAYS
+export const isValidRange = (days: DateRange, today: string): boolean =>
+  isDay(days.since) && isDay(days.until) && days.since <= today && countDays(days) > 0 && countDays(days) <= MAX_DAYS
 
-/** Return the period of an address. Without one it is yesterday's week, which on a Monday is the one that is over. */
-export function periodOf(fragment: string, today: string): Period {
-  const given = new URLSearchParams(fragment.replace(/^#/, ''))
-  const unit = UNITS.find(each => each === given.get('unit'))
-  const days = { since: given.get('since') ?? '', until: given.get('until') ?? '' }
-  if (!unit || !isPossible(days, today)) return around('week', addDays(today, -1))
-  return unit === 'days' ? { unit, ...days } : around(unit, days.since)
+/** Parse a URL fragment. The default is yesterday's week, so that Monday shows the week that has just ended. */
+export function parsePeriod(fragment: string, today: string): Period {
+  const params = new URLSearchParams(fragment.replace(/^#/, ''))
+  const unit = UNITS.find(each => each === params.get('unit'))
+  const days = { since: params.get('since') ?? '', until: params.get('until') ?? '' }
+  if (!unit || !isValidRange(days, today)) return periodContaining('week', addDays(today, -1))
+  return unit === 'days' ? { unit, ...days } : periodContaining(unit, days.since)
 }

@@ -1,49 +1,49 @@
-import { addDays } from '../../time/calendar'
 import { computed } from 'vue'
 import { read, type Reading } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
+import { addDays } from '../../time/calendar'
 import { formatFullDate, formatDateRange } from '../../time/format'
 import { percent } from '../../words/rate'
 import { tableAddress } from '../cases/address'
-import { type Days } from './period'
+import { type DateRange } from './period'
 
-/** A period, and the two that it is compared with; those are null until they have come. */
+/** A period and the two that it is compared with, which are null while loading. */
 export interface Reviews {
   shown: PeriodReview
   before: PeriodReview | null
   lastYear: PeriodReview | null
 }
 
-/** Return a reading that has no answer while other days are being read, so that no number stands under a wrong heading. */
-function ofDays<Value extends Days>(reading: Reading<Value>, days: () => Days): Reading<Value> {
+/** Hide the previous answer while another range loads, so that no number appears under the wrong heading. */
+function onlyForRange<Value extends DateRange>(reading: Reading<Value>, days: () => DateRange): Reading<Value> {
   const answer = computed(() => {
-    const found = reading.answer.value
-    return found?.since === days().since && found.until === days().until ? found : null
+    const loaded = reading.answer.value
+    return loaded?.since === days().since && loaded.until === days().until ? loaded : null
   })
   return { ...reading, answer }
 }
 
-export const readReview = (days: () => Days) =>
-  ofDays(
+export const readReview = (days: () => DateRange) =>
+  onlyForRange(
     read(() => url('/figures/review', days()), { isPushed: true }),
     days,
   )
 
-export const readWorkload = (days: () => Days, { canWait = false } = {}) =>
-  ofDays(
+export const readWorkload = (days: () => DateRange, { canWait = false } = {}) =>
+  onlyForRange(
     read(() => url('/figures/workload', days()), { isPushed: true, canWait }),
     days,
   )
 
-export const nameOfDays = ({ since, until }: Days): string =>
+export const formatPeriod = ({ since, until }: DateRange): string =>
   addDays(since, 1) === until ? formatFullDate(since) : formatDateRange(since, addDays(until, -1))
 
-export const rateOf = (share: Share | null | undefined): string =>
+export const formatRate = (share: Share | null | undefined): string =>
   percent(share?.numerator ?? 0, share?.denominator ?? 0)
-export const countsOf = (share: Share | null | undefined): string =>
+export const formatFraction = (share: Share | null | undefined): string =>
   share?.denominator ? `${share.numerator}/${share.denominator}` : ''
 
-/** Return the table's address for the cases behind a number. Returns are no published figure, and have none. */
-export const casesBehind = ({ since, until }: Days, { scope, group }: ReviewedGroup, figure: string) =>
+/** Return the case table's URL for a figure. The table cannot filter by returns, which are not published. */
+export const figureCasesUrl = ({ since, until }: DateRange, { scope, group }: ReviewedGroup, figure: string) =>
   figure === 'returns' ? undefined : tableAddress({ figure, scope, group, since, until })

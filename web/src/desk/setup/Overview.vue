@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Setup } from '../../api/types'
-import { overviewOf, type Step } from './steps'
+import { overviewTexts, type Step } from './steps'
 import './setup.css'
 import Vacancies from './Vacancies.vue'
 import { t } from './words'
@@ -13,7 +13,7 @@ const props = defineProps<{ setup: Setup; next: Step | null }>()
 const emit = defineEmits<{ open: [step: Step] }>()
 
 const cases = read(() => url('/cases', { limit: 1 }), { isPrivate: true })
-const overview = computed(() => overviewOf(props.setup, !!cases.answer.value?.items.length))
+const overview = computed(() => overviewTexts(props.setup, !!cases.answer.value?.items.length))
 </script>
 
 <template>
@@ -25,7 +25,7 @@ const overview = computed(() => overviewOf(props.setup, !!cases.answer.value?.it
       <Vacancies v-if="setup.ready" :setup="setup" />
       <template v-else>
         <p>{{ t.prepare }}</p>
-        <ul class="points"><li v-for="each in t.files" :key="each">{{ each }}</li></ul>
+        <ul class="points"><li v-for="file in t.files" :key="file">{{ file }}</li></ul>
       </template>
       <p v-if="next"><button type="button" class="button main" @click="emit('open', next)">{{ t.next(t.names[next]) }}</button></p>
       <p v-else class="soft">{{ t.allDone }}</p>

@@ -7,29 +7,29 @@ import { nameOf } from '../../words/words'
 import { readOperations } from '../operations/state'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import Backup from './Backup.vue'
-import Calendar from './Calendar.vue'
-import Messages from './Messages.vue'
-import Onward from './Onward.vue'
+import BackupStep from './BackupStep.vue'
+import CalendarStep from './CalendarStep.vue'
+import ChannelsStep from './ChannelsStep.vue'
 import Overview from './Overview.vue'
+import StepFooter from './StepFooter.vue'
 import './setup.css'
-import { nextAfter, progressOf, type Step } from './steps'
+import { nextOpenStep, checklistProgress, type Step } from './steps'
 import Vacancies from './Vacancies.vue'
 import { t } from './words'
 
-/** 开通: the steps from an empty installation to the first report, and how far each is. */
+/** 开通: the checklist that takes a new installation to its first report. */
 const FORMS: Partial<Record<Step, Component>> = {
   district: defineAsyncComponent(() => import('../district/DistrictForm.vue')),
-  places: defineAsyncComponent(() => import('../reference/File.vue')),
+  places: defineAsyncComponent(() => import('../reference/FileImport.vue')),
   departments: defineAsyncComponent(() => import('../departments/Departments.vue')),
   staff: defineAsyncComponent(() => import('../staffing/StaffFile.vue')),
   outlines: defineAsyncComponent(() => import('../outlines/OutlineFile.vue')),
 }
 const Import = defineAsyncComponent(() => import('../imports/Import.vue'))
-const LINKS: Partial<Record<Step, [href: string, name: () => string]>> = {
-  places: ['/reference#place/', () => t.toPlaces],
-  departments: ['/reference', () => t.toCategories],
-  staff: ['/accounts', () => t.toAccounts],
+const LINKS: Partial<Record<Step, { href: string; label: () => string }>> = {
+  places: { href: '/reference#place/', label: () => t.toPlaces },
+  departments: { href: '/reference', label: () => t.toCategories },
+  staff: { href: '/accounts', label: () => t.toAccounts },
 }
 
 const { chosen, choose } = useChoice()
@@ -40,7 +40,7 @@ const isUnsaved = ref(false)
 watch(chosen, () => (isUnsaved.value = false))
 const refresh = () => Promise.all([setup.refresh(), district.refresh()])
 
-const facts = computed(
+const setupState = computed(
   () =>
     setup.answer.value &&
     district.answer.value && {
@@ -49,10 +49,11 @@ const facts = computed(
       backedUpAt: operations.answer.value?.backed_up_at ?? null,
     },
 )
-const progress = computed(() => (facts.value ? progressOf(facts.value) : []))
-const current = computed(() => progress.value.find(({ step }) => step === chosen.value))
-const next = computed(() => nextAfter(current.value?.step ?? null, progress.value))
-const link = computed(() => current.value && LINKS[current.value.step])
+const progress = computed(() => (setupState.value ? checklistProgress(setupState.value) : []))
+const doneCount = computed(() => progress.value.filter(step => step.isDone).length)
+const currentStep = computed(() => progress.value.find(({ step }) => step === chosen.value))
+const nextStep = computed(() => nextOpenStep(currentStep.value?.step ?? null, progress.value))
+const link = computed(() => currentStep.value && LINKS[currentStep.value.step])
 const rows = computed<Row[]>(() =>
   progress.value.map(({ step, isDone, summary }, index) => ({
     key: step,
@@ -63,49 +64,49 @@ const rows = computed<Row[]>(() =>
   })),
 )
 
-function open(step: string) {
+function openStep(step: string) {
   choose(step)
   void refresh()
 }
 </script>
 
 <template>
-  <Panes :title="t.title" :chosen="!!current" @back="open('')">
+  <Panes :title="t.title" :chosen="!!currentStep" @back="openStep('')">
     <template #list>
-      <div v-if="facts" class="tools">
-        <p role="status">{{ t.progress(progress.filter(each => each.isDone).length, progress.length) }}</p>
-        <progress :value="progress.filter(each => each.isDone).length" :max="progress.length" :aria-label="t.title" />
+      <div v-if="setupState" class="tools">
+        <p role="status">{{ t.progress(doneCount, progress.length) }}</p>
+        <progress :value="doneCount" :max="progress.length" :aria-label="t.title" />
       </div>
-      <Rows v-if="facts" :rows="rows" :chosen="chosen" @choose="open" />
+      <Rows v-if="setupState" :rows="rows" :chosen="chosen" @choose="openStep" />
       <Listing v-else :reading="setup.answer.value ? district : setup" :empty="false" nothing="" />
     </template>
 
-    <template v-if="facts">
-      <Overview v-if="!current" :setup="facts.setup" :next="next" @open="open" />
-      <div v-else-if="current.after" class="aside">
-        <p>{{ t.first(t.names[current.after]) }}</p>
-        <button type="button" class="button main" @click="open(current.after)">{{ t.goTo(t.names[current.after]) }}</button>
+    <template v-if="setupState">
+      <Overview v-if="!currentStep" :setup="setupState.setup" :next="nextStep" @open="openStep" />
+      <div v-else-if="currentStep.blockedBy" class="aside">
+        <p>{{ t.first(t.names[currentStep.blockedBy]) }}</p>
+        <button type="button" class="button main" @click="openStep(currentStep.blockedBy)">{{ t.goTo(t.names[currentStep.blockedBy]) }}</button>
       </div>
       <template v-else>
-        <Calendar v-if="current.step === 'calendar'" v-model:unsaved="isUnsaved" />
-        <Messages v-else-if="current.step === 'messages'" :channels="facts.setup.channels" />
-        <Backup v-else-if="current.step === 'backup'" :summary="current.summary" />
-        <Import v-else-if="current.step === 'residents'" @saved="refresh" />
-        <div v-else :key="current.step" class="page">
-          <header v-if="current.step !== 'departments' && current.step !== 'staff'"><h2>{{ t.names[current.step] }}</h2></header>
-          <div class="advice"><component :is="FORMS[current.step]" v-bind="current.step === 'places' ? { only: 'places' } : {}" @saved="refresh" /></div>
+        <CalendarStep v-if="currentStep.step === 'calendar'" v-model:unsaved="isUnsaved" />
+        <ChannelsStep v-else-if="currentStep.step === 'messages'" :channels="setupState.setup.channels" />
+        <BackupStep v-else-if="currentStep.step === 'backup'" :summary="currentStep.summary" />
+        <Import v-else-if="currentStep.step === 'residents'" @saved="refresh" />
+        <div v-else :key="currentStep.step" class="page">
+          <header v-if="currentStep.step !== 'departments' && currentStep.step !== 'staff'"><h2>{{ t.names[currentStep.step] }}</h2></header>
+          <div class="advice"><component :is="FORMS[currentStep.step]" v-bind="currentStep.step === 'places' ? { only: 'places' } : {}" @saved="refresh" /></div>
         </div>
-        <Onward :key="`after ${current.step}`" :progress="current" :next="next" :unsaved="isUnsaved" :ticked="refresh" @open="open">
-          <Vacancies v-if="current.step === 'staff' && facts.setup.staff > 1" :setup="facts.setup" />
-          <p v-if="link"><a :href="link[0]">{{ link[1]() }}</a></p>
-        </Onward>
+        <StepFooter :key="`after ${currentStep.step}`" :progress="currentStep" :next="nextStep" :unsaved="isUnsaved" :refresh="refresh" @open="openStep">
+          <Vacancies v-if="currentStep.step === 'staff' && setupState.setup.staff > 1" :setup="setupState.setup" />
+          <p v-if="link"><a :href="link.href">{{ link.label() }}</a></p>
+        </StepFooter>
       </template>
     </template>
   </Panes>
 </template>
 
 <style scoped>
-/* The forms have margins for pages of their own. */
+/* Remove the margins that these forms have as standalone pages. */
 .page .advice > :deep(*) {
   width: 100%;
   margin: 0;

@@ -3,7 +3,7 @@ import type { Setup } from '../../api/types'
 import { inChinese } from '../../words/words'
 import { t } from './words'
 
-/** The posts of the loop that nobody holds. */
+/** Lists the roles that case handling needs and nobody holds yet. */
 defineProps<{ setup: Setup }>()
 </script>
 

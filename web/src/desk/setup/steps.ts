@@ -17,73 +17,78 @@ export const STEPS = [
 export type Step = (typeof STEPS)[number]
 export type Tickable = Setup['ticked'][number]
 
-/** What the checklist knows. `district` is the district's name, empty until it has one. */
-export interface Facts {
+/** `district` is the district's name, empty until it has one. */
+export interface SetupState {
   setup: Setup
   district: string
   backedUpAt: string | null
 }
 
-/** How far a step is. `shown` is true if the figures show it to be done, without a tick. */
+/** A step is done if the operator has ticked it off, or if that `isDetected` from the data. */
 export interface Progress {
   step: Step
-  shown: boolean
+  isDetected: boolean
   isDone: boolean
   summary: string
   /** The step that has to be done first. */
-  after: Step | null
+  blockedBy: Step | null
 }
 
 const NEED_PLACES: readonly Step[] = ['residents', 'staff', 'outlines']
 
 export const isTickable = (step: Step): step is Tickable => step in t.ticks
 
-function figuresOf(step: Step, { setup, district, backedUpAt }: Facts): [shown: boolean, summary: string] {
+function detectProgress(
+  step: Step,
+  { setup, district, backedUpAt }: SetupState,
+): Pick<Progress, 'isDetected' | 'summary'> {
   const { communities, grids, residents, households, staff, invited, outlined_grids: outlined, channels } = setup
   switch (step) {
     case 'district':
-      return [!!district, district]
+      return { isDetected: !!district, summary: district }
     case 'places':
-      return [grids > 0, communities ? t.places(communities, grids) : '']
+      return { isDetected: grids > 0, summary: communities ? t.places(communities, grids) : '' }
     case 'residents':
-      return [residents > 0, residents ? t.residents(households, residents) : '']
+      return { isDetected: residents > 0, summary: residents ? t.residents(households, residents) : '' }
     case 'staff':
-      return [setup.ready, staff > 1 ? t.staff(staff, invited) : '']
+      return { isDetected: setup.ready, summary: staff > 1 ? t.staff(staff, invited) : '' }
     case 'outlines':
-      return [grids > 0 && outlined === grids, outlined ? t.outlined(outlined, grids) : '']
+      return { isDetected: grids > 0 && outlined === grids, summary: outlined ? t.outlined(outlined, grids) : '' }
     case 'messages':
-      return [channels.includes('sms') || channels.includes('webhook'), t.list(channels.map(each => t.channels[each]))]
+      return {
+        isDetected: channels.includes('sms') || channels.includes('webhook'),
+        summary: t.list(channels.map(each => t.channels[each])),
+      }
     case 'backup':
-      return [!!backedUpAt, backedUpAt ? t.backedUp(formatDateTime(backedUpAt)) : '']
+      return { isDetected: !!backedUpAt, summary: backedUpAt ? t.backedUp(formatDateTime(backedUpAt)) : '' }
     default:
-      return [false, '']
+      return { isDetected: false, summary: '' }
   }
 }
 
-function firstNeeded(step: Step, { district, setup }: Facts): Step | null {
+function missingPrerequisite(step: Step, { district, setup }: SetupState): Step | null {
   if (step !== 'places' && !NEED_PLACES.includes(step)) return null
   if (!district) return 'district'
   return step !== 'places' && !setup.grids ? 'places' : null
 }
 
-/** Return the progress of every step, in their order. */
-export const progressOf = (facts: Facts): Progress[] =>
+export const checklistProgress = (state: SetupState): Progress[] =>
   STEPS.map(step => {
-    const [shown, summary] = figuresOf(step, facts)
-    const isTicked = isTickable(step) && facts.setup.ticked.includes(step)
-    return { step, shown, isDone: shown || isTicked, summary, after: firstNeeded(step, facts) }
+    const { isDetected, summary } = detectProgress(step, state)
+    const isTicked = isTickable(step) && state.setup.ticked.includes(step)
+    return { step, isDetected, isDone: isDetected || isTicked, summary, blockedBy: missingPrerequisite(step, state) }
   })
 
 /** Return the next step that is not done, beginning after `step`. */
-export function nextAfter(step: Step | null, progress: Progress[]): Step | null {
-  const at = step ? STEPS.indexOf(step) + 1 : 0
-  return (
-    [...progress.slice(at), ...progress.slice(0, at)].find(each => !each.isDone && each.step !== step)?.step ?? null
-  )
+export function nextOpenStep(step: Step | null, progress: Progress[]): Step | null {
+  const start = step ? STEPS.indexOf(step) + 1 : 0
+  const rotated = [...progress.slice(start), ...progress.slice(0, start)]
+  return rotated.find(each => !each.isDone && each.step !== step)?.step ?? null
 }
 
-/** Return the overview's heading and advice, and a warning while people wait with slips that they cannot open. */
-export function overviewOf({ ready, invited, site = '' }: Setup, hasCases: boolean) {
-  const [title, advice] = !ready ? [t.welcome, t.welcomeHow] : hasCases ? [t.live, t.liveHow] : [t.ready, t.readyHow]
-  return { title, advice, warning: invited && isLocal(site) ? t.localSlips(site) : '' }
+/** Return the overview's texts. It warns if invitations link to an address that only works on the server itself. */
+export function overviewTexts({ ready, invited, site = '' }: Setup, hasCases: boolean) {
+  const warning = invited && isLocal(site) ? t.localSlips(site) : ''
+  if (!ready) return { title: t.welcome, advice: t.welcomeHow, warning }
+  return hasCases ? { title: t.live, advice: t.liveHow, warning } : { title: t.ready, advice: t.readyHow, warning }
 }

@@ -15,35 +15,29 @@ import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import { localized, words } from '../../../words/words'
 import Work from '../../queue/Work.vue'
-import Due from './Due.vue'
-import { byMonth } from './months'
+import DecisionDeadline from './DecisionDeadline.vue'
+import { countByMonth } from './months'
 import RaiseTopic from './RaiseTopic.vue'
-import { countsOf, nameOfProblem } from './summary'
+import { formatCounts, problemTitle } from './summary'
 import { t } from './words'
 
-/** One recurring problem: its course, its cases, and what can be done about it. */
+/** Shows a recurring problem with its history, cases and actions. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [id: string] }>()
-const AT_ONCE = 50
-const address = { problem_id: props.id }
-const found = read(() => url('/recurring-problems/{problem_id}', address), { isPrivate: true })
-const problem = found.answer
+const PAGE_SIZE = 50
+const pathParams = { problem_id: props.id }
+const reading = read(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
+const problem = reading.answer
 const sending = useAction()
-const form = ref<'' | 'split' | 'topic'>('')
-const ticked = ref<string[]>([])
-const most = ref(AT_ONCE)
-const decides = hasRole('dispatcher') || hasRole('inspector')
+const mode = ref<'' | 'split' | 'topic'>('')
+const selectedCaseIds = ref<string[]>([])
+const visibleCount = ref(PAGE_SIZE)
+const canDecide = hasRole('dispatcher') || hasRole('inspector')
 
 const status = computed(() => problem.value?.summary.status)
-const months = computed(() =>
-  problem.value
-    ? byMonth(
-        problem.value.cases.map(each => each.reported_at),
-        problem.value.at,
-      )
-    : [],
-)
-const highest = computed(() => Math.max(1, ...months.value.map(({ count }) => count)))
+const reportTimes = computed(() => problem.value?.cases.map(report => report.reported_at) ?? [])
+const months = computed(() => (problem.value ? countByMonth(reportTimes.value, problem.value.at) : []))
+const maxPerMonth = computed(() => Math.max(1, ...months.value.map(({ count }) => count)))
 const marks = computed(() => {
   const byPoint = new Map<string, Mark>()
   for (const { case_id, point, excerpt } of problem.value?.cases ?? []) {
@@ -55,55 +49,58 @@ const marks = computed(() => {
   return [...byPoint.values()]
 })
 
-async function finish({ problem_id }: ProblemReceipt) {
-  form.value = ''
+async function onChanged({ problem_id }: ProblemReceipt) {
+  mode.value = ''
   emit('changed', problem_id)
-  if (problem_id === props.id) await found.refresh()
+  if (problem_id === props.id) await reading.refresh()
 }
 const decide = (step: 'referred' | 'dismissed' | 'withdrawn') =>
-  sending.run(() => api.post(url('/recurring-problems/{problem_id}/decisions', address), { step }).then(finish))
+  sending.run(() => api.post(url('/recurring-problems/{problem_id}/decisions', pathParams), { step }).then(onChanged))
 const split = () =>
   sending.run(() =>
-    api.post(url('/recurring-problems/{problem_id}/parts', address), { case_ids: ticked.value }).then(finish),
+    api
+      .post(url('/recurring-problems/{problem_id}/parts', pathParams), { case_ids: selectedCaseIds.value })
+      .then(onChanged),
   )
 const rejoin = () =>
-  sending.run(() => api.post(url('/recurring-problems/{problem_id}/rejoining', address), {}).then(finish))
+  sending.run(() => api.post(url('/recurring-problems/{problem_id}/rejoining', pathParams), {}).then(onChanged))
 </script>
 
 <template>
-  <Listing :reading="found" :empty="false" nothing="">
-    <Work v-if="problem" :number="countsOf(problem.summary)" :title="nameOfProblem(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
+  <Listing :reading="reading" :empty="false" nothing="">
+    <Work v-if="problem" :number="formatCounts(problem.summary)" :title="problemTitle(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
       <template #now>
         <h3 v-if="status">{{ t.steps[status] }}</h3>
-        <Due v-if="problem.summary.due_at" :at="problem.summary.due_at" />
+        <DecisionDeadline v-if="problem.summary.due_at" :at="problem.summary.due_at" />
         <template v-if="problem.effect">
-          <p role="status">{{ problem.effect.stopped ? t.stopped : problem.effect.after ? t.goesOn : t.tooEarly }}</p>
+          <p v-if="problem.effect.stopped" role="status">{{ t.stopped }}</p>
+          <p v-else role="status">{{ problem.effect.after ? t.goesOn : t.tooEarly }}</p>
           <p class="soft">{{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>
         </template>
         <ErrorMessage :error="sending.error" />
-        <RaiseTopic v-if="form === 'topic'" :problem="problem.summary" @done="finish" />
-        <template v-else-if="form === 'split'">
+        <RaiseTopic v-if="mode === 'topic'" :problem="problem.summary" @done="onChanged" />
+        <template v-else-if="mode === 'split'">
           <p>{{ t.splitHow }}</p>
-          <button type="button" class="button main" :disabled="!ticked.length || ticked.length === problem.cases.length" @click="split">{{ t.splitOff(ticked.length) }}</button>
+          <button type="button" class="button main" :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length" @click="split">{{ t.splitOff(selectedCaseIds.length) }}</button>
         </template>
-        <template v-else-if="decides">
+        <template v-else-if="canDecide">
           <a v-if="status === 'referred'" class="button" href="/desk/conference">{{ t.toConference }}</a>
           <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">{{ t.refer }}</button>
           <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">{{ t.withdraw }}</button>
           <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
-          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="form = 'split'">{{ t.split }}</button>
+          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="mode = 'split'">{{ t.split }}</button>
           <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
         </template>
-        <button v-if="form" type="button" class="button plain" @click="form = ''">{{ t.cancel }}</button>
-        <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !status }" @click="form = 'topic'">{{ t.raise }}</button>
+        <button v-if="mode" type="button" class="button plain" @click="mode = ''">{{ t.cancel }}</button>
+        <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !status && !canDecide }" @click="mode = 'topic'">{{ t.raise }}</button>
         <p v-else class="soft">{{ t.whoRaises }}</p>
       </template>
-      <template v-if="form !== 'split'">
+      <template v-if="mode !== 'split'">
         <section>
           <h3>{{ t.months }}</h3>
           <ol>
             <li v-for="{ month, count } in months" :key="month" class="month">
-              <time class="soft">{{ month }}</time><span class="column" :style="{ width: `${(60 * count) / highest}%` }" />{{ count }}
+              <time class="soft">{{ month }}</time><span class="column" :style="{ width: `${(60 * count) / maxPerMonth}%` }" />{{ count }}
             </li>
           </ol>
         </section>
@@ -114,23 +111,23 @@ const rejoin = () =>
       <section v-if="problem.decisions.length">
         <h3>{{ t.record }}</h3>
         <ol>
-          <li v-for="(each, index) in problem.decisions" :key="index" class="entry">
-            <a v-if="each.result_id" :href="`/${each.step === 'topic' ? 'topics' : 'cases'}/${each.result_id}`">{{ t.steps[each.step] }}</a>
-            <span v-else>{{ t.steps[each.step] }}</span>
-            <span class="soft">{{ [formatDateTime(each.at), each.by_name].filter(Boolean).join(' · ') }}</span>
+          <li v-for="(decision, index) in problem.decisions" :key="index" class="entry">
+            <a v-if="decision.result_id" :href="`/${decision.step === 'topic' ? 'topics' : 'cases'}/${decision.result_id}`">{{ t.steps[decision.step] }}</a>
+            <span v-else>{{ t.steps[decision.step] }}</span>
+            <span class="soft">{{ [formatDateTime(decision.at), decision.by_name].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>
       </section>
       <section>
         <h3>{{ t.cases }}</h3>
         <ol>
-          <li v-for="each in problem.cases.slice(0, most)" :key="each.case_id" class="entry">
-            <label v-if="form === 'split'"><input v-model="ticked" type="checkbox" :value="each.case_id" /> {{ inOneLanguage(each.excerpt) }}</label>
-            <a v-else :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt) || each.number }}</a>
-            <span class="soft">{{ [formatDateTime(each.reported_at), each.building && localized(each.building.name), each.closed_at && t.closed(formatDateTime(each.closed_at))].filter(Boolean).join(' · ') }}</span>
+          <li v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" class="entry">
+            <label v-if="mode === 'split'"><input v-model="selectedCaseIds" type="checkbox" :value="report.case_id" /> {{ inOneLanguage(report.excerpt) }}</label>
+            <a v-else :href="`/cases/${report.case_id}`">{{ inOneLanguage(report.excerpt) || report.number }}</a>
+            <span class="soft">{{ [formatDateTime(report.reported_at), report.building && localized(report.building.name), report.closed_at && t.closed(formatDateTime(report.closed_at))].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>
-        <button v-if="problem.cases.length > most" type="button" class="button" @click="most += AT_ONCE">{{ words.showMore }}</button>
+        <button v-if="problem.cases.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">{{ words.showMore }}</button>
       </section>
     </Work>
   </Listing>

@@ -8,36 +8,36 @@ import { hasRole } from '../../../session/session'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
-import Views from '../Views.vue'
+import CockpitTabs from '../CockpitTabs.vue'
 import Problem from './Problem.vue'
-import { countsOf, nameOfProblem } from './summary'
+import { formatCounts, problemTitle } from './summary'
 import { t } from './words'
 
 /** 反复出现的问题: groups of cases about one matter at one place. */
-const PAGE = 20
+const PAGE_SIZE = 20
 const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
 const offset = ref(0)
 // Counting all problems is too costly to repeat whenever a case changes.
-const found = read(() => url('/recurring-problems', { view: view.value, limit: PAGE, offset: offset.value }), {
+const problems = read(() => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }), {
   isPrivate: true,
   isPushed: true,
 })
 void readNames()
 
 const rows = computed<Row[]>(() =>
-  (found.answer.value?.items ?? []).map(each => ({
+  (problems.answer.value?.items ?? []).map(each => ({
     key: each.problem_id,
-    name: nameOfProblem(each),
-    hint: countsOf(each),
+    name: problemTitle(each),
+    hint: formatCounts(each),
     state: each.status ? t.steps[each.status] : '',
     waits: each.status === 'referred',
   })),
 )
 
-function changed(id: string) {
+function onChanged(id: string) {
   choose(id)
-  void found.refresh()
+  void problems.refresh()
 }
 </script>
 
@@ -45,16 +45,16 @@ function changed(id: string) {
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="head">
-        <Views v-if="!hasRole('committee')" />
+        <CockpitTabs v-if="!hasRole('committee')" />
         <select v-model="view" class="input" :aria-label="t.show" @change="offset = 0">
           <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
         </select>
       </div>
-      <Listing :reading="found" :empty="!rows.length" :nothing="t.none"><Rows :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
-      <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE">{{ t.previous }}</button>
-      <button v-if="found.answer.value?.more" type="button" class="button plain" @click="offset += PAGE">{{ t.next }}</button>
+      <Listing :reading="problems" :empty="!rows.length" :nothing="t.none"><Rows :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE_SIZE">{{ t.previous }}</button>
+      <button v-if="problems.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">{{ t.next }}</button>
     </template>
-    <Problem v-if="chosen" :id="chosen" :key="chosen" @changed="changed" />
+    <Problem v-if="chosen" :id="chosen" :key="chosen" @changed="onChanged" />
     <p v-else class="aside">{{ t.how }}</p>
   </Panes>
 </template>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
-import { useForm } from '../../../forms/form'
-import SelectField from '../../../forms/SelectField.vue'
-import TextField from '../../../forms/TextField.vue'
-import AppForm from '../../../forms/AppForm.vue'
 import { read } from '../../../api/answers'
 import { RaiseProblemTopicLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt, ProblemSummary } from '../../../api/types'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import SelectField from '../../../forms/SelectField.vue'
+import TextField from '../../../forms/TextField.vue'
 import { nameOf } from '../../../words/words'
-import { nameOfProblem, placeOf } from './summary'
+import { problemTitle, placeName } from './summary'
 import { t } from './words'
 
-/** Raises a problem as a topic. Topics are public, so the proposed words quote no report. */
+/** Raises a problem as a topic. Topics are public, so the suggested text does not quote any report. */
 const props = defineProps<{ problem: ProblemSummary }>()
 const emit = defineEmits<{ done: [receipt: ProblemReceipt] }>()
 const { problem_id, category, case_ids } = props.problem
@@ -20,7 +20,7 @@ const form = useForm({
   draft: `problem-topic-${problem_id}`,
   initial: {
     subject: '',
-    title: category ? nameOfProblem(props.problem) : placeOf(props.problem),
+    title: category ? problemTitle(props.problem) : placeName(props.problem),
     text: t.proposal(case_ids.length),
   },
 })

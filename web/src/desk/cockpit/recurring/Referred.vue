@@ -1,37 +1,37 @@
 <script setup lang="ts">
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { CertifiedReceipt, ProblemSummary } from '../../../api/types'
 import ActionForm from '../../../steps/ActionForm.vue'
-import Due from './Due.vue'
-import { countsOf, nameOfProblem } from './summary'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import DecisionDeadline from './DecisionDeadline.vue'
+import { formatCounts, problemTitle } from './summary'
 import { t } from './words'
 
-/** The problems before the joint conference. With `meetingId`, the chair can decide on them. */
+/** Lists the problems referred to the joint conference. With `meetingId`, the chair can resolve them. */
 defineProps<{ problems: ProblemSummary[]; meetingId?: string }>()
 const emit = defineEmits<{ changed: [] }>()
-const open = ref('')
-/** The case of a resolution that is not yet linked to the open problem. */
-const result = ref('')
+const selectedProblemId = ref('')
+/** Set from the moment a resolution creates its case until that case is linked to the problem. */
+const resolutionCaseId = ref('')
 const sending = useAction()
 
-const link = () =>
+const linkResolution = () =>
   sending.run(async () => {
-    await api.post(url('/recurring-problems/{problem_id}/decisions', { problem_id: open.value }), {
+    await api.post(url('/recurring-problems/{problem_id}/decisions', { problem_id: selectedProblemId.value }), {
       step: 'resolved',
-      result_id: result.value,
+      result_id: resolutionCaseId.value,
     })
-    open.value = ''
-    result.value = ''
+    selectedProblemId.value = ''
+    resolutionCaseId.value = ''
     emit('changed')
   })
 
-function certified(receipt: unknown) {
-  result.value = (receipt as CertifiedReceipt).case_id
-  void link()
+function onCertified(receipt: unknown) {
+  resolutionCaseId.value = (receipt as CertifiedReceipt).case_id
+  void linkResolution()
 }
 </script>
 
@@ -39,19 +39,19 @@ function certified(receipt: unknown) {
   <section>
     <h3>{{ t.title }}</h3>
     <ul>
-      <li v-for="each in problems" :key="each.problem_id">
-        <a :href="`/cockpit/recurring#${each.problem_id}`">{{ nameOfProblem(each) }}</a>
-        <span class="soft">{{ countsOf(each) }}</span>
-        <Due v-if="each.due_at" :at="each.due_at" />
-        <template v-if="meetingId && !result">
-          <ActionForm v-if="open === each.problem_id" :view="{ meeting_id: meetingId, item_id: each.problem_id, given: { grid: each.grid, category: each.category ?? '' } }" step="certify_resolution" @done="certified" @cancel="open = ''" />
-          <button v-else type="button" class="button" @click="open = each.problem_id">{{ t.resolve }}</button>
+      <li v-for="problem in problems" :key="problem.problem_id">
+        <a :href="`/cockpit/recurring#${problem.problem_id}`">{{ problemTitle(problem) }}</a>
+        <span class="soft">{{ formatCounts(problem) }}</span>
+        <DecisionDeadline v-if="problem.due_at" :at="problem.due_at" />
+        <template v-if="meetingId && !resolutionCaseId">
+          <ActionForm v-if="selectedProblemId === problem.problem_id" :view="{ meeting_id: meetingId, item_id: problem.problem_id, given: { grid: problem.grid, category: problem.category ?? '' } }" step="certify_resolution" @done="onCertified" @cancel="selectedProblemId = ''" />
+          <button v-else type="button" class="button" @click="selectedProblemId = problem.problem_id">{{ t.resolve }}</button>
         </template>
       </li>
     </ul>
     <template v-if="sending.error">
       <ErrorMessage :error="sending.error" />
-      <button type="button" class="button" @click="link">{{ t.linkAgain }}</button>
+      <button type="button" class="button" @click="linkResolution">{{ t.linkAgain }}</button>
     </template>
   </section>
 </template>

@@ -3,10 +3,10 @@ import { titleOf } from '../../../case/course'
 import { nameOfCode } from '../../../district/names'
 import { t } from './words'
 
-export const placeOf = ({ place, grid }: ProblemSummary): string => place || nameOfCode(grid)
+export const placeName = ({ place, grid }: ProblemSummary): string => place || nameOfCode(grid)
 
-export const nameOfProblem = (problem: ProblemSummary): string =>
-  `${placeOf(problem)} · ${problem.category ? nameOfCode(problem.category) : titleOf(problem.excerpt)}`
+export const problemTitle = (problem: ProblemSummary): string =>
+  `${placeName(problem)} · ${problem.category ? nameOfCode(problem.category) : titleOf(problem.excerpt)}`
 
-export const countsOf = ({ case_ids, recent, previous }: ProblemSummary): string =>
+export const formatCounts = ({ case_ids, recent, previous }: ProblemSummary): string =>
   t.counts(case_ids.length, recent, previous)

@@ -1,0 +1,134 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { Overview } from '../../api/types'
+import { nameOfCode } from '../../district/names'
+import { percent } from '../../words/rate'
+import FigureLink from './FigureLink.vue'
+import { currentCasesUrl, figureCasesUrl } from './links'
+import { rankingRows, formatCount, shortName } from './overview'
+import { t } from './words'
+
+/** Ranks communities by completion rate or departments by on-time rate, with their open and overdue cases. */
+const props = defineProps<{ overview: Overview; groups: 'communities' | 'departments' }>()
+const COLLAPSED_ROWS = 8
+const MINIMUM_VOLUME = 10
+const KINDS = {
+  communities: { scope: 'community', figure: 'completion', name: () => t.completion },
+  departments: { scope: 'department', figure: 'on_time', name: () => t.onTime },
+} as const
+
+const isExpanded = ref(false)
+const kind = computed(() => KINDS[props.groups])
+const rows = computed(() => rankingRows(props.overview[props.groups], props.overview[kind.value.figure]))
+const visibleRows = computed(() => (isExpanded.value ? rows.value : rows.value.slice(0, COLLAPSED_ROWS)))
+/** Hide ranks if only one group has enough cases: it would be first however badly it does. */
+const hasRanks = computed(() => rows.value.filter(({ rate }) => rate?.rank).length > 1)
+const caseTableUrl = (group: string) =>
+  figureCasesUrl({
+    figure: kind.value.figure,
+    scope: kind.value.scope,
+    group,
+    since: props.overview.since,
+    until: props.overview.until,
+  })
+</script>
+
+<template>
+  <section>
+    <table>
+      <caption>{{ t[groups] }}</caption>
+      <thead>
+        <tr><th scope="col">{{ t.rank }}</th><th scope="col" class="name">{{ t.group }}</th><th scope="col" colspan="2">{{ kind.name() }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr>
+      </thead>
+      <tbody>
+        <tr v-for="{ group, open, late, rate } in visibleRows" :key="group">
+          <td>{{ (hasRanks && rate?.rank) || '—' }}</td>
+          <th scope="row" class="name" :title="nameOfCode(group)">{{ groups === 'communities' ? shortName(group) : nameOfCode(group) }}</th>
+          <td class="soft">
+            <FigureLink v-if="rate?.denominator" :value="rate.denominator" :label="`${nameOfCode(group)} ${kind.name()}`" :formula="t.formulas[kind.figure]" :href="caseTableUrl(group)">{{ formatCount(rate.numerator) }}/{{ formatCount(rate.denominator) }}</FigureLink>
+          </td>
+          <td><span v-if="rate?.few && rate.denominator" class="few">{{ t.few }}</span><strong v-else-if="rate?.denominator">{{ percent(rate.numerator, rate.denominator) }}</strong></td>
+          <td><FigureLink :value="open" :label="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :href="currentCasesUrl({ [kind.scope]: group })" /></td>
+          <td :class="{ late }"><FigureLink :value="late" :label="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :href="currentCasesUrl({ [kind.scope]: group, due: 'late' })" /></td>
+        </tr>
+      </tbody>
+    </table>
+    <p v-if="groups === 'communities'" class="soft">{{ t.completionHow }}</p>
+    <p v-if="visibleRows.some(({ rate }) => rate?.few && rate.denominator)" class="soft">{{ t.fewHow(MINIMUM_VOLUME) }}</p>
+    <button v-if="rows.length > COLLAPSED_ROWS" type="button" class="button plain" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">{{ isExpanded ? t.showFewer : t.showAll(rows.length) }}</button>
+  </section>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+}
+caption {
+  padding-bottom: var(--gap-2);
+  font-size: var(--size-l);
+  font-weight: 650;
+  text-align: left;
+}
+th,
+td {
+  padding: var(--gap-1) 0 var(--gap-1) var(--gap-2);
+  border-top: 1px solid var(--line);
+  text-align: right;
+  white-space: nowrap;
+}
+thead th {
+  border: 0;
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+  font-weight: 400;
+}
+td:first-child,
+th:first-child {
+  width: 2.25rem;
+  padding-left: 0;
+  color: var(--ink-soft);
+  text-align: left;
+}
+.name {
+  max-width: 6rem;
+  overflow: hidden;
+  padding-left: 0;
+  text-align: left;
+  text-overflow: ellipsis;
+}
+@media (min-width: 60rem) {
+  th,
+  td {
+    padding-left: var(--gap-4);
+  }
+  .name {
+    max-width: 12rem;
+  }
+}
+tbody .name {
+  font-weight: 400;
+}
+.late {
+  color: var(--seal);
+  font-weight: 650;
+}
+.few {
+  padding: 0 0.5em;
+  border-radius: 1em;
+  background: var(--lantern-pale);
+  color: var(--lantern);
+  font-size: var(--size-s);
+}
+@media (max-width: 30rem) {
+  th:lang(en),
+  td:lang(en) {
+    padding-left: var(--gap-1);
+    font-size: var(--size-s);
+  }
+  thead th:lang(en) {
+    white-space: normal;
+  }
+}
+</style>

@@ -1,0 +1,147 @@
+<script setup lang="ts">
+import { computed, onUnmounted, ref } from 'vue'
+import { api } from '../../api/client'
+import { pollJob } from '../../api/poll'
+import { href, url } from '../../api/routes'
+import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import { canDownload } from '../../lib/capabilities'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
+import AddedPlaces from './AddedPlaces.vue'
+import ChangeList from './ChangeList.vue'
+import { changeImpact } from './data'
+import EffectiveDateField from './EffectiveDateField.vue'
+import { isMapFile } from './mapFile'
+import { t } from './words'
+
+/** Previews a file of changes, then imports all of them or none. With `only`, it takes just a list of places. */
+const props = defineProps<{ only?: 'places' }>()
+const emit = defineEmits<{ saved: [] }>()
+
+const UPLOAD_TIMEOUT_S = 180
+const RUNNING_STATES = ['queued', 'checking', 'writing']
+
+const form = useForm({ draft: false, initial: { on: localDay(), coordinates: 'wgs-84' }, keepValues: true })
+const { values } = form
+const file = ref<File>()
+const job = ref<ReferenceJobView>()
+const preview = ref<ReferenceOutcome>()
+const statusMessage = ref('')
+/** A copy of the previewed file, so that later edits on disk are not imported unchecked. */
+let checkedFile: File
+const polling = new AbortController()
+onUnmounted(() => polling.abort())
+
+const affectedCases = computed(() =>
+  (preview.value?.others ?? []).reduce((sum, { kind, code }) => sum + changeImpact(kind, code).cases, 0),
+)
+
+function onFileChange(event: Event) {
+  file.value = (event.target as HTMLInputElement).files?.[0]
+  preview.value = undefined
+  form.error = statusMessage.value = ''
+}
+
+/** Browsers fire no `change` event if the same file is chosen again after it was corrected. */
+function clearFile(event: Event) {
+  const input = event.target as HTMLInputElement
+  input.value = ''
+  onFileChange(event)
+}
+
+function summarize({ changed, communities }: ReferenceOutcome) {
+  const added = communities.filter(each => each.is_new).length
+  const grids = communities.reduce((sum, each) => sum + each.grids.length, 0)
+  return { places: added + grids ? t.places(added, grids) : '', others: changed - added - grids }
+}
+const summary = computed(() => preview.value && summarize(preview.value))
+
+function trackProgress(latest: ReferenceJobView): boolean {
+  job.value = latest
+  return RUNNING_STATES.includes(latest.state)
+}
+
+/** Upload the checked file and wait for the result. */
+async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceOutcome> {
+  preview.value = job.value = undefined
+  const body = new FormData()
+  if (!props.only) body.append('on', values.on)
+  body.append('dry_run', String(dryRun))
+  body.append('coordinates', values.coordinates)
+  body.append('file', checkedFile)
+  // Not `form.post`: after a failed job, the same file must start a new one.
+  const started = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
+  const reload = () => api.get(url('/reference/jobs/{job_id}', started))
+  const { outcome, refusal } = await pollJob(started, reload, { isRunning: trackProgress, signal: polling.signal })
+  if (!outcome) throw new Error(refusal?.detail ?? t.failed)
+  return outcome
+}
+
+async function previewImport() {
+  statusMessage.value = ''
+  if (props.only && isMapFile(file.value!.name)) throw new Error(t.mapFile)
+  const bytes = await file.value!.arrayBuffer().catch(() => null)
+  if (!bytes) throw new Error(t.changedFile)
+  checkedFile = new File([bytes], file.value!.name)
+  preview.value = await runJob({ dryRun: true })
+}
+
+async function applyImport() {
+  const outcome = await runJob({ dryRun: false })
+  const { places, others } = summarize(outcome)
+  statusMessage.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(values.on))
+  emit('saved')
+}
+</script>
+
+<template>
+  <article :class="{ page: !only }">
+    <header v-if="!only"><h2>{{ t.fromFile }}</h2></header>
+    <AppForm :form="form" :action="preview ? applyImport : previewImport" :submit-label="preview?.changed ? t.apply : t.check" :disabled="preview?.changed === 0">
+      <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
+      <p v-else-if="only"><a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a></p>
+      <p v-else class="wrap">
+        {{ t.present }}
+        <a v-for="(name, table) in t.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
+      </p>
+      <FormField v-slot="{ control }" :label="only ? t.placesFile : t.file" :hint="only ? t.placesHow : t.fileHow">
+        <input v-bind="control" class="input" type="file" required :disabled="form.busy" @click="clearFile" @change="onFileChange">
+      </FormField>
+      <template v-if="!only">
+        <SelectField id="coordinates" v-model="values.coordinates" :label="t.coordinatesOf" :hint="t.coordinatesHow" :options="t.coordinates" @change="preview = undefined" />
+        <EffectiveDateField v-model="values.on" @change="preview = undefined" />
+      </template>
+      <div v-if="form.busy" role="status">
+        <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
+        <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
+      </div>
+      <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
+      <section v-if="preview && summary" role="status">
+        <template v-if="summary.places">
+          <h3>{{ t.wouldAdd(summary.places) }}</h3>
+          <AddedPlaces :communities="preview.communities" />
+        </template>
+        <h3 v-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
+        <p v-if="preview.unused_columns?.length">{{ t.unused(preview.unused_columns) }}</p>
+        <p v-if="affectedCases">{{ t.touches }}<strong> {{ t.cases(affectedCases) }}</strong></p>
+        <ChangeList :changes="preview.others" show-names />
+      </section>
+    </AppForm>
+  </article>
+</template>
+
+<style scoped>
+progress {
+  width: 100%;
+  height: 0.5rem;
+  accent-color: var(--river);
+}
+h3 {
+  margin: 0 0 var(--gap-2);
+  font-size: var(--size-m);
+}
+</style>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { DISTRICT, groupFigures, MIN_CASES, RATES, SCOPES, type Rate } from './changes'
+import ComparisonTable from './ComparisonTable.vue'
+import { figureCasesUrl, formatFraction, formatPeriod, formatRate, type Reviews } from './review'
+import { t } from './words'
+
+/** One measure of every category, community and department, in three periods. */
+const props = defineProps<{ reviews: Reviews }>()
+const MEASURES = ['reported', ...RATES] as const
+
+const measure = ref<'reported' | Rate>('reported')
+const district = computed(() => groupFigures(props.reviews.shown, DISTRICT))
+const earlierRates = (rate: Rate): string[] =>
+  [props.reviews.before, props.reviews.lastYear].map(each => formatRate(each && groupFigures(each, DISTRICT)[rate]))
+</script>
+
+<template>
+  <section>
+    <header>
+      <h3>{{ t.comparison(t.figures[measure]!) }}</h3>
+      <select v-model="measure" class="input unprinted" :aria-label="t.measure">
+        <option v-for="option in MEASURES" :key="option" :value="option">{{ t.figures[option] }}</option>
+      </select>
+    </header>
+    <p class="soft">{{ t.formulas[measure] }} <template v-if="measure !== 'reported'">{{ t.few(MIN_CASES) }}</template> <template v-if="reviews.before && reviews.lastYear">{{ t.comparedWith(formatPeriod(reviews.before), formatPeriod(reviews.lastYear)) }}</template></p>
+    <p v-if="measure !== 'reported' && district[measure]"><a :href="figureCasesUrl(reviews.shown, district, measure)">{{ t.ofDistrict(t.withCounts(formatRate(district[measure]), formatFraction(district[measure]) || '0'), earlierRates(measure)) }}</a></p>
+    <div class="tables"><ComparisonTable v-for="scope in SCOPES" :key="scope" :reviews="reviews" :scope="scope" :measure="measure" /></div>
+  </section>
+</template>
+
+<style scoped>
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-3);
+  margin-bottom: var(--gap-2);
+  break-after: avoid;
+}
+h3 {
+  margin: 0;
+  font-size: var(--size-l);
+}
+header .input {
+  width: auto;
+  margin: 0;
+}
+.tables {
+  display: grid;
+  align-items: start;
+  gap: var(--gap-8);
+  margin-top: var(--gap-3);
+  grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+}
+@media print {
+  .tables {
+    display: block;
+  }
+}
+</style>

@@ -1,0 +1,122 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { GroupWork } from '../../api/types'
+import { nameOfCode } from '../../district/names'
+import { tableAddress, type TableFilters } from '../cases/address'
+import { t } from './words'
+
+/** The workload of communities, departments or streets, sorted by overdue cases. */
+const props = defineProps<{
+  title: string
+  groups: GroupWork[]
+  by: 'community' | 'lead' | 'street'
+  period: TableFilters
+}>()
+const caseTableUrl = ({ group }: GroupWork, work: TableFilters['work']): string =>
+  tableAddress({ ...props.period, [props.by]: group, work })
+const sorted = computed(() => [...props.groups].sort((a, b) => b.late - a.late || b.open - a.open))
+const maxOpen = computed(() => Math.max(1, ...props.groups.map(({ open }) => open)))
+const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
+</script>
+
+<template>
+  <table>
+    <caption>{{ title }}</caption>
+    <thead><tr><th scope="col"><span class="unseen">{{ title }}</span></th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.closed }}</th><th scope="col" class="wide">{{ t.lateOf }}</th></tr></thead>
+    <tbody>
+      <tr v-for="row in sorted" :key="row.group">
+        <th scope="row">{{ nameOfCode(row.group) }}</th>
+        <td><a class="figure-link" :href="caseTableUrl(row, 'reported')">{{ row.reported }}</a></td>
+        <td><a class="figure-link" :href="caseTableUrl(row, 'closed')">{{ row.closed }}</a></td>
+        <td class="wide">
+          <div><span class="length" aria-hidden="true"><i :style="{ width: barWidth(row.open) }" /><i class="late" :style="{ width: barWidth(row.late) }" /></span><span class="ratio" :class="{ some: row.late }"><a class="figure-link" :href="caseTableUrl(row, 'late')">{{ row.late }}</a>/<a class="figure-link" :href="caseTableUrl(row, 'open')">{{ row.open }}</a></span></div>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+}
+caption {
+  padding-bottom: var(--gap-2);
+  font-size: var(--size-l);
+  font-weight: 650;
+  text-align: left;
+}
+th,
+td {
+  padding: var(--gap-1) var(--gap-2);
+  border-top: 1px solid var(--line);
+  text-align: right;
+  white-space: nowrap;
+}
+thead th {
+  border: 0;
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+  font-weight: 400;
+}
+tbody th {
+  max-width: 11rem;
+  overflow: hidden;
+  padding-left: 0;
+  font-weight: 400;
+  text-align: left;
+  text-overflow: ellipsis;
+}
+.wide {
+  width: 45%;
+  padding-right: 0;
+}
+.wide div {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-2);
+}
+.length {
+  position: relative;
+  flex: 1;
+  height: 0.5rem;
+}
+.length i {
+  position: absolute;
+  right: 0;
+  height: 100%;
+  border-radius: 2px;
+  background: var(--line);
+}
+.length .late {
+  background: var(--seal);
+}
+a + a {
+  text-align: left;
+}
+.ratio {
+  min-width: 3.5rem;
+}
+.some {
+  color: var(--seal);
+  font-weight: 600;
+}
+tr {
+  break-inside: avoid;
+}
+@media screen and (max-width: 30rem) {
+  th,
+  td {
+    padding-inline: var(--gap-1);
+  }
+  tbody th {
+    overflow-wrap: anywhere;
+    white-space: normal;
+  }
+  .wide {
+    width: auto;
+  }
+}
+</style>

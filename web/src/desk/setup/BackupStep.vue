@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { localDay } from '../../time/calendar'
+import './setup.css'
+import { t } from './words'
+
+/** How to make the first backup, and whether there is one. */
+defineProps<{ summary: string }>()
+</script>
+
+<template>
+  <article class="page">
+    <header><h2>{{ t.names.backup }}</h2></header>
+    <div class="advice">
+      <p>{{ t.backupHow }}</p>
+      <code>{{ t.backupCommand(localDay()) }}</code>
+      <p role="status"><strong>{{ summary || t.noBackup }}</strong></p>
+      <ul class="points"><li v-for="rule in t.backupRules" :key="rule">{{ rule }}</li></ul>
+    </div>
+  </article>
+</template>
+
+<style scoped>
+code {
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--sunk);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { useAction } from '../../api/action'
+import { api } from '../../api/client'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
+import { isTickable, type Progress, type Step, type Tickable } from './steps'
+import { t } from './words'
+
+/** Leads to the next step, and lets the operator tick off a step that is not detected as done. */
+const props = defineProps<{
+  progress: Progress
+  next: Step | null
+  unsaved: boolean
+  refresh: () => Promise<unknown>
+}>()
+const emit = defineEmits<{ open: [step: string] }>()
+const sending = useAction()
+
+const setTicked = (step: Tickable, ticked: boolean) =>
+  sending.run(async () => {
+    await api.post('/setup/ticks', { step, ticked })
+    await props.refresh()
+    if (ticked) emit('open', props.next ?? '')
+  })
+</script>
+
+<template>
+  <footer class="unprinted">
+    <slot />
+    <ErrorMessage :error="sending.error" />
+    <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
+    <div v-else class="wrap">
+      <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>
+      <button v-if="isTickable(progress.step) && !progress.isDetected" type="button" class="button" :disabled="sending.busy" @click="setTicked(progress.step, !progress.isDone)">{{ progress.isDone ? t.untick : t.ticks[progress.step] }}</button>
+    </div>
+  </footer>
+</template>
+
+<style scoped>
+footer {
+  display: grid;
+  gap: var(--gap-4);
+  max-width: 62rem;
+  margin: 0 auto;
+  padding: 0 var(--gap-4) var(--gap-8);
+}
+@media (min-width: 60rem) {
+  footer {
+    padding-right: var(--gap-8);
+    padding-left: var(--gap-8);
+  }
+}
+</style>
