@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { DAY_MS } from '../time/clock'
+import PrintButton from '../print/PrintButton.vue'
 import { computed, defineAsyncComponent, provide, ref } from 'vue'
 import { refreshAll } from '../api/answers'
 import { allows } from '../api/steps'
@@ -118,7 +120,6 @@ const isPossible = computed(() => !!props.view && isPossibleDanger(props.view))
 const isAskedOfDanger = computed(
   () => isPossible.value && (props.view!.mine || (allows(props.view!, 'add_text') && !hasRole('dispatcher'))),
 )
-const DAY_MS = 86_400_000
 const SENDS_RESCUER = ['confirm_danger', 'classify', 'correct_category']
 /** The danger that later words have told of. It leads the reporter's page for a day. */
 const laterDanger = computed(() =>
@@ -198,7 +199,6 @@ function showOffices() {
   offices.value?.$el.scrollIntoView({ block: 'center' })
   offices.value?.$el.querySelector('a')?.focus()
 }
-const print = () => window.print()
 provide(
   IS_DISPUTED,
   computed(() => addedSinceResult(lines.value).length > 0),
@@ -215,7 +215,7 @@ provide(
           <strong>{{ state }}</strong>
           <template v-if="layout === 'desk'">
             <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">{{ t.copyLink }}</button>
-            <button type="button" class="button plain unprinted" @click="print">{{ t.print }}</button>
+            <PrintButton class="plain">{{ t.print }}</PrintButton>
           </template>
           <DossierButton v-if="view && (hasRole('archivist') || hasRole('inspector'))" :of="caseId" />
         </p>

@@ -34,7 +34,7 @@ const why = computed(() => {
   <section :class="{ late: isLate }">
     <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
     <p class="left">{{ formatDuration(left) }}</p>
-    <div class="span" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
+    <div class="span unprinted" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
     <p><strong>{{ t.due(formatDate(due), formatWeekday(due), formatTime(due)) }}</strong></p>
     <p class="soft">{{ why }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
@@ -66,10 +66,5 @@ const why = computed(() => {
 }
 .late .span i {
   background: var(--seal);
-}
-@media print {
-  .span {
-    display: none;
-  }
 }
 </style>

@@ -21,7 +21,7 @@ const lists = computed(() => {
 </script>
 
 <template>
-  <section v-for="{ title, cases } in lists" :key="title" class="earlier">
+  <section v-for="{ title, cases } in lists" :key="title" class="earlier unprinted">
     <h3>{{ title }}</h3>
     <ul>
       <li v-for="each in cases" :key="each.case_id">
@@ -45,10 +45,5 @@ a {
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;
-}
-@media print {
-  .earlier {
-    display: none;
-  }
 }
 </style>

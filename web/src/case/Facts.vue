@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { MINUTE_MS } from '../time/clock'
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
 import { mapLink } from '../map/link'
@@ -15,7 +16,7 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names; isToDo?: boolean }>()
 
 /** A report that has waited on a phone for longer also says when it was made. */
-const NOTABLE_WAIT_MS = 300_000
+const NOTABLE_WAIT_MS = 5 * MINUTE_MS
 
 const cityDue = computed(() => props.view && !hasRole('resident') && earlierCityDeadline(props.view))
 const facts = computed(() => {

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import SearchField from '../ui/SearchField.vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
 import { caseTitle } from '../district/title'
@@ -23,6 +24,8 @@ const FEW = 5
 const isLong = computed(() => listed.value.length > FEW)
 const isOpen = ref(false)
 const wanted = ref('')
+/** Keys the search field, which reads its model only when it is mounted. */
+const searchResets = ref(0)
 const shown = computed(() => {
   if (!isLong.value) return listed.value
   return isOpen.value ? findMerged(props.view, wanted.value, noteOf) : []
@@ -30,7 +33,11 @@ const shown = computed(() => {
 // The report that was searched for has been taken out; an empty list would read as a failure.
 watch(
   () => listed.value.length,
-  (now, before) => now < before && !shown.value.length && (wanted.value = ''),
+  (count, previousCount) => {
+ if (count > previousCount || shown.value.length) return
+ wanted.value = ''
+ searchResets.value++
+},
 )
 
 const canSelect = computed(() => hasRole('dispatcher') && listed.value.length > 1)
@@ -50,7 +57,7 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
     <h2>{{ t.reports(view.merged_count!) }}</h2>
     <template v-if="isLong">
       <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t.fold : t.unfold }}</button>
-      <input v-if="isOpen" v-model="wanted" class="input unprinted" type="search" :aria-label="t.find" :placeholder="t.find">
+      <SearchField v-if="isOpen" :key="searchResets" v-model="wanted" class="unprinted" :label="t.find" is-local />
       <p v-if="isOpen && !shown.length" class="soft" role="status">{{ t.notFound }}</p>
     </template>
     <p v-if="canSelect && shown.length" class="unprinted">

@@ -1,11 +1,11 @@
 <script setup lang="ts">
+import { useForm } from '../forms/form'
+import TextField from '../forms/TextField.vue'
+import AppForm from '../forms/AppForm.vue'
 import { computed } from 'vue'
-import { useAction } from '../api/action'
 import { read } from '../api/answers'
-import { api } from '../api/client'
 import { AddNoteLimits } from '../api/lengths'
 import { url } from '../api/routes'
-import { draft } from '../forms/legacyDraft'
 import PickField from '../steps/PickField.vue'
 import Replies from '../steps/Replies.vue'
 import { formatTime, formatDate } from '../time/format'
@@ -16,9 +16,8 @@ const props = defineProps<{ of: string }>()
 
 const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.of }))
 const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.of })).answer
-const form = draft(`note ${props.of}`, { text: '', to: [] as string[] }, [])
-const note = form.fields
-const sending = useAction()
+const form = useForm({ draft: `note ${props.of}`, initial: { text: '', to: [] as string[] } })
+const { values } = form
 
 const items = computed(() => notes.answer.value?.items ?? [])
 const people = computed(() =>
@@ -29,23 +28,15 @@ const people = computed(() =>
   })),
 )
 
-async function add() {
-  const text = note.value.text.trim()
-  if (!text) return void (sending.error = t.writeFirst)
-  await sending.run(async () => {
-    await api.post(
-      url('/cases/{case_id}/notes', { case_id: props.of }),
-      { text, ...(note.value.to[0] && { to: note.value.to[0] }) },
-      { key: form.key() },
-    )
-    form.clear()
-    await notes.refresh()
-  })
+async function addNote() {
+  const [to] = values.to
+  await form.post(url('/cases/{case_id}/notes', { case_id: props.of }), { text: values.text.trim(), ...(to && { to }) })
+  void notes.refresh()
 }
 </script>
 
 <template>
-  <section v-if="notes.answer.value" class="notes">
+  <section v-if="notes.answer.value" class="notes unprinted">
     <h2>{{ t.notes }}</h2>
     <p class="soft">{{ t.notesHow }}</p>
     <ul>
@@ -54,44 +45,27 @@ async function add() {
         <p class="text">{{ each.text }}</p>
       </li>
     </ul>
-    <form novalidate @submit.prevent="add">
-      <div class="field">
-        <label for="note">{{ t.newNote }}</label>
-        <textarea id="note" v-model="note.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.error" aria-describedby="note-fault" />
-      </div>
-      <p id="note-fault" class="fault" role="alert">{{ sending.error }}</p>
-      <div class="ends">
-        <Replies v-model="note.text" />
+    <AppForm :form="form" :action="addNote">
+      <TextField id="note" v-model="values.text" name="text" :label="t.newNote" rows="2" v-bind="AddNoteLimits.text" required />
+      <template #buttons="{ disabled }">
+        <Replies v-model="values.text" />
         <label for="to">{{ t.handTo }}</label>
-        <PickField id="to" v-model="note.to" :items="people" :label="t.handTo" />
-        <button class="button" :disabled="sending.busy">{{ note.to.length ? t.handOver : t.addNote }}</button>
-      </div>
-    </form>
+        <PickField id="to" v-model="values.to" :items="people" :label="t.handTo" />
+        <button class="button submit" :disabled="disabled">{{ values.to.length ? t.handOver : t.addNote }}</button>
+      </template>
+    </AppForm>
   </section>
 </template>
 
 <style scoped>
-.notes,
-form {
+.notes {
   display: grid;
   gap: var(--gap-2);
 }
 form {
   margin-top: var(--gap-2);
 }
-.input {
-  min-height: 4rem;
-}
-.fault:empty {
-  display: none;
-}
-.ends {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-3);
-}
-.ends > .button {
+.submit {
   margin-left: auto;
 }
 li {
@@ -105,10 +79,5 @@ li strong {
 .text {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
-}
-@media print {
-  .notes {
-    display: none;
-  }
 }
 </style>

@@ -58,7 +58,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
           </tr>
         </tbody>
       </table>
-      <Actions v-if="order !== atHand && order.actions?.length" :model-value="chosen[order.order_id] ?? ''" :view="order" class="may" @update:model-value="chosen[order.order_id] = $event ?? ''" @done="emit('done')" />
+      <Actions v-if="order !== atHand && order.actions?.length" :model-value="chosen[order.order_id] ?? ''" :view="order" class="may unprinted" @update:model-value="chosen[order.order_id] = $event ?? ''" @done="emit('done')" />
       <p v-if="isOwn(order)"><a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a></p>
     </article>
   </section>
@@ -70,6 +70,7 @@ article {
   gap: var(--gap-2);
   padding: var(--gap-4) 0;
   border-top: 1px solid var(--line);
+  break-inside: avoid;
 }
 h2 + article {
   margin-top: var(--gap-3);
@@ -111,13 +112,5 @@ td {
 }
 .may {
   max-width: 32rem;
-}
-@media print {
-  article {
-    break-inside: avoid;
-  }
-  .may {
-    display: none;
-  }
 }
 </style>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import ErrorMessage from '../ui/ErrorMessage.vue'
 import { nextTick, ref } from 'vue'
 import { prepare } from '../media/photo'
 import { type MediaFile } from '../storage/store'
@@ -68,7 +69,7 @@ const nameOf = ({ type, size }: MediaFile): string =>
       {{ preparing ? t.sending : t.addFiles }}
       <input :id="id" class="unseen" type="file" accept="image/*,video/*,application/pdf" multiple :disabled="preparing" @change="choose">
     </label>
-    <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
+    <ErrorMessage v-for="error in refusals" :key="error" :error="error" />
   </div>
 </template>
 

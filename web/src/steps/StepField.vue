@@ -1,9 +1,15 @@
 <script setup lang="ts">
+import { localDay } from '../time/calendar'
+import FormField from '../forms/FormField.vue'
+import ChoiceField from '../forms/ChoiceField.vue'
+import SelectField from '../forms/SelectField.vue'
+import TextField from '../forms/TextField.vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import type { Point, WorkItem } from '../api/types'
+import type { DepartmentView, Point, WorkItem } from '../api/types'
 import { communities } from '../district/names'
+import type { Option } from '../forms/field'
 import { account, isOffered, hasRole, places } from '../session/session'
 import type { MediaFile } from '../storage/store'
 import { toLocalMinute } from '../time/calendar'
@@ -19,17 +25,8 @@ import { t } from './words'
 import { kindsWithDepartments, offeredKinds } from './work'
 import WorkField from './WorkField.vue'
 
-/** One field of a form, as its kind wants it. */
-const props = defineProps<{
-  id: string
-  step: string
-  field: Field
-  view: View
-  needed: boolean
-  readonly?: boolean
-  fault: string | undefined
-}>()
-/** A field for files has those, any other an answer. */
+/** Renders one field of a step's form with the control that suits its kind. */
+const props = defineProps<{ step: string; field: Field; view: View; optional: boolean }>()
 const answer = defineModel<Answer>({ default: null })
 const files = defineModel<MediaFile[]>('files', { default: () => [] })
 
@@ -37,7 +34,8 @@ const RepeatedPhotos = defineAsyncComponent(() => import('./RepeatedPhotos.vue')
 const isResult = ['complete', 'complete_part'].includes(props.step)
 const cycle = computed(() => props.view.cycle ?? 1)
 
-const FEW = 10
+/** A number with a lower maximum than this is a score, shown as buttons. */
+const SCORE_LIMIT = 10
 /** A rule's name is part of its hash, so it is shortened only where it is shown. */
 const ITEMS_OF_THE_LAW = / \((第|items ).*\)$/
 /** The department on which other software is tested; no real case goes there. */
@@ -45,15 +43,18 @@ const SANDBOX = 'SBX'
 const label = computed(
   () => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name,
 )
-const described = computed(() => (props.fault ? `${props.id}-fault` : undefined))
-/** What the step allows at most, where this field asks for days. */
-const allowed = computed(() =>
-  props.field.name === 'days' ? props.view.actions?.find(({ step }) => step === props.step) : undefined,
-)
+const action = computed(() => props.view.actions?.find(({ step }) => step === props.step))
+const maxDays = computed(() => (props.field.name === 'days' ? action.value?.most_days : undefined))
+const hint = computed(() => {
+  if (maxDays.value) return t.mostDays(maxDays.value, !!action.value?.working_days)
+  return props.field.kind === 'moment' ? t.now : undefined
+})
+const fieldProps = computed(() => ({ name: props.field.name, label: label.value, optional: props.optional, hint: hint.value }))
+
 const texts = computed({ get: () => (answer.value ?? '') as string, set: typed => (answer.value = typed) })
 const isSeveral = ['departments', 'communities'].includes(props.field.kind)
 const codes = computed({
-  get: () => (Array.isArray(answer.value) ? (answer.value as string[]) : answer.value ? [answer.value as string] : []),
+  get: () => [answer.value || []].flat() as string[],
   set: chosen => (answer.value = isSeveral ? chosen : (chosen[0] ?? '')),
 })
 const point = computed({ get: () => answer.value as Point | null, set: chosen => (answer.value = chosen) })
@@ -79,114 +80,98 @@ const excusable = computed(() =>
     .map(({ department }) => department),
 )
 
-const items = computed(() => {
+function isSelectableDepartment({ code, removed }: DepartmentView) {
+  if (props.step === 'excuse_part') return excusable.value?.includes(code)
+  return !removed && ![SANDBOX, account.value?.department].includes(code)
+}
+
+function placesOrDepartments() {
+  const { kind } = props.field
+  if (kind === 'grid' || kind === 'building') return places.value.filter(place => place.tier === kind && isOffered(place))
+  if (kind === 'communities') return communities.value.filter(place => isOffered(place) && !place.street_office)
+  return departments?.value?.items.filter(isSelectableDepartment) ?? []
+}
+
+const pickerItems = computed(() => {
   if (props.field.kind === 'category') return kindsWithDepartments(departments?.value?.items ?? [])
-  const offered = {
-    grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
-    communities: () => communities.value.filter(each => isOffered(each) && !each.street_office),
-    building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),
-  }[props.field.kind as string]
-  const all =
-    offered?.() ??
-    (departments?.value?.items ?? []).filter(({ code, removed }) =>
-      props.step === 'excuse_part'
-        ? excusable.value?.includes(code)
-        : !removed && ![SANDBOX, account.value?.department].includes(code),
-    )
-  return all
-    .map(each => ({ key: each.code, name: nameOf(each), hint: orders && hasReturned(each.code) ? t.hasReturned : '' }))
-    .sort((one, other) => Number(!!one.hint) - Number(!!other.hint))
+  return placesOrDepartments()
+    .map(item => ({ key: item.code, name: nameOf(item), hint: orders && hasReturned(item.code) ? t.hasReturned : '' }))
+    .sort((a, b) => Number(!!a.hint) - Number(!!b.hint))
 })
 
 const likely = (typed: string): string[] =>
   props.field.kind === 'category' ? likelyCategories(typed, offeredKinds.value) : []
 
-const choices = computed((): { value: Answer; name: string }[] => {
+const options = computed((): Option<Answer>[] => {
   const { kind, name, values = [], least = 0, most = 0 } = props.field
   if (kind === 'flag')
     return [
-      { value: true, name: t.yes },
-      { value: false, name: t.no },
+      { value: true, label: t.yes },
+      { value: false, label: t.no },
     ]
   if (kind === 'rule')
     return (rules?.value?.items ?? [])
       .filter(({ rule }) => props.view.rules?.includes(rule.code))
-      .map(({ rule }) => ({ value: rule.code, name: nameOf(rule).replace(ITEMS_OF_THE_LAW, '') }))
+      .map(({ rule }) => ({ value: rule.code, label: nameOf(rule).replace(ITEMS_OF_THE_LAW, '') }))
   if (kind === 'place')
     return [
-      { value: own!, name: t.wholeCommunity },
+      { value: own!, label: t.wholeCommunity },
       ...places.value
         .filter(each => each.tier === 'grid' && each.parent === own && isOffered(each))
-        .map(each => ({ value: each.code, name: nameOf(each) })),
+        .map(each => ({ value: each.code, label: nameOf(each) })),
     ]
-  if (kind === 'number') return t.scores.map((score, index) => ({ value: least + index, name: score })).slice(0, most)
-  return values.map(value => ({ value, name: t.values[name.split('.')[0]!]?.[value] ?? value }))
+  if (kind === 'subject') return (subjects?.value?.items ?? []).map(subject => ({ value: subject.code, label: nameOf(subject) }))
+  if (kind === 'topic')
+    return (topics?.value?.items ?? []).filter(({ state }) => state === 'admitted').map(topic => ({ value: topic.topic_id, label: topic.title }))
+  if (kind === 'seat') return (props.view.seats ?? []).map(seat => ({ value: seat.id, label: seat.name }))
+  if (kind === 'number') return t.scores.map((score, index) => ({ value: least + index, label: score })).slice(0, most)
+  return values.map(value => ({ value, label: t.values[name.split('.')[0]!]?.[value] ?? value }))
 })
 const isChoice = computed(() => {
   const { kind, most = 0 } = props.field
-  return ['choice', 'flag', 'rule', 'place'].includes(kind) || (kind === 'number' && most < FEW)
+  return ['choice', 'flag', 'rule', 'place'].includes(kind) || (kind === 'number' && most < SCORE_LIMIT)
 })
-/** Several controls have a name together. */
-const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
+
+/** Return the attributes of a plain `<input>`, or null if the field needs another control. */
+function inputAttributes(): object | null {
+  const { kind, name, least, most } = props.field
+  // A correction may keep a prefilled date that has passed.
+  const isUnchanged = answer.value === props.view.given?.[name]
+  if (kind === 'line') return { maxlength: most }
+  if (kind === 'number') return { type: 'number', min: least, max: maxDays.value ?? most }
+  if (kind === 'day') return { type: 'date', min: isUnchanged ? undefined : localDay() }
+  if (kind === 'past') return { type: 'date', max: localDay() }
+  if (kind === 'ahead') return { type: 'datetime-local', min: isUnchanged ? undefined : toLocalMinute() }
+  return kind === 'moment' ? { type: 'datetime-local', max: toLocalMinute() } : null
+}
 </script>
 
 <template>
-  <component :is="isGroup ? 'fieldset' : 'div'" class="field">
-    <component :is="isGroup ? 'legend' : 'label'" :for="isGroup ? undefined : id">{{ label }}<small v-if="!needed" class="soft">{{ t.optional }}</small></component>
-    <div v-if="isChoice" class="choices">
-      <label v-for="each in choices" :key="String(each.value)">
-        <input v-model="answer" class="unseen" type="radio" :name="id" :value="each.value" :aria-describedby="described"><span class="button">{{ each.name }}</span>
-      </label>
-    </div>
-    <template v-else-if="field.kind === 'text'">
-      <textarea :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
+  <div :data-field="field.name">
+    <ChoiceField v-if="isChoice" v-model="answer" v-bind="fieldProps" :options="options" />
+    <SelectField v-else-if="['subject', 'topic', 'seat'].includes(field.kind)" v-model="texts" v-bind="fieldProps" :options="options">
+      <option v-if="field.kind === 'subject'" value="">{{ t.byItsWords }}</option>
+      <option v-if="field.kind === 'topic'" value="">{{ t.noTopic }}</option>
+    </SelectField>
+    <TextField v-else-if="field.kind === 'text'" v-model="texts" v-bind="fieldProps" rows="2" :maxlength="field.most">
       <Replies v-if="!hasRole('resident')" v-model="texts" />
-    </template>
-    <template v-else-if="field.kind === 'files'">
-      <Files :id="id" v-model="files" />
-      <RepeatedPhotos v-if="isResult && cycle > 1" :shots="files" :order-id="view.order_id!" :cycle="cycle" />
-    </template>
-    <WorkField v-else-if="field.kind === 'work'" :id="id" v-model="work" />
-    <select v-else-if="field.kind === 'subject'" :id="id" v-model="texts" class="input">
-      <option value="">{{ t.byItsWords }}</option>
-      <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-    </select>
-    <select v-else-if="field.kind === 'topic'" :id="id" v-model="texts" class="input">
-      <option value="">{{ t.noTopic }}</option>
-      <option v-for="each in topics?.items.filter(({ state }) => state === 'admitted')" :key="each.topic_id" :value="each.topic_id">{{ each.title }}</option>
-    </select>
-    <select v-else-if="field.kind === 'seat'" :id="id" v-model="texts" class="input" :aria-describedby="described" :aria-invalid="!!fault">
-      <option v-for="each in view.seats" :key="each.id" :value="each.id">{{ each.name }}</option>
-    </select>
-    <PointField v-else-if="field.kind === 'point'" :id="id" v-model="point" />
-    <CaseField v-else-if="field.kind === 'case'" :id="id" v-model="texts" :except="view.case_id" />
-    <input v-else-if="field.kind === 'number'" :id="id" v-model.number="answer" class="input short" type="number" :min="field.least" :max="allowed?.most_days ?? field.most" :aria-describedby="described ?? (allowed && `${id}-most`)" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'day'" :id="id" v-model="texts" class="input short" type="date" :min="toLocalMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'past'" :id="id" v-model="texts" class="input short" type="date" :max="toLocalMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
-    <input v-else-if="field.kind === 'ahead'" :id="id" v-model="texts" class="input short" type="datetime-local" :min="toLocalMinute()" :aria-describedby="described" :aria-invalid="!!fault">
-    <template v-else-if="field.kind === 'moment'">
-      <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="toLocalMinute()" :aria-describedby="`${id}-now`">
-      <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
-    </template>
-    <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
-    <PickField v-else :id="id" v-model="codes" :items="items" :likely="likely" :label="label" :several="isSeveral" />
-    <p v-if="allowed?.most_days" :id="`${id}-most`" class="soft">{{ t.mostDays(allowed.most_days, !!allowed.working_days) }}</p>
-    <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>
-  </component>
+    </TextField>
+    <TextField v-else-if="inputAttributes()" v-model="texts" v-bind="{ ...fieldProps, ...inputAttributes() }" :class="{ short: field.kind !== 'line' }" />
+    <FormField v-else v-slot="{ control }" v-bind="fieldProps" :group="field.kind === 'work'">
+      <template v-if="field.kind === 'files'">
+        <Files :id="control.id" v-model="files" />
+        <RepeatedPhotos v-if="isResult && cycle > 1" :shots="files" :order-id="view.order_id!" :cycle="cycle" />
+      </template>
+      <WorkField v-else-if="field.kind === 'work'" :id="control.id" v-model="work" />
+      <PointField v-else-if="field.kind === 'point'" :id="control.id" v-model="point" />
+      <CaseField v-else-if="field.kind === 'case'" :id="control.id" v-model="texts" :except="view.case_id" />
+      <PickField v-else :id="control.id" v-model="codes" :items="pickerItems" :likely="likely" :label="label" :several="isSeveral" />
+    </FormField>
+  </div>
 </template>
 
 <style scoped>
-label small,
-legend small {
-  margin-left: var(--gap-2);
-  font-weight: 400;
-}
-.choices {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
-}
-.short {
+.short :deep(.input) {
   max-width: 15rem;
 }
 </style>

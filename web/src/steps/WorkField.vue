@@ -6,7 +6,7 @@ import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import PickField from './PickField.vue'
 import { t } from './words'
-import { offeredKinds, ownGrids } from './work'
+import { kindsWithDepartments, offeredKinds, ownGrids } from './work'
 
 /** Work for departments: each item has a grid, a category and a text, and becomes a case. */
 const props = defineProps<{
@@ -18,13 +18,7 @@ const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = read(() => '/reference/departments').answer
 const gridName = (grid: string): string => nameOf(ownGrids.value.find(({ code }) => code === grid))
-const kinds = computed(() =>
-  offeredKinds.value.map(each => ({
-    key: each.code,
-    name: nameOf(each),
-    hint: nameOf(departments.value?.items.find(({ code }) => code === each.department)),
-  })),
-)
+const kinds = computed(() => kindsWithDepartments(departments.value?.items ?? []))
 const departmentOf = (category: string): string => kinds.value.find(({ key }) => key === category)?.hint ?? ''
 const likely = (typed: string): string[] => [
   ...kinds.value.filter(({ hint }) => hint.toLowerCase().includes(typed)).map(({ key }) => key),

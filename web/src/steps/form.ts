@@ -1,6 +1,6 @@
+import { toTimestamp } from '../time/calendar'
 import type { Faults, Problem } from '../api/call'
 import type { AgendaItem, CaseView, Evidence, OrderView, Point, WorkItem } from '../api/types'
-import { now } from '../time/clock'
 import forms from './forms.json'
 
 /** What can be asked of somebody. */
@@ -89,6 +89,12 @@ export const keepsDepartments = (step: string, { state = '' }: View): boolean =>
 
 export const formOf = (step: string): Form | undefined => (forms as Record<string, Form>)[step]
 
+/** A draft is named after the first of these ids that its view has. */
+const DRAFT_ID_FIELDS = ['order_id', 'case_id', 'item_id', 'meeting_id', 'objection_id', 'opinion_id', 'point_id', 'assembly_id', 'vote_id', 'hearing_id', 'topic_id'] as const
+
+export const draftTitle = (step: string, view: View): string =>
+  `step ${step} ${DRAFT_ID_FIELDS.map(name => view[name]).find(Boolean) ?? ''}`
+
 /** The fields by which a need of `actions` is met, the usual one first. Others have the need's own name. */
 const MEETS: Record<string, string[]> = {
   text: ['text', 'reason', 'question'],
@@ -139,11 +145,8 @@ const USUAL_CHANNEL = 'phone'
 
 export function emptyAnswer({ name, kind, values }: Field): Answer {
   if (name === 'channel' && values?.includes(USUAL_CHANNEL)) return USUAL_CHANNEL
-  return ['departments', 'communities', 'work'].includes(kind)
-    ? []
-    : ['flag', 'number', 'point'].includes(kind)
-      ? null
-      : ''
+  if (['departments', 'communities', 'work'].includes(kind)) return []
+  return ['flag', 'number', 'point'].includes(kind) ? null : ''
 }
 
 const isEmpty = (answer: Answer | undefined): boolean =>
@@ -183,16 +186,14 @@ export function faultsOf(
   texts: { needed: string; needsFile: string; atLeast: (n: number) => string },
 ): Faults {
   const has = (name: string) => files.includes(name) || !isEmpty(given[name])
-  const missing = neededIn(form, needs)
-    .filter(names => !names.some(has))
-    .map(names => [names[0]!, names[0] === 'evidence' ? texts.needsFile : texts.needed])
-  const short = form.fields.flatMap(({ name, kind, least }) => {
-    const answer = given[name]
-    return kind === 'text' && least && typeof answer === 'string' && answer.trim() && answer.trim().length < least
-      ? [[name, texts.atLeast(least)]]
-      : []
-  })
-  return Object.fromEntries([...missing, ...short])
+  const errors: Faults = {}
+  for (const names of neededIn(form, needs))
+    if (!names.some(has)) errors[names[0]!] = names[0] === 'evidence' ? texts.needsFile : texts.needed
+  for (const { name, kind, least = 0 } of form.fields) {
+    const isTooShort = kind === 'text' && has(name) && String(given[name]).trim().length < least
+    if (isTooShort) errors[name] = texts.atLeast(least)
+  }
+  return errors
 }
 
 /** Return the address of a step, with the ids of the view and what the form asks for it. */
@@ -206,16 +207,14 @@ export function bodyOf(
   { path, fixed, fields }: Form,
   given: Answers,
   files: Record<string, string[]>,
+  submittedAt: string,
 ): Record<string, unknown> {
   const body: Record<string, unknown> = { ...fixed }
   for (const { name, kind } of fields) {
     if (path.includes(`{${name}}`)) continue
-    const answer =
-      kind === 'files'
-        ? (files[name] ?? [])
-        : kind === 'moment' || (kind === 'ahead' && given[name])
-          ? momentOf(given[name] as string)
-          : given[name]
+    let answer = kind === 'files' ? files[name] : given[name]
+    if (answer && ['moment', 'ahead'].includes(kind)) answer = toTimestamp(answer as string)
+    else if (kind === 'moment') answer = submittedAt
     if (isEmpty(answer)) continue
     const [outer, inner] = name.split('.') as [string, string?]
     const value = typeof answer === 'string' ? answer.trim() : answer
@@ -224,9 +223,6 @@ export function bodyOf(
   }
   return body
 }
-
-/** Return a time of the district as the system wants it. */
-const momentOf = (local: string): string => (local ? `${local}:00+08:00` : new Date(now()).toISOString())
 
 /** Return the first item of work that lacks something, counted from one, and what it lacks. */
 export function lackOfWork(items: WorkItem[]): [number, 'text' | 'grid' | 'category'] | undefined {

@@ -1,5 +1,6 @@
 import type { CaseView } from '../api/types'
 import type { View } from './form'
+import { t } from './words'
 
 /** Return a case for the form of a step, with what that step is to correct. */
 export function forStep(view: CaseView, step: string): View {
@@ -42,6 +43,17 @@ export function telltales(text: string, report: Report = {}): string[] {
   const identifiers = identifiersOf(report)
   const clauses = text.split(CLAUSE_END).map(each => each.trim())
   return clauses.filter(each => ABOUT_REPORTER.test(each) || identifiers.some(known => each.includes(known)))
+}
+
+/** Create a check that warns about text that may identify a reporter. Submitting the same clauses again passes. */
+export function useTelltaleWarning(): (text: string, report: Report) => string {
+  let lastWarning = ''
+  return (text, report) => {
+    const clauses = telltales(text, report)
+    const isNew = clauses.length > 0 && clauses.join() !== lastWarning
+    lastWarning = clauses.join()
+    return isNew ? t.telltale(clauses) : ''
+  }
 }
 
 /** The category of complaints about staff, which makes a report confidential. */

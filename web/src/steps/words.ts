@@ -119,7 +119,6 @@ const zh = {
   } as Record<string, string>,
   leadIsDesignated: (lead: string): string => `${lead}是本案的指定主办。`,
   leadChanges: (from: string, to: string): string => `更正后，主办将由${from}改为${to}。`,
-  hasChanged: '内容已有变化，这次没有提交。您填的都还在，请看一下最新进展，仍需要的话再提交一次。',
   hasReturned: '退回过本案',
   keepLead: '仍由原部门办理',
   leadStays: (lead: string): string => `主办不变，仍是${lead}。`,
@@ -381,11 +380,8 @@ const zh = {
   removeTask: '去掉这一项',
   yes: '是',
   no: '否',
-  optional: '可不填',
   mostDays: (days: number, working: boolean): string =>
     working ? `最多${days}个工作日。` : `最多${days}天，含节假日。`,
-  atLeast: (n: number): string => `请至少写${n}个字。`,
-  needed: '请填写。',
   needsFile: '请至少添加一张照片或一份文件。',
   choose: '选择',
   change: '更换',
@@ -411,8 +407,6 @@ const zh = {
   noReplies: '还没有常用语。先在输入框写好一段话，再到这里保存。',
   keepReply: '存为常用语',
   forDistrict: '供全区使用',
-  needsNetwork: '这一步要联网。填写的内容会保留，请在有网络时再提交。',
-  notSure: '还不知道是否办成。请再按一次，不会重复办理。',
   repeatedPhoto: (place: number, cycle: number): string =>
     `第${place}张照片在第${cycle}轮已经交过。请删掉它，重新拍一张返工后的照片；照旧提交的，案件上会注明照片重复。`,
 }
@@ -536,8 +530,6 @@ const en: typeof zh = {
   },
   leadIsDesignated: lead => `${lead} is the designated lead of this case.`,
   leadChanges: (from, to) => `This correction moves the case from ${from} to ${to}.`,
-  hasChanged:
-    'This has changed, so nothing was sent. What you typed is still here: look at what is new, and send it again if need be.',
   hasReturned: 'Has returned this case',
   keepLead: 'Keep the current lead',
   leadStays: lead => `${lead} remains the lead.`,
@@ -814,10 +806,7 @@ const en: typeof zh = {
   removeTask: 'Remove this item',
   yes: 'Yes',
   no: 'No',
-  optional: 'optional',
   mostDays: (days, working) => `At most ${days} ${working ? 'working' : 'calendar'} ${days === 1 ? 'day' : 'days'}.`,
-  atLeast: n => `Write at least ${n} characters.`,
-  needed: 'This is needed.',
   needsFile: 'Add at least one photo or document.',
   choose: 'Choose',
   change: 'Change',
@@ -845,8 +834,6 @@ const en: typeof zh = {
   noReplies: 'None yet. Write a text in the field first, then keep it here.',
   keepReply: 'Keep this text',
   forDistrict: 'For the whole district',
-  needsNetwork: 'This step needs a network. What you enter is kept; send it once you are back online.',
-  notSure: 'We do not know yet whether this worked. Press again: it is never done twice.',
   repeatedPhoto: (place, cycle) =>
     `Photo ${place} was already handed in for cycle ${cycle}. Remove it and take one of the rework. If you send it anyway, the case marks it as repeated.`,
 }

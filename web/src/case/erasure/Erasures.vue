@@ -1,4 +1,9 @@
 <script setup lang="ts">
+import { FieldErrors } from '../../forms/form'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
@@ -6,7 +11,6 @@ import { api } from '../../api/client'
 import { ProposeErasureLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErasureView, EvidenceFile } from '../../api/types'
-import { draft } from '../../forms/legacyDraft'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t as ofCase } from '../words'
@@ -20,19 +24,15 @@ const CAUSES = ['requested', 'third_party', 'mistake'] as const
 const ASK_AGAIN_MS = 1000
 const address = url('/cases/{case_id}/erasures', { case_id: props.of })
 const { answer, refresh } = read(() => address, { isPrivate: true, canWait: true })
-const empty: { passage: string; media: string; cause: (typeof CAUSES)[number] } = {
-  passage: '',
-  media: '',
-  cause: 'requested',
-}
-const form = draft(`erasure ${props.of}`, empty, [])
-const fields = form.fields
+const form = useForm({ draft: `erasure ${props.of}`, initial: { passage: '', media: '', cause: 'requested' as (typeof CAUSES)[number] } })
+const { values } = form
 const sending = useAction()
 const section = ref<HTMLElement>()
-const isOpen = ref(!!fields.value.passage)
+const isOpen = ref(false)
+void form.loaded.then(() => (isOpen.value ||= !!values.passage))
 
 const fileOf = (id?: string | null) => props.files.find(each => each.media_id === id)
-const chosen = computed(() => fileOf(fields.value.media))
+const chosen = computed(() => fileOf(values.media))
 const nameOf = (id: string) => answer.value?.staff?.[id] ?? ofCase.left
 const factsOf = (each: ErasureView) =>
   [
@@ -56,17 +56,13 @@ watch(answer, (now, before) => {
 onScopeDispose(() => clearTimeout(timer))
 
 async function propose() {
-  const [passage, { cause }] = [fields.value.passage.trim(), fields.value]
+  const { cause } = values
+  const passage = values.passage.trim()
   const isOnPage = passage.length > 1 && section.value?.closest('article')?.textContent?.includes(passage)
-  if (!chosen.value && !isOnPage) return void (sending.error = t.notOnPage)
-  await sending.run(async () => {
-    await api.post(address, chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage }, {
-      key: form.key(),
-    })
-    form.clear()
-    isOpen.value = false
-    await refresh()
-  })
+  if (!chosen.value && !isOnPage) throw new FieldErrors({ passage: t.notOnPage })
+  await form.post(address, chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage })
+  isOpen.value = false
+  void refresh()
 }
 
 const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
@@ -91,28 +87,18 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
       </template>
     </div>
     <p class="unprinted"><button type="button" class="button plain" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ t.propose }}</button></p>
-    <form v-if="isOpen" class="stack unprinted" novalidate @submit.prevent="propose">
+    <AppForm v-if="isOpen" class="unprinted" :form="form" :action="propose" :submit-label="t.send" secondary>
       <p class="soft">{{ t.how }}</p>
-      <div v-if="files.length" class="field">
-        <label for="erased-what">{{ t.what }}</label>
-        <select id="erased-what" v-model="fields.media" class="input">
-          <option value="">{{ t.aPassage }}</option>
-          <option v-for="(each, at) in files" :key="each.media_id" :value="each.media_id">{{ t.file(at + 1) }} · {{ ofCase.stages[each.stage] }}</option>
-        </select>
-      </div>
+      <SelectField v-if="files.length" id="erased-what" v-model="values.media" :label="t.what">
+        <option value="">{{ t.aPassage }}</option>
+        <option v-for="(each, at) in files" :key="each.media_id" :value="each.media_id">{{ t.file(at + 1) }} · {{ ofCase.stages[each.stage] }}</option>
+      </SelectField>
       <FileSample v-if="chosen" :file="chosen" />
-      <div v-else class="field">
-        <label for="erased-passage">{{ t.passage }}</label>
-        <input id="erased-passage" v-model="fields.passage" class="input" autocomplete="off" v-bind="ProposeErasureLimits.passage">
-      </div>
-      <div class="field">
-        <label for="erased-why">{{ t.why }}</label>
-        <select id="erased-why" v-model="fields.cause" class="input">
-          <option v-for="each in CAUSES" :key="each" :value="each">{{ t.causes[each] }}</option>
-        </select>
-      </div>
-      <p><button class="button" :disabled="sending.busy">{{ t.send }}</button></p>
-    </form>
+      <TextField v-else id="erased-passage" v-model="values.passage" name="passage" :label="t.passage" v-bind="ProposeErasureLimits.passage" />
+      <SelectField id="erased-why" v-model="values.cause" :label="t.why">
+        <option v-for="each in CAUSES" :key="each" :value="each">{{ t.causes[each] }}</option>
+      </SelectField>
+    </AppForm>
     <ErrorMessage :error="sending.error" />
   </section>
 </template>

@@ -1,17 +1,13 @@
 <script setup lang="ts">
+import ProgressForm from './ProgressForm.vue'
+import { endOfDay } from '../../time/calendar'
 import { computed } from 'vue'
-import { useAction } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
-import { api } from '../../api/client'
-import { ReportCentreProgressLimits } from '../../api/lengths'
+import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { draft } from '../../forms/legacyDraft'
 import { hasRole } from '../../session/session'
 import { isPast } from '../../time/clock'
 import { formatFullDate, formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import './demands.css'
-import { endOf } from './marks'
 import { authorOf } from './supervision'
 import { t } from './words'
 
@@ -29,20 +25,7 @@ const entries = computed(() =>
 const instruction = computed(() =>
   given.value?.entries.filter(({ text, due_on }) => due_on && text === given.value?.text).pop(),
 )
-const isLate = computed(() => isPast(endOf(given.value?.due_on ?? '')))
-const form = draft(`progress ${props.of}`, { text: '' }, [])
-const fields = form.fields
-const sending = useAction()
-
-async function report() {
-  const text = fields.value.text.trim()
-  if (!text) return void (sending.error = t.writeFirst)
-  await sending.run(async () => {
-    await api.post(url('/cases/{case_id}/supervision/progress', { case_id: props.of }), { text })
-    form.clear()
-    refreshAll()
-  })
-}
+const isLate = computed(() => isPast(endOfDay(given.value?.due_on ?? '')))
 </script>
 
 <template>
@@ -55,14 +38,7 @@ async function report() {
     <p v-if="given.at_centre">{{ t.centreAnswers }}</p>
     <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(authorOf(each), formatDateTime(each.at), formatFullDate(each.due_on)) : t.progress(authorOf(each), formatDateTime(each.at)) }}{{ each.text }}</p>
     <p v-if="given.ended_at">{{ t.endedAt(formatDateTime(given.ended_at)) }}</p>
-    <form v-if="given.at_centre && hasRole('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
-      <div class="field">
-        <label for="centre-progress">{{ t.newProgress }}</label>
-        <textarea id="centre-progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportCentreProgressLimits.text" />
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <button class="button" :disabled="sending.busy">{{ t.report }}</button>
-    </form>
+    <ProgressForm v-if="given.at_centre && hasRole('dispatcher')" :case-id="props.of" />
   </section>
 </template>
 

@@ -1,14 +1,16 @@
 <script setup lang="ts">
+import { FieldErrors } from '../../forms/form'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { draft } from '../../forms/legacyDraft'
 import { mapLink } from '../../map/link'
 import Photos from '../../media/Photos.vue'
-import { filesInProgress } from '../../media/progress'
-import { enqueue, waiting } from '../../outbox/outbox'
+import { waiting } from '../../outbox/outbox'
 import { offset, wayTo, currentPosition } from '../../place/geolocation'
 import { navigate } from '../../router/router'
 import { t as forms } from '../../steps/words'
@@ -22,25 +24,24 @@ import { t } from './words'
 /** 核查: the grid worker looks at the place and says whether it has been done. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
-const form = draft(
-  `check ${props.case.case_id}`,
-  {
+const form = useForm({
+ draft: `check ${props.case.case_id}`,
+ initial: {
     passes: null as boolean | null,
     reason: '',
     whyPass: '',
     afar: null as string | null,
     madeAt: null as Point | null,
   },
-  ['evidence'],
-)
-const { fields, shots } = form
+  files: ['evidence'],
+})
+const { values, files } = form
 const here = ref<Point | null>(null)
-const fault = ref('')
 const isKept = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
-const isOverruling = computed(() => !!fields.value.passes && addedSince.value.length > 0)
+const isOverruling = computed(() => !!values.passes && addedSince.value.length > 0)
 const whyPassLabel = computed(() => forms.fields['pass_check.reason'])
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => props.case.point && mapLink(props.case.point))
@@ -59,22 +60,18 @@ async function isAtThePlace(): Promise<boolean> {
 }
 
 async function submit() {
-  const { passes, reason, whyPass, afar } = fields.value
-  fault.value = ''
-  if (passes === null) return
-  if (!shots.value.evidence!.length) fault.value = t.needsPhoto
-  else if (!passes && !reason.trim()) fault.value = words.needsWords
-  else if (isOverruling.value && !whyPass.trim()) fault.value = t.needsWhyPass
-  if (fault.value) return
+  const { passes, reason, whyPass, afar } = values
+  if (!files.evidence.length) throw new Error(t.needsPhoto)
+  if (!passes && !reason.trim()) throw new FieldErrors({ reason: words.needsWords })
+  if (isOverruling.value && !whyPass.trim()) throw new FieldErrors({ whyPass: t.needsWhyPass })
   // A check that is edited before it is sent was still made where it was first kept.
-  here.value = fields.value.madeAt ?? here.value
+  here.value = values.madeAt ?? here.value
   if (!afar?.trim() && !(await isAtThePlace())) {
-    fields.value.afar ??= ''
-    fault.value = here.value ? ofCase.tooFar : t.noPosition
-    return
+    values.afar ??= ''
+    throw new Error(here.value ? ofCase.tooFar : t.noPosition)
   }
-  fields.value.madeAt = here.value
-  await enqueue({
+  values.madeAt = here.value
+  await form.enqueue({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
     title: caseTitle(props.case.text, props.case.category),
@@ -86,43 +83,31 @@ async function submit() {
       ...(afar?.trim() && { afar_reason: afar.trim() }),
     },
     times: { done_at: Date.now() },
-    shots: shots.value,
-    draft: form,
+    shots: files,
   })
   navigate('/checks')
 }
 </script>
 
 <template>
-  <form v-if="!isKept" class="card" novalidate @submit.prevent="submit">
+  <AppForm v-if="!isKept" class="card" :form="form" :action="submit" :submit-label="words.send" :disabled="values.passes === null">
     <h2>{{ t.checkAsk }}</h2>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
       <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ ofCase.openMap }}</a>
     </p>
-    <Photos v-model="shots.evidence!" :label="ofCase.checkHow" />
+    <Photos v-model="files.evidence" :label="ofCase.checkHow" />
     <AddedSince :added="addedSince" />
     <div class="choice" role="radiogroup" :aria-label="t.checkAsk">
-      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>
-      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ t.fails }}</span></label>
+      <label><input v-model="values.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>
+      <label><input v-model="values.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ t.fails }}</span></label>
     </div>
-    <div v-if="isOverruling" class="field">
-      <p class="fault" role="alert">{{ t.passDespite }}</p>
-      <label for="why-pass">{{ whyPassLabel }}</label>
-      <textarea id="why-pass" v-model="fields.whyPass" class="input" rows="2" v-bind="PassCheckLimits.reason" />
-    </div>
-    <div v-if="fields.passes === false" class="field">
-      <label for="reason">{{ t.whatIsLeft }}</label>
-      <textarea id="reason" v-model="fields.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
-    </div>
-    <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ t.notThere }}</button>
-    <div v-else class="field">
-      <label for="afar">{{ here ? t.whyAfar : t.whyNoPosition }}</label>
-      <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
-    </div>
-    <ErrorMessage :error="fault" />
-    <button class="button main" :disabled="fields.passes === null || filesInProgress > 0">{{ words.send }}</button>
-  </form>
+    <ErrorMessage v-if="isOverruling" :error="t.passDespite" />
+    <TextField v-if="isOverruling" id="why-pass" v-model="values.whyPass" name="whyPass" :label="whyPassLabel" rows="2" v-bind="PassCheckLimits.reason" />
+    <TextField v-if="values.passes === false" id="reason" v-model="values.reason" name="reason" :label="t.whatIsLeft" rows="3" v-bind="FailCheckLimits.reason" />
+    <button v-if="values.afar === null" type="button" class="button plain" @click="values.afar = ''">{{ t.notThere }}</button>
+    <TextField v-else id="afar" v-model="values.afar" :label="here ? t.whyAfar : t.whyNoPosition" rows="2" v-bind="PassCheckLimits.afar_reason" />
+  </AppForm>
 </template>
 
 <style scoped>

@@ -1,12 +1,14 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { watch } from 'vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { computed } from 'vue'
 import { CompletionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { draft } from '../../forms/legacyDraft'
 import Photos from '../../media/Photos.vue'
-import { filesInProgress } from '../../media/progress'
-import { enqueue } from '../../outbox/outbox'
 import { navigate } from '../../router/router'
 import { hasRole } from '../../session/session'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
@@ -16,58 +18,45 @@ import { t } from '../words'
 /** 办结: say and show what was done, also without a network. `isPart`: a co-handler completes its own part. */
 const props = defineProps<{ order: OrderView; title: string; isPart: boolean }>()
 
-const form = draft(`order ${props.order.order_id}`, { text: '', contact: '' }, ['evidence'])
-const { fields, shots } = form
-const isSent = ref(false)
+const form = useForm({ draft: `order ${props.order.order_id}`, initial: { text: '', contact: '' }, files: ['evidence'] })
+const { values, files } = form
 const lacks = computed(() =>
   [
-    !shots.value.evidence!.length && t.needsResultPhoto,
-    !fields.value.text.trim() && words.needsWords,
-    !fields.value.contact && t.needsContact,
-  ].filter(Boolean),
+    !files.evidence.length && t.needsResultPhoto,
+    !values.text.trim() && words.needsWords,
+    !values.contact && t.needsContact,
+  ].filter(Boolean).join(' '),
 )
+watch(lacks, message => {
+ if (form.error) form.error = message
+})
 
 async function complete() {
-  isSent.value = true
-  if (lacks.value.length) return
-  isSent.value = false
-  await enqueue({
+  if (lacks.value) throw new Error(lacks.value)
+  await form.enqueue({
     kind: 'complete',
     path: url(props.isPart ? '/department/orders/{order_id}/parts' : '/department/orders/{order_id}/completion', {
       order_id: props.order.order_id,
     }),
     title: props.title,
-    body: { text: fields.value.text.trim(), contact: { channel: fields.value.contact } },
+    body: { text: values.text.trim(), contact: { channel: values.contact } },
     times: { done_at: Date.now(), 'contact.at': Date.now() },
-    shots: shots.value,
-    draft: form,
+    shots: files,
   })
   navigate(hasRole('department') ? '/' : '/orders')
 }
 </script>
 
 <template>
-  <form class="card" novalidate @submit.prevent="complete">
+  <AppForm class="card" :form="form" :action="complete" :submit-label="isPart ? t.completePart : words.complete">
     <h2>{{ t.completeAsk }}</h2>
-    <Photos v-model="shots.evidence!" />
-    <RepeatedPhotos v-if="order.cycle > 1" :shots="shots.evidence!" :order-id="order.order_id" :cycle="order.cycle" />
-    <div class="field">
-      <label for="result">{{ t.completeHow }}</label>
-      <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />
-    </div>
-    <fieldset class="field">
-      <legend>{{ t.contacted }}</legend>
-      <div class="choice pairs">
-        <label v-for="(channel, key) in t.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
+    <Photos v-model="files.evidence" />
+    <RepeatedPhotos v-if="order.cycle > 1" :shots="files.evidence" :order-id="order.order_id" :cycle="order.cycle" />
+    <TextField id="result" v-model="values.text" :label="t.completeHow" rows="3" v-bind="CompletionLimits.text" />
+    <FormField :label="t.contacted" group>
+      <div class="choice">
+        <label v-for="(channel, key) in t.contactChannels" :key="key"><input v-model="values.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
       </div>
-    </fieldset>
-    <p v-if="isSent && lacks.length" class="fault" role="alert">{{ lacks.join(' ') }}</p>
-    <button class="button main" :disabled="filesInProgress > 0">{{ isPart ? t.completePart : words.complete }}</button>
-  </form>
+    </FormField>
+  </AppForm>
 </template>
-
-<style scoped>
-.pairs {
-  grid-template-columns: 1fr 1fr;
-}
-</style>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
+import FormField from '../../forms/FormField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { nextTick, ref } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import Photos from '../../media/Photos.vue'
-import { filesInProgress } from '../../media/progress'
 import Recorder from '../../media/voice/Recorder.vue'
-import { enqueue } from '../../outbox/outbox'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../handling/words'
 import { objectionDraft } from './objectionDraft'
 import Phrases from './Phrases.vue'
@@ -15,62 +14,53 @@ import Phrases from './Phrases.vue'
 const props = defineProps<{ of: string; label: string; toCentre: boolean }>()
 
 const form = objectionDraft(props.of)
-const { fields, shots } = form
-const fault = ref('')
-const box = ref<HTMLElement>()
+const { values, files } = form
+const box = ref<{ $el: HTMLElement }>()
 
 async function open() {
-  fields.value.isOpen = true
+  values.isOpen = true
   await nextTick()
   // Focus on the text box would raise a keyboard over the phrases.
-  box.value?.focus({ preventScroll: true })
-  box.value?.scrollIntoView()
+  box.value?.$el.focus({ preventScroll: true })
+  box.value?.$el.scrollIntoView()
 }
 
 async function submit() {
-  const sounds = shots.value.sounds!
-  const text = fields.value.text.trim() || (sounds.length ? t.inRecording : '')
-  fault.value = text ? '' : t.needsPhrase
-  if (!text) return
+  const sounds = files.sounds
+  const text = values.text.trim() || (sounds.length ? t.inRecording : '')
+  if (!text) throw new Error(t.needsPhrase)
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
-  const evidence = [...shots.value.evidence!, ...sounds]
-  await enqueue({
-    kind: 'answer',
+  const evidence = [...files.evidence, ...sounds]
+  await form.enqueue({    kind: 'answer',
     path,
     title: text,
     caseId: props.of,
     body: { text },
     shots: { evidence },
-    draft: form,
   })
   scrollTo(0, 0)
 }
 </script>
 
 <template>
-  <form v-if="fields.isOpen" ref="box" tabindex="-1" novalidate @submit.prevent="submit">
-    <div class="field">
-      <label for="objection">{{ t.whatIsWrong }}</label>
-      <Phrases v-model="fields.text" :phrases="t.phrases" />
-      <textarea id="objection" v-model="fields.text" class="input" rows="2" v-bind="AnswerQuestionLimits.text" />
-    </div>
-    <Recorder v-model="shots.sounds!" />
-    <Photos v-model="shots.evidence!" compact />
-    <ErrorMessage :error="fault" />
-    <button class="button main" :disabled="filesInProgress > 0">{{ toCentre ? t.tellCentre : t.tellChecker }}</button>
-    <button type="button" class="button plain" @click="fields.isOpen = false">{{ t.neverMind }}</button>
-  </form>
+  <AppForm v-if="values.isOpen" ref="box" tabindex="-1" :form="form" :action="submit" :submit-label="toCentre ? t.tellCentre : t.tellChecker">
+    <FormField id="objection" v-slot="{ control }" :label="t.whatIsWrong">
+      <Phrases v-model="values.text" :phrases="t.phrases" />
+      <textarea :id="control.id" v-model="values.text" class="input" rows="2" v-bind="AnswerQuestionLimits.text" />
+    </FormField>
+    <Recorder v-model="files.sounds" />
+    <Photos v-model="files.evidence" compact />
+    <template #buttons><button type="button" class="button plain" @click="values.isOpen = false">{{ t.neverMind }}</button></template>
+  </AppForm>
   <button v-else type="button" class="button" @click="open">{{ label }}</button>
 </template>
 
 <style scoped>
 form {
-  display: grid;
   gap: var(--gap-2);
   margin-inline: calc(-1 * var(--gap-3));
   padding: var(--gap-3);
   border-radius: var(--round);
   background: var(--paper);
-  grid-template-columns: minmax(0, 1fr);
 }
 </style>

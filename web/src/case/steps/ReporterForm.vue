@@ -1,16 +1,17 @@
 <script setup lang="ts">
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { draft } from '../../forms/legacyDraft'
 import Photos from '../../media/Photos.vue'
-import { filesInProgress } from '../../media/progress'
-import { entries, enqueue, type Submission } from '../../outbox/outbox'
+import { entries, type Submission } from '../../outbox/outbox'
 import { formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
 import { t as handling } from '../handling/words'
@@ -24,14 +25,10 @@ const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
-const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
-  'evidence',
-  'sounds',
-])
-const { fields, shots } = form
-const files = computed(() => [...shots.value.evidence!, ...shots.value.sounds!])
-const fault = ref('')
-watch([() => fields.value.text, () => files.value.length], () => (fault.value = ''))
+const form = useForm({ draft: `reporter ${props.case.case_id}`, initial: { text: '', solved: null as boolean | null, score: 0 }, files: ['evidence', 'sounds'] })
+const { values, files } = form
+const attachments = computed(() => [...files.evidence, ...files.sounds])
+watch([() => values.text, () => attachments.value.length], () => (form.error = ''))
 /** The problem has come back: only then is there anything to write. */
 const isBack = ref(false)
 const waits = computed(() =>
@@ -45,11 +42,13 @@ const mode = computed(() => {
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
 })
+const needsText = computed(() => mode.value !== 'rate' || values.solved === false)
+const textLabels = computed(() => ({ answer: t.answerIt, reopen: t.reopenAsk, rate: t.whyNot }))
 
 const offered = computed(() =>
-  mode.value === 'answer' ? [] : addedSinceResult(props.lines).filter(({ text }) => !fields.value.text.includes(text)),
+  mode.value === 'answer' ? [] : addedSinceResult(props.lines).filter(({ text }) => !values.text.includes(text)),
 )
-const take = (text: string) => (fields.value.text = `${fields.value.text}\n${text}`.trim())
+const take = (text: string) => (values.text = `${values.text}\n${text}`.trim())
 
 /** After a choice or a recording, the rest of the form may lie below the screen. */
 const button = ref<HTMLElement>()
@@ -57,80 +56,69 @@ const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'cen
 
 function takeObjection(text: string) {
   take(text)
-  fields.value.solved = false
+  values.solved = false
   void showRest()
 }
 
 /** Keep a step to be sent, and go to the top of the page, which says what becomes of it. */
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
-  enqueue<T>({
+  form.enqueue<T>({
     ...submission,
     path,
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
-    ...(submission.kind === 'answer' && { shots: { evidence: files.value } }),
+    ...(submission.kind === 'answer' && { shots: { evidence: attachments.value } }),
     ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
-    draft: form,
   }).then(() => scrollTo(0, 0))
 
 function submit() {
-  const { text, solved, score } = fields.value
+  const { text, solved, score } = values
   const reason = text.trim()
-  fault.value = ''
   if (mode.value === 'answer') {
-    if (reason || files.value.length)
-      return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
-  } else if (mode.value === 'reopen') {
-    if (reason) return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
-  } else if (solved)
-    return send(url('/cases/{case_id}/visits/satisfied', props.case), {
-      kind: 'satisfied',
-      body: { resolved: true, score, channel: 'app' },
-    })
-  else if (reason)
-    return send(url('/cases/{case_id}/visits/dissatisfied', props.case), {
-      kind: 'dissatisfied',
-      body: { reason, channel: 'app' },
-    })
-  fault.value = mode.value === 'answer' ? t.needsWordsOrPhoto : handling.needsPhrase
+    if (!reason && !attachments.value.length) throw new Error(t.needsWordsOrPhoto)
+    return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
+  }
+  if (mode.value === 'rate' && solved)
+    return send(url('/cases/{case_id}/visits/satisfied', props.case), { kind: 'satisfied', body: { resolved: true, score, channel: 'app' } })
+  if (!reason) throw new Error(handling.needsPhrase)
+  if (mode.value === 'reopen') return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
+  return send(url('/cases/{case_id}/visits/dissatisfied', props.case), { kind: 'dissatisfied', body: { reason, channel: 'app' } })
 }
 </script>
 
 <template>
-  <p v-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ t.isBack }}</button></p>
-  <form v-else-if="mode" class="card" novalidate @submit.prevent="submit">
+  <p v-if="mode === 'reopen' && !isBack && !values.text"><button type="button" class="button again" @click="isBack = true">{{ t.isBack }}</button></p>
+  <AppForm v-else-if="mode" class="card" :form="form" :action="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
       <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(formatDateTime(props.case.due_at)) }}</p>
       <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
-      <Recorder v-model="shots.sounds!" @update:model-value="showRest" />
-      <Photos v-model="shots.evidence!" />
+      <Recorder v-model="files.sounds" @update:model-value="showRest" />
+      <Photos v-model="files.evidence" />
     </template>
     <template v-else-if="mode === 'rate'">
       <h2>{{ t.solvedAsk }}</h2>
       <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="showRest">
-        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
-        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
+        <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
+        <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
-      <UnsentObjection v-if="!fields.solved" :of="props.case.case_id" class="offer" @taken="takeObjection" />
-      <p v-if="fields.solved === null" class="soft">{{ handling.ifUnrated }}</p>
-      <fieldset v-if="fields.solved" class="field">
-        <legend>{{ words.score }}</legend>
+      <UnsentObjection v-if="!values.solved" :of="props.case.case_id" class="offer" @taken="takeObjection" />
+      <p v-if="values.solved === null" class="soft">{{ handling.ifUnrated }}</p>
+      <FormField v-if="values.solved" :label="words.score" group>
         <div class="scores" @change="showRest">
-          <label v-for="(score, index) in words.scores" :key="score"><input v-model="fields.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
+          <label v-for="(score, index) in words.scores" :key="score"><input v-model="values.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
         </div>
-      </fieldset>
+      </FormField>
     </template>
-    <div v-if="mode !== 'rate' || fields.solved === false" class="field">
-      <label for="said">{{ mode === 'answer' ? t.answerIt : mode === 'reopen' ? t.reopenAsk : t.whyNot }}</label>
-      <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
-      <Phrases v-if="mode !== 'answer'" v-model="fields.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
+    <TextField v-if="needsText" id="said" v-model="values.text" :label="textLabels[mode]" rows="3" v-bind="AnswerQuestionLimits.text">
+      <Phrases v-if="mode !== 'answer'" v-model="values.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
       <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
-    </div>
-    <ErrorMessage :error="fault" />
-    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="filesInProgress > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
-  </form>
+    </TextField>
+    <template v-if="needsText || values.score" #buttons="{ disabled }">
+      <button ref="button" class="button main" :disabled="disabled">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+    </template>
+  </AppForm>
 </template>
 
 <style scoped>

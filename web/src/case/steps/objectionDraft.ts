@@ -1,5 +1,5 @@
-import { draft } from '../../forms/legacyDraft'
+import { useForm } from '../../forms/form'
 
 /** Return the reporter's unfinished objection to the result of a case. */
 export const objectionDraft = (caseId: string) =>
-  draft(`objection ${caseId}`, { text: '', isOpen: false }, ['evidence', 'sounds'])
+  useForm({ draft: `objection ${caseId}`, initial: { text: '', isOpen: false }, files: ['evidence', 'sounds'] })

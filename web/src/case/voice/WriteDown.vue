@@ -1,15 +1,14 @@
 <script setup lang="ts">
+import { FieldErrors } from '../../forms/form'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { computed } from 'vue'
-import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../forms/legacyDraft'
-import { uuid } from '../../lib/uuid'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** The line that staff write for a report's recordings, until somebody has. */
@@ -22,29 +21,19 @@ const isNeeded = computed(
     allows(props.view, 'add_text') &&
     !props.view.additions?.some(({ role }) => role !== 'reporter'),
 )
-const id = `heard-${uuid()}`
-const form = draft(`heard ${props.view.case_id}`, { text: '' }, [])
-const { fields } = form
-const sending = useAction()
+const form = useForm({ draft: `heard ${props.view.case_id}`, initial: { text: '' } })
 
-function save() {
-  const text = fields.value.text.trim()
-  if (!text) return void (sending.error = t.needsLine)
-  void sending.run(async () => {
-    await api.post(url('/cases/{case_id}/additions', props.view), { text }, { key: form.key() })
-    form.clear()
-    refreshAll()
-    emit('done')
-  })
+async function save() {
+  const text = form.values.text.trim()
+  if (!text) throw new FieldErrors({ text: t.needsLine })
+  await form.post(url('/cases/{case_id}/additions', props.view), { text })
+  refreshAll()
+  emit('done')
 }
 </script>
 
 <template>
-  <form v-if="isNeeded" class="field unprinted" novalidate @submit.prevent="save">
-    <label :for="id">{{ t.line }}</label>
-    <p class="soft">{{ view.confidential ? t.lineHowConfidential : t.lineHow }}</p>
-    <textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddTextLimits.text" />
-    <ErrorMessage :error="sending.error" />
-    <p><button class="button" :disabled="sending.busy">{{ t.save }}</button></p>
-  </form>
+  <AppForm v-if="isNeeded" :form="form" :action="save" :submit-label="t.save" secondary class="unprinted">
+    <TextField v-model="form.values.text" name="text" :label="t.line" :hint="view.confidential ? t.lineHowConfidential : t.lineHow" rows="2" v-bind="AddTextLimits.text" />
+  </AppForm>
 </template>
