@@ -1,25 +1,42 @@
 <script setup lang="ts">
+import ActionMenu from '../ui/ActionMenu.vue'
 import { computed } from 'vue'
 import KeyCap from '../ui/KeyCap.vue'
 import { formOf, usualStep, type View } from './form'
 import { ActionForm } from './lazyForm'
 import { t } from './words'
 
-/** What its reader may do with a case or an order now, and the form of the step that was chosen; `keys` open some of them. */
-const props = defineProps<{ view: View; without?: string[]; keys?: Record<string, string> }>()
+/** Shows a button for each step that the user may take, or the form of the selected step. */
+const props = defineProps<{
+  view: View
+  /** Steps to leave out. */
+  without?: string[]
+  /** Keyboard shortcuts to show, by step. */
+  keys?: Record<string, string>
+  /** The page's primary action is elsewhere. */
+  secondary?: boolean
+}>()
 const chosen = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
 /** These are offered beside the thing that they are about. */
 const ELSEWHERE = ['remove_evidence', 'release_picture', 'withdraw_picture']
+/** These move into a menu when there would be too many buttons. */
+const RARE_STEPS = ['add_evidence', 'correct_category', 'correct_place', 'lift_confidentiality', 'mark_confidential', 'merge', 'name_accused', 'refuse', 'split', 'support', 'withdraw']
+const MAX_BUTTONS = 3
+
 const steps = computed(() =>
   (props.view.actions ?? [])
     .map(({ step }) => step)
     .filter(step => formOf(step) && !ELSEWHERE.includes(step) && !props.without?.includes(step)),
 )
 const usual = computed(() => usualStep(props.view))
-const ordered = computed(() =>
-  [...steps.value].sort((one, other) => Number(other === usual.value) - Number(one === usual.value)),
+const menuSteps = computed(() => {
+  const rareSteps = steps.value.filter(step => RARE_STEPS.includes(step))
+  return steps.value.length > MAX_BUTTONS && rareSteps.length > 1 ? rareSteps : []
+})
+const buttonSteps = computed(() =>
+  steps.value.filter(step => !menuSteps.value.includes(step)).sort((a, b) => Number(b === usual.value) - Number(a === usual.value)),
 )
 
 function finish(receipt: unknown) {
@@ -31,7 +48,10 @@ function finish(receipt: unknown) {
 <template>
   <ActionForm v-if="steps.includes(chosen)" :key="chosen" :view="view" :step="chosen" @done="finish" @cancel="chosen = ''" />
   <div v-else-if="steps.length" class="actions">
-    <button v-for="step in ordered" :key="step" type="button" class="button" :class="{ main: step === usual }" @click="chosen = step">{{ t.steps[step] }} <KeyCap v-if="keys?.[step]" :of="keys[step]!" /></button>
+    <button v-for="step in buttonSteps" :key="step" type="button" class="button" :class="{ main: step === usual && !secondary }" @click="chosen = step">{{ t.steps[step] }} <KeyCap v-if="keys?.[step]" :of="keys[step]!" /></button>
+    <ActionMenu v-if="menuSteps.length" align-start>
+      <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="chosen = step">{{ t.steps[step] }}</button>
+    </ActionMenu>
   </div>
 </template>
 
@@ -44,7 +64,11 @@ function finish(receipt: unknown) {
 .button {
   padding-inline: var(--gap-2);
 }
+.action-menu {
+  justify-self: start;
+}
 .main,
+.action-menu,
 .button:only-child {
   grid-column: 1 / -1;
 }

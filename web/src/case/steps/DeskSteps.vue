@@ -44,5 +44,5 @@ const waitsFor = computed(
     <button type="button" class="button" @click="step = 'redact'">{{ ofConfidential.write }}</button>
   </p>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
-  <Actions v-if="view && !order?.sandbox" v-model="step" :view="forStep(view, step)" @done="emit('done')" />
+  <Actions v-if="view && !order?.sandbox" v-model="step" :view="forStep(view, step)" :secondary="!!(order && usualStep(order))" @done="emit('done')" />
 </template>
