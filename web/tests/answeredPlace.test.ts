@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { addressWith } from '../src/case/handling/address'
+import { extendAddress } from '../src/case/handling/address'
 
 test.each([
   ['', '具体位置：5号楼', '5号楼'],
@@ -7,5 +7,5 @@ test.each([
   ['5号楼', '5号楼2单元', '5号楼2单元'],
   ['5号楼 2单元', '2单元', '5号楼 2单元'],
 ])('the address “%s” takes in the answer “%s” once', (address, answer, whole) =>
-  expect(addressWith(address, answer)).toBe(whole),
+  expect(extendAddress(address, answer)).toBe(whole),
 )

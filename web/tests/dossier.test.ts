@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { DeadlineView, OrderView } from '../src/api/types'
-import { punctuality } from '../src/case/dossier/dossier'
+import { describePunctuality } from '../src/case/dossier/dossier'
 
 const day = (number: number) => `2026-03-${number}T08:00:00Z`
 const deadlines = [
@@ -19,5 +19,5 @@ test.each([
   ['returned', { due_at: day(12), ending: {} }, ''],
 ])('what a dossier says of an order that is %s', (_, fields, sentence) => {
   const order = { order_id: 'a', department: 'CGJ', ...fields } as OrderView
-  expect(punctuality(order, { deadlines, at: day(20) })).toBe(sentence)
+  expect(describePunctuality(order, { deadlines, at: day(20) })).toBe(sentence)
 })

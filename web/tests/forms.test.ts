@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { Problem } from '../src/api/call'
-import { addressOf, bodyOf, faultsOf, fieldOf, type Form } from '../src/steps/form'
+import { buildPath, buildBody, validateFields, findErrorField, type FormSchema } from '../src/steps/form'
 import { toLocalMinute } from '../src/time/calendar'
 
-const FORM: Form = {
+const FORM: FormSchema = {
   path: '/orders/{order_id}/parts/{department}/excuse',
   fixed: { step: 'excuse' },
   fields: [
@@ -18,12 +18,12 @@ const TEXTS = { needed: 'needed', needsFile: 'add a file', atLeast: (least: numb
 
 test('an address takes its ids from the view and from the form', () => {
   const order = { order_id: 'o1', department: 'lead' }
-  expect(addressOf(FORM, order, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
+  expect(buildPath(FORM, order, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
 })
 
 test("a body is trimmed and nested, has the district's time, and omits what is empty or in the path", () => {
   const answers = { department: 'd1', text: ' done ', 'contact.channel': 'phone', 'contact.at': '2026-03-02T09:30' }
-  expect(bodyOf(FORM, answers, { evidence: [] })).toEqual({
+  expect(buildBody(FORM, answers, { evidence: [] })).toEqual({
     step: 'excuse',
     text: 'done',
     contact: { channel: 'phone', at: '2026-03-02T09:30:00+08:00' },
@@ -31,25 +31,25 @@ test("a body is trimmed and nested, has the district's time, and omits what is e
 })
 
 test('missing and short answers are named by field', () => {
-  expect(faultsOf(FORM, [], { department: '', text: ' ab  ' }, [], TEXTS)).toEqual({
+  expect(validateFields(FORM, [], { department: '', text: ' ab  ' }, [], TEXTS)).toEqual({
     department: 'needed',
     text: 'at least 5',
   })
 })
 
 test('a photo stands in for text unless both are needed', () => {
-  const faults = (needs: string[]) => faultsOf(FORM, needs, { department: 'd1', text: '' }, ['evidence'], TEXTS)
+  const faults = (needs: string[]) => validateFields(FORM, needs, { department: 'd1', text: '' }, ['evidence'], TEXTS)
   expect(faults(['text'])).toEqual({})
   expect(faults(['text', 'photo'])).toEqual({ text: 'needed' })
 })
 
 test('a time that the step needs may be left out, and is then now', () => {
-  expect(faultsOf(FORM, ['contact.at'], { department: 'd1', 'contact.at': '' }, [], TEXTS)).toEqual({})
+  expect(validateFields(FORM, ['contact.at'], { department: 'd1', 'contact.at': '' }, [], TEXTS)).toEqual({})
 })
 
 test('a refusal is shown at the field that it is about', () => {
-  expect(fieldOf(FORM, new Problem(422, 'evidence_missing', '', '', { missing: 'photo' }))).toBe('evidence')
-  expect(fieldOf(FORM, new Problem(409, 'conflict', ''))).toBeUndefined()
+  expect(findErrorField(FORM, new Problem(422, 'evidence_missing', '', '', { missing: 'photo' }))).toBe('evidence')
+  expect(findErrorField(FORM, new Problem(409, 'conflict', ''))).toBeUndefined()
 })
 
 test("a minute is shown by the district's clock", () => {
@@ -57,5 +57,5 @@ test("a minute is shown by the district's clock", () => {
 })
 
 test('a missing photo is asked for as a file', () => {
-  expect(faultsOf(FORM, ['photo'], { department: 'd1' }, [], TEXTS)).toEqual({ evidence: 'add a file' })
+  expect(validateFields(FORM, ['photo'], { department: 'd1' }, [], TEXTS)).toEqual({ evidence: 'add a file' })
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nextTick } from 'vue'
-import Merged from '../src/case/Merged.vue'
+import MergedReports from '../src/case/MergedReports.vue'
 import { mount } from './pages'
 
 function show(count: number) {
@@ -15,7 +15,7 @@ function show(count: number) {
   }))
   const page = document.createElement('div')
   const view = { community: 'own', category: '0202', merged, merged_count: count }
-  mount(page, Merged, { files: [], view, names: { place: (code: string) => code } })
+  mount(page, MergedReports, { files: [], view, names: { place: (code: string) => code } })
   return { page, rows: () => [...page.querySelectorAll('li')].map(row => row.textContent) }
 }
 

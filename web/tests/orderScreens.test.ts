@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest'
 import { type Component } from 'vue'
 import type { CaseView, OrderView, TimelineEntry } from '../src/api/types'
-import { courseOf, spanOf } from '../src/case/course'
-import Parts from '../src/case/Parts.vue'
+import { stageEntries, caseDeadline } from '../src/case/course'
+import OrderParts from '../src/case/OrderParts.vue'
 import CrewNotes from '../src/case/steering/CrewNotes.vue'
-import { supervisorOf } from '../src/case/steering/supervision'
+import { latestSupervisor } from '../src/case/steering/supervision'
 import { t } from '../src/case/steering/words'
 import LastCompletion from '../src/phone/orders/LastCompletion.vue'
 import { mount } from './pages'
@@ -42,7 +42,7 @@ test.each(['in_progress', 'answered', 'checked', 'closed'])(
   from => {
     const states = ['reported', 'classified', from, 'classified', 'in_progress']
     const entries = states.map((state, position) => ({ state, position }) as TimelineEntry)
-    expect(courseOf(entries, 3).slice(0, 3)).toEqual([entries[0], entries[1], entries[4]])
+    expect(stageEntries(entries, 3).slice(0, 3)).toEqual([entries[0], entries[1], entries[4]])
   },
 )
 
@@ -57,7 +57,7 @@ test('an overdue order tells its lead why it cannot be extended', () => {
     due_at: '2020-01-01T00:00:00Z',
     actions: [{ step: 'ask_suspension' }],
   }
-  const shown = (fields: object) => textOf(Parts, { order: { ...late, ...fields }, names: {} })
+  const shown = (fields: object) => textOf(OrderParts, { order: { ...late, ...fields }, names: {} })
   expect(shown({})).toMatch(/已超期.*不能再申请延期.*申请挂起/)
   expect(shown({ due_at: '2999-01-01T00:00:00Z' })).toBe('')
   expect(shown({ actions: [] })).toBe('')
@@ -66,7 +66,7 @@ test('an overdue order tells its lead why it cannot be extended', () => {
 test('a supervision keeps its author in later rounds', () => {
   const given = (at: string, role: string) => ({ history: [{ step: 'supervise', at, detail: { role } }] })
   const orders = [{}, given('2026-03-03T01:00:00Z', 'inspector'), given('2026-03-02T01:00:00Z', 'dispatcher')]
-  expect(supervisorOf(orders as OrderView[])).toBe('督查员')
+  expect(latestSupervisor(orders as OrderView[])).toBe('督查员')
   expect(t.given('', '3月2日')).toBe('提出时间：3月2日')
 })
 
@@ -76,5 +76,5 @@ test.each([
   [false, 'reported', true],
 ])('with danger %s, a %s case counts down to its deadline: %s', (danger, state, counts) => {
   const view = { danger, state, due_at: '2026-03-05T08:00:00Z', reported_at: '2026-03-02T08:00:00Z' } as CaseView
-  expect(spanOf(view, [], []) !== null).toBe(counts)
+  expect(caseDeadline(view, [], []) !== null).toBe(counts)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { telltales } from '../src/steps/redaction'
+import { findIdentifyingClauses } from '../src/steps/redaction'
 
 test.each([
   ['我是302的租户李梅，楼顶有人搭了彩钢房。', ['我是302的租户李梅']],
@@ -10,5 +10,5 @@ test.each([
   ['A shed on the roof. It blocks my window.', ['It blocks my window']],
   ['3号楼楼顶有违建，请核查后反馈我中心。', []],
 ])('what points to the reporter in %s', (text, found) => {
-  expect(telltales(text)).toEqual(found)
+  expect(findIdentifyingClauses(text)).toEqual(found)
 })

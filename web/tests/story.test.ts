@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import type { CaseView, EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
-import { nextStepOf } from '../src/case/nextStep'
-import { groupsOf } from '../src/case/pictures'
+import { nextStepMessage } from '../src/case/nextStep'
+import { groupFilesByStage } from '../src/case/pictures'
 import { withSupervision } from '../src/case/steering/supervision'
 import {
   addedOf,
   addedSinceResult,
   correctionsOfResult,
   decisiveOf,
-  redirectsIn,
-  storyOf,
-  whoOf,
+  redirectNumbers,
+  buildTimeline,
+  actorName,
   type Line,
 } from '../src/case/story'
 import { t } from '../src/case/words'
@@ -45,7 +45,7 @@ test('every question and answer is told, not only the last', () => {
     entry(3, 'ask_reporter', { question: '哪个单元' }),
     entry(4, 'answer_question', { answer: '三单元' }),
   ]
-  expect(storyOf(entries, [], NAMES).map(line => line.quotes[0]!.text)).toEqual([
+  expect(buildTimeline(entries, [], NAMES).map(line => line.quotes[0]!.text)).toEqual([
     '哪栋',
     '七号楼',
     '哪个单元',
@@ -60,7 +60,7 @@ test("a department's requests stand between the case's steps, and its result at 
     { at: at(4), step: 'complete', department: 'CGJ', detail: { text: '已换灯泡' } },
   ]
   const entries = [entry(1, 'work_order.signed', OF_ORDER), entry(5, 'work_order.completed', OF_ORDER)]
-  expect(storyOf(entries, [order({ history })], NAMES).map(told)).toEqual([
+  expect(buildTimeline(entries, [order({ history })], NAMES).map(told)).toEqual([
     '部门签收|城管局',
     '申请延期|城管局|2天|配件未到',
     '免去协办|区指导中心|承办单位：供电所|已断电',
@@ -71,7 +71,7 @@ test("a department's requests stand between the case's steps, and its result at 
 test('a call that nobody answered is not told as a contact', () => {
   const factsOf = (contact_channel: string) => {
     const history = [{ at: at(4), step: 'complete', department: 'CGJ', detail: { contact_channel, contact_at: at(3) } }]
-    return storyOf([entry(5, 'work_order.completed', OF_ORDER)], [order({ history })], NAMES)[0]!.facts.join()
+    return buildTimeline([entry(5, 'work_order.completed', OF_ORDER)], [order({ history })], NAMES)[0]!.facts.join()
   }
   expect(factsOf('phone')).toMatch(/已联系（电话）$/)
   expect(factsOf('no_answer')).toMatch(/\d 打过电话，无人接听$/)
@@ -79,24 +79,24 @@ test('a call that nobody answered is not told as a contact', () => {
 
 test('a department that has lost the case still reads why its order ended', () => {
   const ending = { at: at(1), text: '不属我局', legal_basis: '第三条', suggested: 'GDS' }
-  expect(storyOf([], [order({ state: 'returned', ending })], NAMES).map(told)).toEqual([
+  expect(buildTimeline([], [order({ state: 'returned', ending })], NAMES).map(told)).toEqual([
     '部门退回|城管局|建议由供电所办理|不属我局|职责依据：第三条',
   ])
 })
 
 test('a refusal is told in words, with whom to ask instead', () => {
-  const [line] = storyOf([entry(1, 'refuse', { reason: 'in_court', channel: 'legal_aid' })], [], NAMES)
+  const [line] = buildTimeline([entry(1, 'refuse', { reason: 'in_court', channel: 'legal_aid' })], [], NAMES)
   expect(told(line!)).toBe('不予受理|上报人|已进入诉讼|可以联系：法律援助。')
 })
 
 test.each(['1', '2', '3'])('a score of %s is not called satisfied', score => {
-  const [line] = storyOf([entry(1, 'record_satisfied', { resolved: 'true', score })], [], NAMES)
+  const [line] = buildTimeline([entry(1, 'record_satisfied', { resolved: 'true', score })], [], NAMES)
   expect(told(line!)).toContain(`${score}分`)
   expect(told(line!).split('不满意').join('')).not.toContain('满意')
 })
 
 test('a case that was sent back is explained by the last reason that counted', () => {
-  const lines = storyOf(
+  const lines = buildTimeline(
     [
       entry(1, 'fail_check', { reason: '还是不亮' }),
       entry(2, 'record_dissatisfied', { reason: '修错了灯' }),
@@ -111,7 +111,9 @@ test('a case that was sent back is explained by the last reason that counted', (
 
 test('photos are labelled in the order of the story, and by cycle after a rework', () => {
   const labels = (...files: [string, number][]) =>
-    groupsOf(files.map(([stage, cycle]) => ({ stage, cycle, url: '/file' }) as EvidenceFile)).map(({ label }) => label)
+    groupFilesByStage(files.map(([stage, cycle]) => ({ stage, cycle, url: '/file' }) as EvidenceFile)).map(
+      ({ label }) => label,
+    )
   expect(labels(['result', 1], ['report', 1], ['check', 1])).toEqual(['上报时', '处置后', '核查时'])
   expect(labels(['result', 2], ['check', 1], ['report', 2], ['result', 1])).toEqual([
     '上报时',
@@ -129,7 +131,7 @@ test('what was said after the report is gathered, each answer with its question'
     entry(4, 'add_text', { text: '修错了' }),
     entry(5, 'ask_by_department', { question: '哪一层' }),
   ]
-  const added = addedOf(storyOf(entries, [], NAMES))
+  const added = addedOf(buildTimeline(entries, [], NAMES))
   expect(added.map(({ question, text }) => [question, text])).toEqual([
     ['哪栋', '七号楼'],
     ['', '修错了'],
@@ -137,15 +139,15 @@ test('what was said after the report is gathered, each answer with its question'
 })
 
 test('a call that the hotline took names the hotline once', () => {
-  const [line] = storyOf([{ ...entry(1, 'report', { channel: 'hotline' }), role: 'hotline' }], [], NAMES)
+  const [line] = buildTimeline([{ ...entry(1, 'report', { channel: 'hotline' }), role: 'hotline' }], [], NAMES)
   expect(told(line!)).toBe('上报|热线')
 })
 
 test("a recall is the dispatcher's step, and the system's reason for it is told in one language", async () => {
   const recalled = entry(1, 'work_order.recalled', OF_ORDER)
-  expect(whoOf(recalled, NAMES)).toBe(t.roles.dispatcher)
+  expect(actorName(recalled, NAMES)).toBe(t.roles.dispatcher)
   const quoted = (text: string) =>
-    storyOf([recalled], [order({ state: 'recalled', ending: { at: at(1), text } })], NAMES)[0]!.quotes[0]!.text
+    buildTimeline([recalled], [order({ state: 'recalled', ending: { at: at(1), text } })], NAMES)[0]!.quotes[0]!.text
   await expect.poll(() => quoted('上报人已撤回。 The reporter has withdrawn the report.')).toBe('上报人已撤回。')
   expect(quoted('上报人已撤回。 She rang us.')).toBe('上报人已撤回。 She rang us.')
 })
@@ -153,7 +155,7 @@ test("a recall is the dispatcher's step, and the system's reason for it is told 
 test('a slip shows an answer with its question, of which a long one is cut', () => {
   const onSlip = (question: string) =>
     addedOnSlip(
-      storyOf([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
+      buildTimeline([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
     )
   expect(onSlip('是东门吗？')).toEqual([{ text: '问：是东门吗？ 答：是' }])
   expect(onSlip('门'.repeat(200))).toEqual([{ text: `问：${'门'.repeat(50)}… 答：是` }])
@@ -167,14 +169,14 @@ test('a reporter is offered what was added since the last result, and nothing ol
     entry(4, 'work_order.completed', OF_ORDER),
   ]
   const offered = (count: number) =>
-    addedSinceResult(storyOf(entries.slice(0, count), [], NAMES)).map(each => each.text)
+    addedSinceResult(buildTimeline(entries.slice(0, count), [], NAMES)).map(each => each.text)
   expect([1, 3, 4].map(offered)).toEqual([[], ['修错了灯'], []])
 })
 
 test('a rework that is shown with the photo of the first result says so', () => {
   const photo = (cycle: number, sha256: string) =>
     ({ stage: 'result', kind: 'photo', url: '/', cycle, sha256 }) as EvidenceFile
-  const groups = groupsOf([photo(1, 'a'), photo(2, 'a'), photo(3, 'b')])
+  const groups = groupFilesByStage([photo(1, 'a'), photo(2, 'a'), photo(3, 'b')])
   expect(groups.map(({ label }) => label.includes(t.sameAsBefore))).toEqual([false, true, false])
 })
 
@@ -195,14 +197,14 @@ test('redirects are told as the guidance centre’s and counted by cycle; an off
       offer(11, 'f'),
     ].map(each => ({ ...each, cycle: 2 })),
   ]
-  expect(Object.fromEntries(redirectsIn(entries))).toEqual({ b: 1, c: 2, e: 1 })
-  const [first, , second] = storyOf(entries, [], NAMES).map(told)
+  expect(Object.fromEntries(redirectNumbers(entries))).toEqual({ b: 1, c: 2, e: 1 })
+  const [first, , second] = buildTimeline(entries, [], NAMES).map(told)
   expect([first, second]).toEqual(['派给部门|承办单位：供电所', '改派|区指导中心|承办单位：供电所'])
 })
 
 test('a slip says whose words sent the work back', () => {
   const onSlip = (step: string, detail: Record<string, string>) =>
-    sentBackOnSlip(storyOf([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
+    sentBackOnSlip(buildTimeline([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
   expect(onSlip('fail_check', { reason: '还不亮', afar_reason: '在对面看的' })).toEqual([
     '核查意见：还不亮',
     '核查地点的说明：在对面看的',
@@ -213,7 +215,7 @@ test('a slip says whose words sent the work back', () => {
 
 test('a department is told that its result has arrived until the case is closed or sent back', () => {
   const next = (state: string, cycle: number, fields: Partial<OrderView>) =>
-    nextStepOf({ state, cycle } as CaseView, order({ cycle: 1, ...fields }), [])
+    nextStepMessage({ state, cycle } as CaseView, order({ cycle: 1, ...fields }), [])
   const completed = { state: 'completed' }
   expect(['in_progress', 'answered', 'checked', 'closed'].map(state => next(state, 1, completed))).toEqual([
     t.next.check,
@@ -228,7 +230,7 @@ test('a department is told that its result has arrived until the case is closed 
 
 test('a reporter is told that her complaint has arrived until there is a new result', () => {
   const next = (state: string, step = 'record_dissatisfied', mine = true) =>
-    nextStepOf({ state, mine } as CaseView, undefined, storyOf([entry(1, step)], [], NAMES))
+    nextStepMessage({ state, mine } as CaseView, undefined, buildTimeline([entry(1, step)], [], NAMES))
   expect(['classified', 'awaiting_conference', 'answered'].map(state => next(state))).toEqual([
     t.next.rework,
     t.next.conference,
@@ -243,7 +245,7 @@ test.each([
   [{ name: '督查员' }, '督查员'],
 ])('a supervision names who gave it, and says no role twice', (named, who) => {
   const history = [{ at: at(1), step: 'supervise', department: 'CGJ', detail: { role: 'inspector', ...named } }]
-  expect(storyOf([], [order({ history })], NAMES)[0]!.who).toBe(who)
+  expect(buildTimeline([], [order({ history })], NAMES)[0]!.who).toBe(who)
 })
 
 test('a result is shown with its own corrections, not with those of an earlier one', () => {
@@ -253,7 +255,7 @@ test('a result is shown with its own corrections, not with those of an earlier o
     entry(3, 'work_order.completed', {}),
     entry(4, 'correct_result', { text: '照片传错了' }),
   ]
-  const corrections = correctionsOfResult(storyOf(entries, [], NAMES))
+  const corrections = correctionsOfResult(buildTimeline(entries, [], NAMES))
   expect(corrections.map(({ quotes }) => quotes[0]?.text)).toEqual(['照片传错了'])
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { telltales } from '../src/steps/redaction'
+import { findIdentifyingClauses } from '../src/steps/redaction'
 
 const report = { text: '我叫邵文竹，我住5单元502。楼下302开麻将馆，每晚收1000元。' }
 
@@ -8,5 +8,5 @@ test.each([
   ['噪声影响502，请核查', ['噪声影响502']],
   ['302涉嫌赌博，每晚收1000元', []],
 ])('a version warns of the reporter’s own name and flat: %s', (version, found) => {
-  expect(telltales(version, report)).toEqual(found)
+  expect(findIdentifyingClauses(version, report)).toEqual(found)
 })

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { h, nextTick } from 'vue'
 import type { CaseView } from '../src/api/types'
-import Standing from '../src/case/Standing.vue'
+import StatusSummary from '../src/case/StatusSummary.vue'
 import { mount } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -15,7 +15,7 @@ vi.mock('../src/session/session', async original => ({
 async function fill(id: string, way: string, text: string) {
   const view = { case_id: id, state: 'reported', city_ticket: { number: 'DH1' }, actions: [{ step: 'withdraw' }] }
   const page = document.createElement('div')
-  mount(page, () => h(Standing, { view: view as CaseView, lines: [] }))
+  mount(page, () => h(StatusSummary, { view: view as CaseView, lines: [] }))
   const button = () => [...page.querySelectorAll('button')].find(each => each.textContent === way)
   ;(await waitUntil(button)).click()
   await nextTick()

@@ -6,7 +6,7 @@ import { waitFor } from './waiting'
 
 function open() {
   const page = document.createElement('div')
-  const unmount = mount(page, UnmergeSeveral, { of: 'main', reports: [{ case_id: 'merged' }] })
+  const unmount = mount(page, UnmergeSeveral, { caseId: 'main', reports: [{ case_id: 'merged' }] })
   return { unmount, reason: page.querySelector('textarea')! }
 }
 

@@ -1,57 +1,59 @@
 <script setup lang="ts">
-import { MINUTE_MS } from '../time/clock'
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
 import { mapLink } from '../map/link'
 import OnMap from '../map/OnMap.vue'
 import { wide } from '../router/router'
 import { hasRole } from '../session/session'
+import { MINUTE_MS } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 import { earlierCityDeadline } from './cityDeadline'
 import type { Names } from './names'
 import { t } from './words'
 
-/** Where it is, what kind of matter, and who has it. Without `view`, another department has the case now. */
-const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names; isToDo?: boolean }>()
+/** Shows a case's place, category and department. `view` is null once the case has moved to another department. */
+const props = defineProps<{
+  view: CaseView | null
+  subject: CaseView | OrderView
+  names: Names
+  isWorkOpen?: boolean
+}>()
 
-/** A report that has waited on a phone for longer also says when it was made. */
+/** A report that was queued offline for longer than this also shows when it was written. */
 const NOTABLE_WAIT_MS = 5 * MINUTE_MS
+
+function describeTicket(ticket: NonNullable<CaseView['city_ticket']>): string {
+  const parts = [
+    ticket.number,
+    ...(ticket.former_numbers ?? []).map(t.formerTicket),
+    ticket.urgency && t.cityUrgency(ticket.urgency),
+    ticket.due_at && words.dueBy(formatDateTime(ticket.due_at)),
+    ...(ticket.changes ?? []).map(change =>
+      t.cityDeadlineChanged(formatDateTime(change.at), change.was_due_at && formatDateTime(change.was_due_at)),
+    ),
+  ]
+  return parts.filter(Boolean).join(' · ')
+}
 
 const cityDue = computed(() => props.view && !hasRole('resident') && earlierCityDeadline(props.view))
 const facts = computed(() => {
-  const { view, about, names } = props
-  const at = 'reported_at' in about ? about.reported_at : about.offered_at
-  const waited = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
-  const ticket = view?.city_ticket
-  const changes = (ticket?.changes ?? []).map(each =>
-    t.cityDeadlineChanged(formatDateTime(each.at), each.was_due_at && formatDateTime(each.was_due_at)),
-  )
-  const made = waited && t.madeAt(formatDateTime(view.occurred_at))
+  const { view, subject, names } = props
+  const at = 'reported_at' in subject ? subject.reported_at : subject.offered_at
+  const wasQueued = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
+  const writtenAt = wasQueued && t.madeAt(formatDateTime(view.occurred_at))
   // Whoever chooses to be anonymous gets a confidential report; other callers just left no number.
-  const nameless = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
-  const how = view && [formatDateTime(at), t.channels[view.channel], made, nameless]
+  const anonymityNote = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
+  const reportDetails = view && [formatDateTime(at), t.channels[view.channel], writtenAt, anonymityNote]
   const address =
     view?.address === null && (hasRole('inspector') || hasRole('archivist')) ? t.addressWithheld : view?.address
   return [
-    [words.where, [names.place(about.grid, at), address].filter(Boolean).join(' ')],
-    [words.category, about.category && names.category(about.category, at)],
+    [words.where, [names.place(subject.grid, at), address].filter(Boolean).join(' ')],
+    [words.category, subject.category && names.category(subject.category, at)],
     [t.lead, view?.lead && names.department(view.lead, view.updated_at)],
-    [t.reported, how?.filter(Boolean).join(' · ')],
-    [words.number, about.number],
-    [
-      t.cityTicket,
-      ticket &&
-        [
-          ticket.number,
-          ...(ticket.former_numbers ?? []).map(t.formerTicket),
-          ticket.urgency && t.cityUrgency(ticket.urgency),
-          ticket.due_at && words.dueBy(formatDateTime(ticket.due_at)),
-          ...changes,
-        ]
-          .filter(Boolean)
-          .join(' · '),
-    ],
+    [t.reported, reportDetails?.filter(Boolean).join(' · ')],
+    [words.number, subject.number],
+    [t.cityTicket, view?.city_ticket && describeTicket(view.city_ticket)],
   ].filter(([, value]) => value)
 })
 </script>
@@ -62,12 +64,12 @@ const facts = computed(() => {
     <dl>
       <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
     </dl>
-    <p v-if="isToDo && view && !view.address && !view.decision">
+    <p v-if="isWorkOpen && view && !view.address && !view.decision">
       {{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
-    <p v-if="isToDo && view?.point && !wide.matches"><a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a></p>
+    <p v-if="isWorkOpen && view?.point && !wide.matches"><a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a></p>
     <OnMap v-if="view" :point="view.point" :grid="view.grid"><p v-if="!view.point" class="soft">{{ t.gridOnly }}</p></OnMap>
   </section>
 </template>

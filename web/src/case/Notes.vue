@@ -1,36 +1,39 @@
 <script setup lang="ts">
-import { useForm } from '../forms/form'
-import TextField from '../forms/TextField.vue'
-import AppForm from '../forms/AppForm.vue'
 import { computed } from 'vue'
 import { read } from '../api/answers'
 import { AddNoteLimits } from '../api/lengths'
 import { url } from '../api/routes'
+import AppForm from '../forms/AppForm.vue'
+import { useForm } from '../forms/form'
+import TextField from '../forms/TextField.vue'
 import PickField from '../steps/PickField.vue'
-import Replies from '../steps/Replies.vue'
+import SavedRepliesButton from '../steps/SavedRepliesButton.vue'
 import { formatTime, formatDate } from '../time/format'
 import { t } from './words'
 
-/** 内部备注: what the staff of a case write for each other. With a colleague's name, the case is handed over. */
-const props = defineProps<{ of: string }>()
+/** 内部备注: internal notes on a case. Choosing a colleague hands the case over. */
+const props = defineProps<{ caseId: string }>()
 
-const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.of }))
-const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.of })).answer
-const form = useForm({ draft: `note ${props.of}`, initial: { text: '', to: [] as string[] } })
+const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
+const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.caseId })).answer
+const form = useForm({ draft: `note ${props.caseId}`, initial: { text: '', to: [] as string[] } })
 const { values } = form
 
 const items = computed(() => notes.answer.value?.items ?? [])
-const people = computed(() =>
-  (colleagues.value?.items ?? []).map(each => ({
-    key: each.account_id,
-    name: each.name,
-    hint: each.roles.map(role => t.roles[role] ?? role).join(' '),
+const colleagueItems = computed(() =>
+  (colleagues.value?.items ?? []).map(colleague => ({
+    key: colleague.account_id,
+    name: colleague.name,
+    hint: colleague.roles.map(role => t.roles[role] ?? role).join(' '),
   })),
 )
 
 async function addNote() {
   const [to] = values.to
-  await form.post(url('/cases/{case_id}/notes', { case_id: props.of }), { text: values.text.trim(), ...(to && { to }) })
+  await form.post(url('/cases/{case_id}/notes', { case_id: props.caseId }), {
+    text: values.text.trim(),
+    ...(to && { to }),
+  })
   void notes.refresh()
 }
 </script>
@@ -40,17 +43,17 @@ async function addNote() {
     <h2>{{ t.notes }}</h2>
     <p class="soft">{{ t.notesHow }}</p>
     <ul>
-      <li v-for="each in items" :key="each.note_id">
-        <p class="soft">{{ each.by_name ?? t.left }} · {{ formatDate(each.at) }} {{ formatTime(each.at) }}<strong v-if="each.to">{{ t.handedTo(each.to_name ?? t.left) }}</strong></p>
-        <p class="text">{{ each.text }}</p>
+      <li v-for="note in items" :key="note.note_id">
+        <p class="soft">{{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}<strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong></p>
+        <p class="text">{{ note.text }}</p>
       </li>
     </ul>
     <AppForm :form="form" :action="addNote">
       <TextField id="note" v-model="values.text" name="text" :label="t.newNote" rows="2" v-bind="AddNoteLimits.text" required />
       <template #buttons="{ disabled }">
-        <Replies v-model="values.text" />
+        <SavedRepliesButton v-model="values.text" />
         <label for="to">{{ t.handTo }}</label>
-        <PickField id="to" v-model="values.to" :items="people" :label="t.handTo" />
+        <PickField id="to" v-model="values.to" :items="colleagueItems" :label="t.handTo" />
         <button class="button submit" :disabled="disabled">{{ values.to.length ? t.handOver : t.addNote }}</button>
       </template>
     </AppForm>

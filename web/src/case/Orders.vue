@@ -7,15 +7,15 @@ import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
 import CallReporter from './handling/CallReporter.vue'
 import type { Names } from './names'
-import Parts from './Parts.vue'
+import OrderParts from './OrderParts.vue'
 import { t } from './words'
 
-/** The orders of a case with their departments, the deadlines that each has had and why, and what may be decided. */
+/** Lists a case's work orders with their deadlines and actions. */
 const props = defineProps<{
   orders: OrderView[]
-  /** Its parts and steps are shown beside the case. */
-  atHand: OrderView | undefined
-  /** The number of the redirect that an order came of, by its id. */
+  /** The order whose parts and actions are already shown in the sidebar. */
+  activeOrder: OrderView | undefined
+  /** For each order id, the number of the redirect that created the order. */
   redirects: Map<string, number>
   ledger: DeadlineView[]
   names: Names
@@ -23,18 +23,20 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [] }>()
 
-const chosen = ref<Record<string, string>>({})
+const selectedSteps = ref<Record<string, string>>({})
 const deadlines = computed(
-  () => new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(each => each.order_id === id)])),
+  () =>
+    new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(deadline => deadline.order_id === id)])),
 )
 const hasParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
-function roundOf({ order_id: id, cycle }: OrderView): string {
+function cycleLabel({ order_id: id, cycle }: OrderView): string {
   const redirect = props.redirects.get(id)
   return redirect ? `${t.cycle(cycle)} · ${t.nthRedirect(redirect)}` : t.cycle(cycle)
 }
-const reasonOf = ({ order_id: id, reason }: DeadlineView) =>
+const deadlineReason = ({ order_id: id, reason }: DeadlineView) =>
   reason === 'initial' && props.redirects.has(id) ? t.redirect : t.reasons[reason]
-const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part'].some(step => allows(order, step))
+const isOwnOrder = (order: OrderView): boolean =>
+  ['sign', 'complete', 'complete_part'].some(step => allows(order, step))
 </script>
 
 <template>
@@ -44,22 +46,22 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
       <header>
         <h3>{{ names.department(order.department, order.offered_at) }}</h3>
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
-        <span class="soft">{{ roundOf(order) }} · {{ formatDate(order.offered_at) }} {{ formatTime(order.offered_at) }}</span>
+        <span class="soft">{{ cycleLabel(order) }} · {{ formatDate(order.offered_at) }} {{ formatTime(order.offered_at) }}</span>
       </header>
-      <Parts v-if="order !== atHand" :order="order" :names="names" />
+      <OrderParts v-if="order !== activeOrder" :order="order" :names="names" />
       <CallReporter :order="order" :anonymous="anonymous" />
       <table v-if="deadlines.get(order.order_id)?.length">
         <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>
-          <tr v-for="(each, index) in deadlines.get(order.order_id)" :key="index">
-            <th scope="row">{{ formatDate(each.due_at) }} {{ formatTime(each.due_at) }}</th>
-            <td>{{ reasonOf(each) }}<template v-if="hasParts(order)"> · {{ names.department(each.party, each.recorded_at) }}</template></td>
-            <td class="soft">{{ each.provisional ? t.provisionalShort : t.granted(formatDate(each.recorded_at)) }}</td>
+          <tr v-for="(deadline, index) in deadlines.get(order.order_id)" :key="index">
+            <th scope="row">{{ formatDate(deadline.due_at) }} {{ formatTime(deadline.due_at) }}</th>
+            <td>{{ deadlineReason(deadline) }}<template v-if="hasParts(order)"> · {{ names.department(deadline.party, deadline.recorded_at) }}</template></td>
+            <td class="soft">{{ deadline.provisional ? t.provisionalShort : t.granted(formatDate(deadline.recorded_at)) }}</td>
           </tr>
         </tbody>
       </table>
-      <Actions v-if="order !== atHand && order.actions?.length" :model-value="chosen[order.order_id] ?? ''" :view="order" class="may unprinted" @update:model-value="chosen[order.order_id] = $event ?? ''" @done="emit('done')" />
-      <p v-if="isOwn(order)"><a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a></p>
+      <Actions v-if="order !== activeOrder && order.actions?.length" :model-value="selectedSteps[order.order_id] ?? ''" :view="order" class="may unprinted" @update:model-value="selectedSteps[order.order_id] = $event ?? ''" @done="emit('done')" />
+      <p v-if="isOwnOrder(order)"><a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a></p>
     </article>
   </section>
 </template>

@@ -4,40 +4,40 @@ import { allows } from '../api/steps'
 import type { CaseView, EvidenceFile } from '../api/types'
 import CasePhoto from '../media/CasePhoto.vue'
 import { ActionForm } from '../steps/lazyForm'
-import { groupsOf } from './pictures'
+import { groupFilesByStage } from './pictures'
 import { t } from './words'
 
-/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report or the result can be removed, and a photo released. */
+/** A case's files, grouped by stage. With `view`, it also offers to remove, replace or publish them. */
 const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null; isLead?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 
 const Player = defineAsyncComponent(() => import('./voice/Player.vue'))
-const WriteDown = defineAsyncComponent(() => import('./voice/WriteDown.vue'))
+const SummaryForm = defineAsyncComponent(() => import('./voice/SummaryForm.vue'))
 
 const sounds = computed(() => props.files.filter(({ kind }) => kind === 'sound'))
-const groups = computed(() => groupsOf(props.files))
-const offers = (step: string) => !!props.view && allows(props.view, step)
-/** Of the departments' photos, the case itself has only those of the lead's results. */
-const isOfCase = ({ media_id }: EvidenceFile) => props.view!.evidence.some(each => each.media_id === media_id)
-const canRelease = (file: EvidenceFile) => file.kind === 'photo' && offers('release_picture') && isOfCase(file)
+const groups = computed(() => groupFilesByStage(props.files))
+const isAllowed = (step: string) => !!props.view && allows(props.view, step)
+/** A case's own evidence includes the lead department's result photos, but not the co-handlers'. */
+const isCaseEvidence = ({ media_id }: EvidenceFile) => props.view!.evidence.some(file => file.media_id === media_id)
+const canRelease = (file: EvidenceFile) => file.kind === 'photo' && isAllowed('release_picture') && isCaseEvidence(file)
 const canReplace = (file: EvidenceFile) =>
   file.stage === 'result' &&
-  offers('correct_result') &&
+  isAllowed('correct_result') &&
   props.isLead &&
   file.cycle === props.view!.cycle &&
-  isOfCase(file)
-const chosen = ref<{ step: string; media_id: string } | null>(null)
-const choose = (step: string, { media_id }: EvidenceFile) => (chosen.value = { step, media_id })
-const subject = computed(() => {
-  const { step, media_id } = chosen.value!
+  isCaseEvidence(file)
+const selection = ref<{ step: string; media_id: string } | null>(null)
+const openForm = (step: string, { media_id }: EvidenceFile) => (selection.value = { step, media_id })
+const formSubject = computed(() => {
+  const { step, media_id } = selection.value!
   return {
     ...props.view,
     ...(['remove_evidence', 'correct_result'].includes(step) ? { fixed: { media: media_id } } : { media_id }),
   }
 })
 
-function finish() {
-  chosen.value = null
+function onDone() {
+  selection.value = null
   emit('done')
 }
 </script>
@@ -47,24 +47,24 @@ function finish() {
     <figure v-for="group in groups" :key="group.label">
       <figcaption class="soft">{{ group.label }}</figcaption>
       <ul>
-        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ chosen: file.media_id === chosen?.media_id, sound: file.kind === 'sound' }">
+        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ chosen: file.media_id === selection?.media_id, sound: file.kind === 'sound' }">
           <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
           <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
-          <button v-if="offers('remove_evidence') && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="choose('remove_evidence', file)">{{ t.remove }}</button>
-          <button v-if="canReplace(file)" type="button" class="button plain unprinted" :aria-label="t.replaceFile(index + 1)" @click="choose('correct_result', file)">{{ t.replace }}</button>
+          <button v-if="isAllowed('remove_evidence') && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="openForm('remove_evidence', file)">{{ t.remove }}</button>
+          <button v-if="canReplace(file)" type="button" class="button plain unprinted" :aria-label="t.replaceFile(index + 1)" @click="openForm('correct_result', file)">{{ t.replace }}</button>
           <template v-if="file.media_id === view?.released_picture">
             <span class="soft">{{ t.released }}</span>
-            <button v-if="offers('withdraw_picture')" type="button" class="button plain unprinted" @click="choose('withdraw_picture', file)">{{ t.takeBack }}</button>
+            <button v-if="isAllowed('withdraw_picture')" type="button" class="button plain unprinted" @click="openForm('withdraw_picture', file)">{{ t.takeBack }}</button>
           </template>
-          <button v-else-if="canRelease(file)" type="button" class="button plain unprinted" :aria-label="t.releaseFile(t.picture(group.label, index + 1))" @click="choose('release_picture', file)">{{ t.release }}</button>
+          <button v-else-if="canRelease(file)" type="button" class="button plain unprinted" :aria-label="t.releaseFile(t.picture(group.label, index + 1))" @click="openForm('release_picture', file)">{{ t.release }}</button>
         </li>
       </ul>
     </figure>
   </div>
-  <WriteDown v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
-  <ActionForm v-if="chosen && offers(chosen.step)" :key="chosen.step + chosen.media_id" :view="subject" :step="chosen.step" @done="finish" @cancel="chosen = null" />
+  <SummaryForm v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
+  <ActionForm v-if="selection && isAllowed(selection.step)" :key="selection.step + selection.media_id" :view="formSubject" :step="selection.step" @done="onDone" @cancel="selection = null" />
 </template>
 
 <style scoped>

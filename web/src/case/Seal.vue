@@ -6,22 +6,22 @@ import { formatDate } from '../time/format'
 import AfterSealing from './erasure/AfterSealing.vue'
 import { t } from './words'
 
-/** The seal of an archived case, computed again here, and how anybody else can check it. */
-const props = defineProps<{ of: string }>()
+/** Shows an archived case's seal, and verifies it in the browser. */
+const props = defineProps<{ caseId: string }>()
 
-const seal = read(() => url('/cases/{case_id}/seal', { case_id: props.of })).answer
-/** Null where the browser computes no hashes, as without TLS. */
-const holds = ref<boolean | null>(null)
+const seal = read(() => url('/cases/{case_id}/seal', { case_id: props.caseId })).answer
+/** Null if the browser cannot compute hashes, as over plain HTTP. */
+const isValid = ref<boolean | null>(null)
 
-const hex = (bytes: ArrayBuffer): string =>
+const toHex = (bytes: ArrayBuffer): string =>
   [...new Uint8Array(bytes)].map(byte => byte.toString(16).padStart(2, '0')).join('')
 
-watch(seal, async found => {
-  if (!found || !crypto.subtle) return
-  // Sorted keys and no blanks, as RFC 8785 wants it.
-  const { case_id, commitments, number } = found
+watch(seal, async loaded => {
+  if (!loaded || !crypto.subtle) return
+  // Canonical JSON (RFC 8785): sorted keys, no whitespace.
+  const { case_id, commitments, number } = loaded
   const sealed = new TextEncoder().encode(`\0${JSON.stringify({ case_id, commitments, number })}`)
-  holds.value = hex(await crypto.subtle.digest('SHA-256', sealed)) === found.seal
+  isValid.value = toHex(await crypto.subtle.digest('SHA-256', sealed)) === loaded.seal
 })
 </script>
 
@@ -30,7 +30,7 @@ watch(seal, async found => {
     <h2>{{ t.seal }}</h2>
     <p>{{ t.sealed(formatDate(seal.sealed_at), seal.commitments.length) }}</p>
     <p><code>{{ seal.seal }}</code></p>
-    <p v-if="holds !== null" :class="holds ? 'right' : 'fault'" role="status">{{ holds ? t.sealHolds : t.sealDiffers }}</p>
+    <p v-if="isValid !== null" :class="isValid ? 'right' : 'fault'" role="status">{{ isValid ? t.sealHolds : t.sealDiffers }}</p>
     <AfterSealing :seal="seal" />
     <p class="soft">{{ t.sealHow }}{{ t.sealPublic }}</p>
   </section>

@@ -1,10 +1,10 @@
 import type { OrderView } from '../api/types'
 import { entries } from '../outbox/outbox'
 
-/** Return the state of an order with what has been done on this device and may still be on its way. */
-export function stateOnDevice({ order_id: id, state }: OrderView): string {
-  const kept = entries.value.filter(entry => entry.path.includes(id) && entry.state !== 'refused')
+/** Return an order's state as it will be once the outbox has been sent. */
+export function optimisticState({ order_id: id, state }: OrderView): string {
+  const queued = entries.value.filter(entry => entry.path.includes(id) && entry.state !== 'refused')
   if (!['offered', 'signed'].includes(state)) return state
-  if (kept.some(({ kind }) => kind === 'complete')) return 'completed'
-  return kept.some(({ kind }) => kind === 'sign') ? 'signed' : state
+  if (queued.some(({ kind }) => kind === 'complete')) return 'completed'
+  return queued.some(({ kind }) => kind === 'sign') ? 'signed' : state
 }

@@ -1,7 +1,7 @@
 import type { CaseView, EvidenceFile } from '../api/types'
 import { t } from './words'
 
-export interface Group {
+export interface FileGroup {
   label: string
   files: EvidenceFile[]
 }
@@ -9,27 +9,29 @@ export interface Group {
 const STAGES = ['report', 'result', 'check']
 
 /** Return whether a file came with a merged report; a department gets those among the main case's. */
-export const isOfMerged = (file: EvidenceFile, view?: CaseView | null): boolean =>
+export const isFromMergedReport = (file: EvidenceFile, view?: CaseView | null): boolean =>
   !!view?.merged_count && file.stage === 'report' && !view.evidence.some(each => each.media_id === file.media_id)
 
-/** Return a case's files in the order of its story. After a rework, a label names its cycle, and says if a photo is an old one. */
-export function groupsOf(files: EvidenceFile[]): Group[] {
-  const cycleOf = ({ stage, cycle }: EvidenceFile): number => (stage === 'report' ? 0 : cycle)
-  const hasCycles = files.some(file => cycleOf(file) > 1)
+/** Group a case's files by cycle and stage. After rework, labels name the cycle and flag reused photos. */
+export function groupFilesByStage(files: EvidenceFile[]): FileGroup[] {
+  const sortCycle = ({ stage, cycle }: EvidenceFile): number => (stage === 'report' ? 0 : cycle)
+  const hasCycles = files.some(file => sortCycle(file) > 1)
   const sorted = files
     .filter(({ url }) => url)
-    .sort((one, other) => cycleOf(one) - cycleOf(other) || STAGES.indexOf(one.stage) - STAGES.indexOf(other.stage))
+    .sort((a, b) => sortCycle(a) - sortCycle(b) || STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage))
   const groups = new Map<string, EvidenceFile[]>()
   for (const file of sorted) {
-    const label = [t.stages[file.stage], hasCycles && cycleOf(file) && t.cycle(file.cycle)].filter(Boolean).join(' · ')
+    const label = [t.stages[file.stage], hasCycles && sortCycle(file) && t.cycle(file.cycle)]
+      .filter(Boolean)
+      .join(' · ')
     groups.set(label, [...(groups.get(label) ?? []), file])
   }
-  const repeats = (file: EvidenceFile): boolean =>
+  const isReusedPhoto = (file: EvidenceFile): boolean =>
     file.stage === 'result' &&
     file.kind === 'photo' &&
     files.some(other => other.sha256 === file.sha256 && other.stage === 'result' && other.cycle < file.cycle)
-  return [...groups].map(([label, each]) => ({
-    label: each.some(repeats) ? `${label} · ${t.sameAsBefore}` : label,
-    files: each,
+  return [...groups].map(([label, groupFiles]) => ({
+    label: groupFiles.some(isReusedPhoto) ? `${label} · ${t.sameAsBefore}` : label,
+    files: groupFiles,
   }))
 }

@@ -3,7 +3,7 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import type { DeadlineView, EvidenceFile, OrderView, Timeline, TimelineEntry } from '../api/types'
 
-/** What is on record about a case, as far as its reader may see it. */
+/** A case's timeline, orders, files and deadlines, as far as the user may see them. */
 export interface CaseRecord {
   entries: ComputedRef<TimelineEntry[]>
   orders: ComputedRef<OrderView[]>
@@ -11,29 +11,29 @@ export interface CaseRecord {
   ledger: ComputedRef<DeadlineView[]>
 }
 
-/** Return the entries of a timeline, with the words of the joint conference. */
-export const entriesOf = ({ entries, resolutions = {} }: Timeline): TimelineEntry[] =>
+/** Return a timeline's entries, with the text of each conference resolution filled in. */
+export const entriesWithResolutions = ({ entries, resolutions = {} }: Timeline): TimelineEntry[] =>
   entries.map(entry => {
     const text = resolutions[entry.detail.resolution_id ?? '']
     return text ? { ...entry, detail: { ...entry.detail, text } } : entry
   })
 
-/** Read a case's record. A department keeps its own order and files when the case goes to another; a drill has no case. */
-export function useRecord(caseId: string, own: () => OrderView | undefined, withLedger: boolean): CaseRecord {
-  const of = { case_id: caseId }
-  const order = own()
+/** Load a case's record. A department keeps its order and files after a redirect. A sandbox order has no case. */
+export function useCaseRecord(caseId: string, ownOrder: () => OrderView | undefined, withLedger: boolean): CaseRecord {
+  const params = { case_id: caseId }
+  const order = ownOrder()
   const hasCase = !order?.sandbox
-  const timeline = hasCase ? read(() => url('/cases/{case_id}/timeline', of)).answer : null
-  const orders = hasCase ? read(() => url('/cases/{case_id}/orders', of)).answer : null
-  const ledger = hasCase && withLedger ? read(() => url('/cases/{case_id}/deadlines', of)).answer : null
+  const timeline = hasCase ? read(() => url('/cases/{case_id}/timeline', params)).answer : null
+  const orders = hasCase ? read(() => url('/cases/{case_id}/orders', params)).answer : null
+  const ledger = hasCase && withLedger ? read(() => url('/cases/{case_id}/deadlines', params)).answer : null
   const files = order
     ? read(() => url('/department/orders/{order_id}/evidence', { order_id: order.order_id })).answer
-    : read(() => url('/cases/{case_id}/evidence', of)).answer
+    : read(() => url('/cases/{case_id}/evidence', params)).answer
   return {
-    entries: computed(() => (timeline?.value ? entriesOf(timeline.value) : [])),
+    entries: computed(() => (timeline?.value ? entriesWithResolutions(timeline.value) : [])),
     orders: computed(() => {
       const others = (orders?.value?.items ?? []).filter(each => each.order_id !== order?.order_id)
-      return order ? [own()!, ...others] : others
+      return order ? [ownOrder()!, ...others] : others
     }),
     files: computed(() => files.value?.items ?? []),
     ledger: computed(() => ledger?.value?.items ?? []),

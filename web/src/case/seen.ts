@@ -3,12 +3,12 @@ import { api } from '../api/client'
 import { url } from '../api/routes'
 
 /** Longer than a message takes to arrive, and shorter than the minute after which it is sent to the phone. */
-const AFTER_MS = 10_000
+const DELAY_MS = 10_000
 
-/** Mark the messages about a case as read while its page is open, after each change: who sees it here is not told again. */
+/** Mark a case's messages as read while its page is open, so that the reporter is not notified again. */
 export function markSeen(caseId: string, changes: WatchSource, isMine: () => boolean | undefined): void {
   let timer = 0
-  const mark = async () => {
+  const markRead = async () => {
     if (document.visibilityState !== 'visible' || !isMine()) return
     const unread = await api.get(url('/messages', { unread_only: true, limit: 100 })).catch(() => null)
     for (const { message_id, case_id } of unread?.items ?? [])
@@ -16,7 +16,7 @@ export function markSeen(caseId: string, changes: WatchSource, isMine: () => boo
   }
   watch(changes, () => {
     clearTimeout(timer)
-    timer = window.setTimeout(() => void mark(), AFTER_MS)
+    timer = window.setTimeout(() => void markRead(), DELAY_MS)
   })
   onScopeDispose(() => clearTimeout(timer))
 }

@@ -1,34 +1,33 @@
 <script setup lang="ts">
-import { useTelltaleWarning } from './redaction'
-import { errorMessage } from '../api/action'
-import { FieldErrors } from '../forms/form'
-import { useForm } from '../forms/form'
-import CheckboxField from '../forms/CheckboxField.vue'
-import AppForm from '../forms/AppForm.vue'
 import { computed, inject, onMounted, ref } from 'vue'
+import { errorMessage } from '../api/action'
 import { isFinal } from '../api/call'
 import type { RequestOptions } from '../api/client'
 import { isOffline } from '../api/network'
 import type { WorkItem } from '../api/types'
+import AppForm from '../forms/AppForm.vue'
+import CheckboxField from '../forms/CheckboxField.vue'
+import { FieldErrors, useForm } from '../forms/form'
 import { t as formWords } from '../forms/words'
 import { upload } from '../outbox/delivery'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import {
-  addressOf,
-  bodyOf,
+  buildPath,
+  buildBody,
   draftTitle,
-  emptyAnswer,
-  faultsOf,
-  fieldOf,
+  defaultValue,
+  validateFields,
+  findErrorField,
   formOf,
   keepsDepartments,
   lackOfWork,
-  neededIn,
+  requiredGroups,
   type Answers,
   type View,
 } from './form'
 import LeadChange from './LeadChange.vue'
+import { usePrivacyWarning } from './redaction'
 import StepField from './StepField.vue'
 import { t } from './words'
 
@@ -73,11 +72,13 @@ const needs = computed(() => [
   ...(props.view.actions?.find(({ step }) => step === props.step)?.needs ?? []),
   ...(isPassCheck && isDisputed.value ? ['reason'] : []),
 ])
-const requiredFields = computed(() => neededIn(schema, needs.value).map(([preferred]) => preferred))
+const requiredFields = computed(() => requiredGroups(schema, needs.value).map(([preferred]) => preferred))
 
 const form = useForm<Answers, string>({
   draft: draftTitle(props.step, props.view),
-  initial: Object.fromEntries(valueFields.map(field => [field.name, props.view.given?.[field.name] ?? emptyAnswer(field)])),
+  initial: Object.fromEntries(
+    valueFields.map(field => [field.name, props.view.given?.[field.name] ?? defaultValue(field)]),
+  ),
   files: fileFields,
 })
 const { values, files } = form
@@ -85,7 +86,7 @@ const { values, files } = form
 const post = form.post as (path: string, body: object, options: RequestOptions) => Promise<unknown>
 /** Null until the server asks the user to confirm an unusual value. */
 const isConfirmed = ref<boolean | null>(null)
-const warnOfTelltales = useTelltaleWarning()
+const checkPrivacy = usePrivacyWarning()
 
 const formComponent = ref<{ $el: HTMLElement }>()
 onMounted(() => {
@@ -100,12 +101,12 @@ function onEscape(event: KeyboardEvent) {
 function validate() {
   const fieldsWithFiles = fileFields.filter(name => files[name]!.length)
   const messages = { needed: formWords.needed, atLeast: formWords.atLeast, needsFile: t.needsFile }
-  const errors = faultsOf(schema, needs.value, values, fieldsWithFiles, messages)
+  const errors = validateFields(schema, needs.value, values, fieldsWithFiles, messages)
   for (const { name, kind } of schema.fields) {
     const incomplete = kind === 'work' && lackOfWork(values[name] as WorkItem[])
     if (incomplete) errors[name] = t.workLacks(...incomplete)
   }
-  const warning = props.step === 'redact' && warnOfTelltales(values.text as string, props.view)
+  const warning = props.step === 'redact' && checkPrivacy(values.text as string, props.view)
   if (warning) errors.text = warning
   if (Object.keys(errors).length) throw new FieldErrors(errors)
 }
@@ -121,15 +122,15 @@ async function uploadFiles(): Promise<Record<string, string[]>> {
 async function submit() {
   validate()
   try {
-    const body = bodyOf(schema, values, await uploadFiles(), form.submittedAt())
+    const body = buildBody(schema, values, await uploadFiles(), form.submittedAt())
     if (isConfirmed.value) body.confirmed = true
-    const receipt = await post(addressOf(schema, props.view, values), body, { version: props.view.version })
+    const receipt = await post(buildPath(schema, props.view, values), body, { version: props.view.version })
     form.reset()
     emit('done', receipt)
   } catch (error) {
     if (!isFinal(error)) throw error
     if (error.code === 'please_confirm') isConfirmed.value = false
-    const field = fieldOf(schema, error)
+    const field = findErrorField(schema, error)
     throw field ? new FieldErrors({ [field]: errorMessage(error) }) : error
   }
 }
@@ -152,7 +153,7 @@ async function submit() {
       :view="view"
       :optional="!requiredFields.includes(field.name)"
     />
-    <LeadChange v-if="step === 'correct_category' && !departmentsStay && view.lead" :of="view.case_id!" :lead="view.lead" :answers="values" @keep="values.lead = $event" />
+    <LeadChange v-if="step === 'correct_category' && !departmentsStay && view.lead" :case-id="view.case_id!" :lead="view.lead" :answers="values" @keep="values.lead = $event" />
     <CheckboxField v-if="isConfirmed !== null" v-model="isConfirmed" :label="t.meant" />
     <template #buttons>
       <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.close }}</button>

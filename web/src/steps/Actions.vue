@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import ActionMenu from '../ui/ActionMenu.vue'
 import { computed } from 'vue'
+import ActionMenu from '../ui/ActionMenu.vue'
 import KeyCap from '../ui/KeyCap.vue'
-import { formOf, usualStep, type View } from './form'
+import { formOf, primaryStep, type View } from './form'
 import { ActionForm } from './lazyForm'
 import { t } from './words'
 
@@ -16,41 +16,55 @@ const props = defineProps<{
   /** The page's primary action is elsewhere. */
   secondary?: boolean
 }>()
-const chosen = defineModel<string>({ default: '' })
+const selectedStep = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
-/** These are offered beside the thing that they are about. */
-const ELSEWHERE = ['remove_evidence', 'release_picture', 'withdraw_picture']
+/** These steps are offered beside each picture instead. */
+const PICTURE_STEPS = ['remove_evidence', 'release_picture', 'withdraw_picture']
 /** These move into a menu when there would be too many buttons. */
-const RARE_STEPS = ['add_evidence', 'correct_category', 'correct_place', 'lift_confidentiality', 'mark_confidential', 'merge', 'name_accused', 'refuse', 'split', 'support', 'withdraw']
+const RARE_STEPS = [
+  'add_evidence',
+  'correct_category',
+  'correct_place',
+  'lift_confidentiality',
+  'mark_confidential',
+  'merge',
+  'name_accused',
+  'refuse',
+  'split',
+  'support',
+  'withdraw',
+]
 const MAX_BUTTONS = 3
 
 const steps = computed(() =>
   (props.view.actions ?? [])
     .map(({ step }) => step)
-    .filter(step => formOf(step) && !ELSEWHERE.includes(step) && !props.without?.includes(step)),
+    .filter(step => formOf(step) && !PICTURE_STEPS.includes(step) && !props.without?.includes(step)),
 )
-const usual = computed(() => usualStep(props.view))
+const primary = computed(() => primaryStep(props.view))
 const menuSteps = computed(() => {
   const rareSteps = steps.value.filter(step => RARE_STEPS.includes(step))
   return steps.value.length > MAX_BUTTONS && rareSteps.length > 1 ? rareSteps : []
 })
 const buttonSteps = computed(() =>
-  steps.value.filter(step => !menuSteps.value.includes(step)).sort((a, b) => Number(b === usual.value) - Number(a === usual.value)),
+  steps.value
+    .filter(step => !menuSteps.value.includes(step))
+    .sort((a, b) => Number(b === primary.value) - Number(a === primary.value)),
 )
 
-function finish(receipt: unknown) {
-  chosen.value = ''
+function onDone(receipt: unknown) {
+  selectedStep.value = ''
   emit('done', receipt)
 }
 </script>
 
 <template>
-  <ActionForm v-if="steps.includes(chosen)" :key="chosen" :view="view" :step="chosen" @done="finish" @cancel="chosen = ''" />
+  <ActionForm v-if="steps.includes(selectedStep)" :key="selectedStep" :view="view" :step="selectedStep" @done="onDone" @cancel="selectedStep = ''" />
   <div v-else-if="steps.length" class="actions">
-    <button v-for="step in buttonSteps" :key="step" type="button" class="button" :class="{ main: step === usual && !secondary }" @click="chosen = step">{{ t.steps[step] }} <KeyCap v-if="keys?.[step]" :of="keys[step]!" /></button>
+    <button v-for="step in buttonSteps" :key="step" type="button" class="button" :class="{ main: step === primary && !secondary }" @click="selectedStep = step">{{ t.steps[step] }} <KeyCap v-if="keys?.[step]" :of="keys[step]!" /></button>
     <ActionMenu v-if="menuSteps.length" align-start>
-      <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="chosen = step">{{ t.steps[step] }}</button>
+      <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="selectedStep = step">{{ t.steps[step] }}</button>
     </ActionMenu>
   </div>
 </template>

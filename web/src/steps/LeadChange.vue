@@ -7,23 +7,25 @@ import { categories } from '../session/session'
 import type { Answers } from './form'
 import { t } from './words'
 
-/** Who leads a case once its category is corrected with these `answers`, and a way to keep the present `lead`. */
-const props = defineProps<{ of: string; lead: string; answers: Answers }>()
+/** Shows whether a category correction changes the lead department, and offers to keep the current one. */
+const props = defineProps<{ caseId: string; lead: string; answers: Answers }>()
 const emit = defineEmits<{ keep: [lead: string] }>()
 
 void readNames()
-const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.of })).answer
-const isDesignated = computed(() => orders.value?.items.some(each => each.designated && each.department === props.lead))
-const next = computed(
+const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.caseId })).answer
+const isDesignated = computed(() =>
+  orders.value?.items.some(order => order.designated && order.department === props.lead),
+)
+const newLead = computed(
   () =>
     (props.answers.lead as string) || categories.value.find(({ code }) => code === props.answers.category)?.department,
 )
 </script>
 
 <template>
-  <p v-if="next === lead" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
-  <div v-else-if="next" class="lead-change">
-    <p role="status"><strong>{{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }} {{ t.leadChanges(nameOfCode(lead), nameOfCode(next)) }}</strong></p>
+  <p v-if="newLead === lead" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
+  <div v-else-if="newLead" class="lead-change">
+    <p role="status"><strong>{{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }} {{ t.leadChanges(nameOfCode(lead), nameOfCode(newLead)) }}</strong></p>
     <button type="button" class="button" @click="emit('keep', lead)">{{ t.keepLead }}</button>
   </div>
 </template>

@@ -4,7 +4,7 @@ import Finder from '../ui/Finder.vue'
 import Sheet from '../ui/Sheet.vue'
 import { t } from './words'
 
-/** One of a long list, or several of it, found by typing. */
+/** Picks one or several items from a long list, in a search dialog. */
 const props = defineProps<{
   id: string
   label: string
@@ -12,27 +12,29 @@ const props = defineProps<{
   several?: boolean
   likely?: (typed: string) => string[]
 }>()
-const chosen = defineModel<string[]>({ required: true })
-const choosing = ref(false)
+const selectedKeys = defineModel<string[]>({ required: true })
+const isOpen = ref(false)
 
-const nameOf = (key: string): string => props.items.find(each => each.key === key)?.name ?? key
-const left = computed(() => props.items.filter(({ key }) => !props.several || !chosen.value.includes(key)))
+const itemName = (key: string): string => props.items.find(item => item.key === key)?.name ?? key
+const availableItems = computed(() =>
+  props.items.filter(({ key }) => !props.several || !selectedKeys.value.includes(key)),
+)
 
-function choose({ key }: { key: string }) {
-  chosen.value = props.several ? [...chosen.value, key] : [key]
-  choosing.value = false
+function select({ key }: { key: string }) {
+  selectedKeys.value = props.several ? [...selectedKeys.value, key] : [key]
+  isOpen.value = false
   document.getElementById(props.id)?.focus()
 }
 </script>
 
 <template>
   <div class="pick">
-    <span v-for="key in chosen" :key="key" class="chip">
-      {{ nameOf(key) }}
-      <button type="button" :aria-label="t.remove(nameOf(key))" @click="chosen = chosen.filter(each => each !== key)">×</button>
+    <span v-for="key in selectedKeys" :key="key" class="chip">
+      {{ itemName(key) }}
+      <button type="button" :aria-label="t.remove(itemName(key))" @click="selectedKeys = selectedKeys.filter(each => each !== key)">×</button>
     </span>
-    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="choosing = true">{{ chosen.length && !several ? t.change : t.choose }}</button>
-    <Sheet v-model="choosing" :title="label"><Finder :items="left" :label="label" :likely="likely ?? (() => [])" @chosen="choose" /></Sheet>
+    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ selectedKeys.length && !several ? t.change : t.choose }}</button>
+    <Sheet v-model="isOpen" :title="label"><Finder :items="availableItems" :label="label" :likely="likely ?? (() => [])" @chosen="select" /></Sheet>
   </div>
 </template>
 

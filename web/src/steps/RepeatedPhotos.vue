@@ -8,12 +8,12 @@ import type { MediaFile } from '../storage/store'
 import { bytesOf } from '../storage/store'
 import { t } from './words'
 
-/** Warns of photos that an earlier cycle has handed in. The order's list of files is stored, so it needs no network. */
+/** Warns about photos that were already submitted in an earlier cycle. Works offline, from the cached file list. */
 const props = defineProps<{ shots: MediaFile[]; orderId: string; cycle: number }>()
 const evidence = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.orderId })).answer
 const warnings = shallowRef<string[]>([])
 
-async function hashOf({ key, type, bytes }: MediaFile): Promise<string> {
+async function hashPhoto({ key, type, bytes }: MediaFile): Promise<string> {
   const content = type.startsWith('image/') && (bytes ?? (await bytesOf(key))?.bytes)
   return content ? bytesToHex(sha256(new Uint8Array(content))) : ''
 }
@@ -21,16 +21,17 @@ async function hashOf({ key, type, bytes }: MediaFile): Promise<string> {
 watchEffect(async onCleanup => {
   let isOutdated = false
   onCleanup(() => (isOutdated = true))
-  const files = evidence.value?.items.filter(({ stage, cycle }) => stage === 'result' && cycle < props.cycle) ?? []
-  const hashes = files.length ? await Promise.all(props.shots.map(hashOf)) : []
+  const earlierResults =
+    evidence.value?.items.filter(({ stage, cycle }) => stage === 'result' && cycle < props.cycle) ?? []
+  const hashes = earlierResults.length ? await Promise.all(props.shots.map(hashPhoto)) : []
   if (isOutdated) return
   warnings.value = hashes.flatMap((hash, index) => {
-    const same = files.find(file => file.original_sha256 === hash)
-    return same ? [t.repeatedPhoto(index + 1, same.cycle)] : []
+    const duplicate = earlierResults.find(file => file.original_sha256 === hash)
+    return duplicate ? [t.repeatedPhoto(index + 1, duplicate.cycle)] : []
   })
 })
 </script>
 
 <template>
-  <p v-for="each in warnings" :key="each" class="fault" role="alert">{{ each }}</p>
+  <p v-for="warning in warnings" :key="warning" class="fault" role="alert">{{ warning }}</p>
 </template>

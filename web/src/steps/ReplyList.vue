@@ -8,37 +8,37 @@ import { hasRole } from '../session/session'
 import ErrorMessage from '../ui/ErrorMessage.vue'
 import { t } from './words'
 
-/** The ready-made texts of somebody and of the district, and a way to keep the one that is being written. */
+/** Lists the user's and the district's saved replies, and offers to save the current text. */
 const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [reply: string] }>()
 
-const shared = ref(hasRole('operator'))
+const isShared = ref(hasRole('operator'))
 const sending = useAction({ concurrent: true })
 const replies = read(() => '/replies')
 const items = computed(() => replies.answer.value?.items ?? [])
-const isNew = computed(() => !!props.text.trim() && !items.value.some(each => each.text === props.text.trim()))
+const isNew = computed(() => !!props.text.trim() && !items.value.some(reply => reply.text === props.text.trim()))
 
-async function change(request: Promise<unknown>) {
+async function sendAndRefresh(request: Promise<unknown>) {
   await sending.run(() => request)
   await replies.refresh()
 }
-const keep = () => change(api.post('/replies', { text: props.text.trim(), shared: shared.value }))
-const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), {}))
+const saveReply = () => sendAndRefresh(api.post('/replies', { text: props.text.trim(), shared: isShared.value }))
+const deleteReply = (id: string) => sendAndRefresh(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), {}))
 </script>
 
 <template>
   <ul>
-    <li v-for="each in items" :key="each.reply_id">
-      <button type="button" class="reply" @click="emit('chosen', each.text)">{{ each.text }}<small v-if="each.shared" class="soft">{{ t.ofDistrict }}</small></button>
-      <button v-if="each.editable" type="button" class="button plain" :aria-label="t.remove(each.text)" @click="drop(each.reply_id)">×</button>
+    <li v-for="reply in items" :key="reply.reply_id">
+      <button type="button" class="reply" @click="emit('chosen', reply.text)">{{ reply.text }}<small v-if="reply.shared" class="soft">{{ t.ofDistrict }}</small></button>
+      <button v-if="reply.editable" type="button" class="button plain" :aria-label="t.remove(reply.text)" @click="deleteReply(reply.reply_id)">×</button>
     </li>
   </ul>
   <p v-if="!items.length" class="soft" data-empty>{{ t.noReplies }}</p>
-  <!-- No form: it may stand in one. -->
+  <!-- Not a form, because this list can be nested in one. -->
   <div v-if="isNew" class="keep">
     <p class="new">{{ text }}</p>
-    <label v-if="hasRole('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
-    <button type="button" class="button" @click="keep">{{ t.keepReply }}</button>
+    <label v-if="hasRole('operator')" class="tick"><input v-model="isShared" type="checkbox">{{ t.forDistrict }}</label>
+    <button type="button" class="button" @click="saveReply">{{ t.keepReply }}</button>
   </div>
   <ErrorMessage :error="sending.error" />
 </template>

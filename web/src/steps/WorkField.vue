@@ -8,49 +8,49 @@ import PickField from './PickField.vue'
 import { t } from './words'
 import { kindsWithDepartments, offeredKinds, ownGrids } from './work'
 
-/** Work for departments: each item has a grid, a category and a text, and becomes a case. */
+/** Edits a list of tasks for departments. Each task becomes a case. */
 const props = defineProps<{
   id: string
-  /** The grid that a new item begins with. Work for the whole community is checked by its first grid. */
+  /** The default grid of a new task. Without it, the community's first grid is used. */
   grid?: string | undefined
 }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = read(() => '/reference/departments').answer
 const gridName = (grid: string): string => nameOf(ownGrids.value.find(({ code }) => code === grid))
-const kinds = computed(() => kindsWithDepartments(departments.value?.items ?? []))
-const departmentOf = (category: string): string => kinds.value.find(({ key }) => key === category)?.hint ?? ''
-const likely = (typed: string): string[] => [
-  ...kinds.value.filter(({ hint }) => hint.toLowerCase().includes(typed)).map(({ key }) => key),
-  ...likelyCategories(typed, offeredKinds.value),
+const categoryItems = computed(() => kindsWithDepartments(departments.value?.items ?? []))
+const departmentName = (category: string): string => categoryItems.value.find(({ key }) => key === category)?.hint ?? ''
+const suggestCategories = (query: string): string[] => [
+  ...categoryItems.value.filter(({ hint }) => hint.toLowerCase().includes(query)).map(({ key }) => key),
+  ...likelyCategories(query, offeredKinds.value),
 ]
 
-const change = (at: number, changed: Partial<WorkItem>): void => {
-  items.value = items.value.map((each, index) => (index === at ? { ...each, ...changed } : each))
+const updateTask = (position: number, changes: Partial<WorkItem>): void => {
+  items.value = items.value.map((task, index) => (index === position ? { ...task, ...changes } : task))
 }
-const add = (): void => {
+const addTask = (): void => {
   items.value = [...items.value, { grid: props.grid ?? ownGrids.value[0]?.code ?? '', category: '', text: '' }]
 }
 </script>
 
 <template>
-  <fieldset v-for="(item, at) in items" :key="at" class="item">
-    <legend class="unseen">{{ at + 1 }}</legend>
-    <label :for="`${id}-text${at}`">{{ t.task }}</label>
-    <textarea :id="`${id}-text${at}`" class="input" :value="item.text" @input="change(at, { text: ($event.target as HTMLTextAreaElement).value })" />
-    <label :for="`${id}-kind${at}`">{{ t.fields.category }}</label>
-    <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :likely="likely" :label="t.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
-    <p v-if="departmentOf(item.category)" role="status">{{ t.goesTo(departmentOf(item.category)) }}</p>
+  <fieldset v-for="(item, position) in items" :key="position" class="item">
+    <legend class="unseen">{{ position + 1 }}</legend>
+    <label :for="`${id}-text${position}`">{{ t.task }}</label>
+    <textarea :id="`${id}-text${position}`" class="input" :value="item.text" @input="updateTask(position, { text: ($event.target as HTMLTextAreaElement).value })" />
+    <label :for="`${id}-kind${position}`">{{ t.fields.category }}</label>
+    <PickField :id="`${id}-kind${position}`" :model-value="item.category ? [item.category] : []" :items="categoryItems" :likely="suggestCategories" :label="t.fields.category!" @update:model-value="([category = '']) => updateTask(position, { category })" />
+    <p v-if="departmentName(item.category)" role="status">{{ t.goesTo(departmentName(item.category)) }}</p>
     <details>
       <summary>{{ t.checkedBy(gridName(item.grid)) }}</summary>
       <p class="soft">{{ t.otherGrid }}</p>
-      <select class="input" :value="item.grid" :aria-label="t.fields.grid" @change="change(at, { grid: ($event.target as HTMLSelectElement).value })">
-        <option v-for="each in ownGrids" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      <select class="input" :value="item.grid" :aria-label="t.fields.grid" @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })">
+        <option v-for="ownGrid in ownGrids" :key="ownGrid.code" :value="ownGrid.code">{{ nameOf(ownGrid) }}</option>
       </select>
     </details>
-    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== at)">{{ t.removeTask }}</button>
+    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== position)">{{ t.removeTask }}</button>
   </fieldset>
-  <button :id="id" type="button" class="button" @click="add">{{ t.addTask }}</button>
+  <button :id="id" type="button" class="button" @click="addTask">{{ t.addTask }}</button>
 </template>
 
 <style scoped>

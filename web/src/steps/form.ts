@@ -1,10 +1,9 @@
-import { toTimestamp } from '../time/calendar'
 import type { Faults, Problem } from '../api/call'
 import type { AgendaItem, CaseView, Evidence, OrderView, Point, WorkItem } from '../api/types'
+import { toTimestamp } from '../time/calendar'
 import forms from './forms.json'
 
-/** What can be asked of somebody. */
-export type Kind =
+export type FieldKind =
   | 'category'
   | 'department'
   | 'departments'
@@ -31,24 +30,24 @@ export type Kind =
   | 'work'
   | 'seat'
 
-export interface Field {
-  /** `contact.at` is a field within another. */
+export interface FieldSchema {
+  /** A dot marks a nested field: `contact.at`. */
   name: string
-  kind: Kind
+  kind: FieldKind
   required?: boolean
   values?: string[]
   least?: number
   most?: number
 }
 
-export interface Form {
+export interface FormSchema {
   path: string
-  /** What the body always has. */
+  /** Constant values of the request body. */
   fixed?: Record<string, string | boolean | string[]>
-  fields: Field[]
+  fields: FieldSchema[]
 }
 
-/** A case, an order or a vote, with what its reader may do; or a meeting, which has no versions. */
+/** The object that a step acts on: a case, an order, a decision or a meeting. */
 export type View = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
 type ViewFields = Pick<
   CaseView,
@@ -57,12 +56,12 @@ type ViewFields = Pick<
   Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
   Pick<Evidence, 'media_id'> &
-  OfVote & {
+  ExtraViewFields & {
     state: string
     actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[]
   }
 
-interface OfVote {
+interface ExtraViewFields {
   vote_id: string
   hearing_id: string
   assembly_id: string
@@ -70,33 +69,45 @@ interface OfVote {
   topic_id: string
   opinion_id: string
   objection_id: string
-  /** Who was present at a hearing, by the id of the registration. */
+  /** A hearing's attendees, by registration id. */
   seats: { id: string; name: string }[]
-  /** The rules that fit a vote. */
+  /** The codes of the decision rules that a vote may use. */
   rules: string[]
-  /** What the form begins with. */
+  /** The form's initial values. */
   given: Answers
-  /** What the form does not ask, because it was chosen on the page. */
+  /** Values that the page supplies. They are sent without showing their fields. */
   fixed: Record<string, string | boolean | string[]>
 }
 
-export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null
-export type Answers = Record<string, Answer>
+export type FieldValue = string | string[] | number | boolean | Point | WorkItem[] | null
+export type Answers = Record<string, FieldValue>
 
 /** Return whether a category is being corrected after the department has answered: the departments then stay. */
 export const keepsDepartments = (step: string, { state = '' }: View): boolean =>
   step === 'correct_category' && ['answered', 'checked', 'awaiting_conference'].includes(state)
 
-export const formOf = (step: string): Form | undefined => (forms as Record<string, Form>)[step]
+export const formOf = (step: string): FormSchema | undefined => (forms as Record<string, FormSchema>)[step]
 
 /** A draft is named after the first of these ids that its view has. */
-const DRAFT_ID_FIELDS = ['order_id', 'case_id', 'item_id', 'meeting_id', 'objection_id', 'opinion_id', 'point_id', 'assembly_id', 'vote_id', 'hearing_id', 'topic_id'] as const
+const DRAFT_ID_FIELDS = [
+  'order_id',
+  'case_id',
+  'item_id',
+  'meeting_id',
+  'objection_id',
+  'opinion_id',
+  'point_id',
+  'assembly_id',
+  'vote_id',
+  'hearing_id',
+  'topic_id',
+] as const
 
 export const draftTitle = (step: string, view: View): string =>
   `step ${step} ${DRAFT_ID_FIELDS.map(name => view[name]).find(Boolean) ?? ''}`
 
-/** The fields by which a need of `actions` is met, the usual one first. Others have the need's own name. */
-const MEETS: Record<string, string[]> = {
+/** The fields that satisfy each of an action's `needs`, the preferred one first. Other needs name their field. */
+const FIELDS_BY_NEED: Record<string, string[]> = {
   text: ['text', 'reason', 'question'],
   photo: ['evidence'],
   document: ['evidence'],
@@ -105,8 +116,7 @@ const MEETS: Record<string, string[]> = {
   place: ['address', 'building', 'grid', 'point'],
   contact: ['contact.channel'],
 }
-/** What a refusal is about, as `actions` would name it. */
-const ABOUT: Record<string, string> = {
+const NEED_BY_ERROR_CODE: Record<string, string> = {
   text_too_short: 'text',
   text_too_long: 'text',
   unknown_category: 'category',
@@ -121,8 +131,8 @@ const ABOUT: Record<string, string> = {
   unknown_media: 'file',
 }
 
-/** What leads on; of these, one at most is offered in each state. */
-const USUAL = [
+/** The steps that move a case forward. Each state offers at most one. */
+const PRIMARY_STEPS = [
   'classify',
   'pass_check',
   'record_satisfied',
@@ -136,83 +146,86 @@ const USUAL = [
   'grant_suspension',
 ]
 
-/** Return the step that most of those who open a case or an order now have come for. */
-export const usualStep = ({ actions = [] }: Pick<View, 'actions'>): string | undefined =>
-  USUAL.find(usual => actions.some(({ step }) => step === usual))
+/** Return the step to show as the primary action, if any. */
+export const primaryStep = ({ actions = [] }: Pick<View, 'actions'>): string | undefined =>
+  PRIMARY_STEPS.find(primary => actions.some(({ step }) => step === primary))
 
-/** A clerk calls nearly always. */
-const USUAL_CHANNEL = 'phone'
+/** Clerks nearly always follow up by phone. */
+const DEFAULT_CHANNEL = 'phone'
 
-export function emptyAnswer({ name, kind, values }: Field): Answer {
-  if (name === 'channel' && values?.includes(USUAL_CHANNEL)) return USUAL_CHANNEL
+export function defaultValue({ name, kind, values }: FieldSchema): FieldValue {
+  if (name === 'channel' && values?.includes(DEFAULT_CHANNEL)) return DEFAULT_CHANNEL
   if (['departments', 'communities', 'work'].includes(kind)) return []
   return ['flag', 'number', 'point'].includes(kind) ? null : ''
 }
 
-const isEmpty = (answer: Answer | undefined): boolean =>
+const isEmpty = (answer: FieldValue | undefined): boolean =>
   answer === null ||
   answer === undefined ||
   (typeof answer === 'string' && !answer.trim()) ||
   (Array.isArray(answer) && !answer.length)
 
-/** Return the names of the fields of which at least one is needed, need by need. */
-export function neededIn(form: Form, needs: string[]): string[][] {
-  // Without a time, it is now.
-  const asked = form.fields.filter(({ kind }) => kind !== 'moment')
-  const names = asked.map(({ name }) => name)
-  const asksForFiles = needs.some(need => MEETS[need]?.[0] === 'evidence')
-  const met = needs.map(need => {
-    const ways = [...(MEETS[need] ?? [need]), ...(need === 'text' && !asksForFiles ? ['evidence'] : [])]
-    return ways.filter(name => names.includes(name))
+/** Return groups of field names. At least one field in each group must be filled in. */
+export function requiredGroups(schema: FormSchema, needs: string[]): string[][] {
+  // A time is never required: it defaults to now.
+  const candidates = schema.fields.filter(({ kind }) => kind !== 'moment')
+  const names = candidates.map(({ name }) => name)
+  const asksForFiles = needs.some(need => FIELDS_BY_NEED[need]?.[0] === 'evidence')
+  const neededGroups = needs.map(need => {
+    const alternatives = [
+      ...(FIELDS_BY_NEED[need] ?? [need]),
+      ...(need === 'text' && !asksForFiles ? ['evidence'] : []),
+    ]
+    return alternatives.filter(name => names.includes(name))
   })
-  const required = asked.filter(({ required }) => required).map(({ name }) => [name])
-  return [...required, ...met].filter(({ length }) => length)
+  const required = candidates.filter(({ required }) => required).map(({ name }) => [name])
+  return [...required, ...neededGroups].filter(({ length }) => length)
 }
 
-/** Return which field a refusal is about; nothing if it is about the whole. */
-export function fieldOf(form: Form, { code, faults }: Problem): string | undefined {
-  const names = form.fields.map(({ name }) => name)
+/** Return the name of the field that a server error concerns, if any. */
+export function findErrorField(schema: FormSchema, { code, faults }: Problem): string | undefined {
+  const names = schema.fields.map(({ name }) => name)
   const named = Object.keys(faults).find(name => names.includes(name))
-  const about = ABOUT[code] ?? (code === 'evidence_missing' ? faults.missing : undefined)
-  return named ?? (about ? (MEETS[about] ?? [about]).find(name => names.includes(name)) : undefined)
+  const need = NEED_BY_ERROR_CODE[code] ?? (code === 'evidence_missing' ? faults.missing : undefined)
+  return named ?? (need ? (FIELDS_BY_NEED[need] ?? [need]).find(name => names.includes(name)) : undefined)
 }
 
-/** Return what is wrong with the answers so far, by field: what is missing, and texts that say too little. */
-export function faultsOf(
-  form: Form,
+/** Return an error message for each field that is missing or too short. */
+export function validateFields(
+  schema: FormSchema,
   needs: string[],
-  given: Answers,
+  values: Answers,
   files: string[],
-  texts: { needed: string; needsFile: string; atLeast: (n: number) => string },
+  messages: { needed: string; needsFile: string; atLeast: (n: number) => string },
 ): Faults {
-  const has = (name: string) => files.includes(name) || !isEmpty(given[name])
+  const isFilled = (name: string) => files.includes(name) || !isEmpty(values[name])
   const errors: Faults = {}
-  for (const names of neededIn(form, needs))
-    if (!names.some(has)) errors[names[0]!] = names[0] === 'evidence' ? texts.needsFile : texts.needed
-  for (const { name, kind, least = 0 } of form.fields) {
-    const isTooShort = kind === 'text' && has(name) && String(given[name]).trim().length < least
-    if (isTooShort) errors[name] = texts.atLeast(least)
+  for (const names of requiredGroups(schema, needs))
+    if (!names.some(isFilled)) errors[names[0]!] = names[0] === 'evidence' ? messages.needsFile : messages.needed
+  for (const { name, kind, least = 0 } of schema.fields) {
+    const isTooShort = kind === 'text' && isFilled(name) && String(values[name]).trim().length < least
+    if (isTooShort) errors[name] = messages.atLeast(least)
   }
   return errors
 }
 
-/** Return the address of a step, with the ids of the view and what the form asks for it. */
-export const addressOf = ({ path }: Form, view: View, given: Answers): string =>
+/** Fill in the placeholders of a step's path from the view's ids and the form's values. */
+export const buildPath = ({ path }: FormSchema, view: View, values: Answers): string =>
   path.replace(/{(\w+)}/g, (_, name: string) =>
-    encodeURIComponent(String((name.endsWith('_id') && view[name as keyof View]) || given[name])),
+    encodeURIComponent(String((name.endsWith('_id') && view[name as keyof View]) || values[name])),
   )
 
-/** Return the body of a request. What is left out is not sent; a time that is left out is now. */
-export function bodyOf(
-  { path, fixed, fields }: Form,
-  given: Answers,
+/** Build the request body. Empty fields are omitted, and an empty time defaults to `submittedAt`. */
+export function buildBody(
+  { path, fixed, fields }: FormSchema,
+  values: Answers,
   files: Record<string, string[]>,
   submittedAt: string,
 ): Record<string, unknown> {
   const body: Record<string, unknown> = { ...fixed }
   for (const { name, kind } of fields) {
     if (path.includes(`{${name}}`)) continue
-    let answer = kind === 'files' ? files[name] : given[name]
+    let answer = kind === 'files' ? files[name] : values[name]
     if (answer && ['moment', 'ahead'].includes(kind)) answer = toTimestamp(answer as string)
     else if (kind === 'moment') answer = submittedAt
     if (isEmpty(answer)) continue
@@ -224,11 +237,11 @@ export function bodyOf(
   return body
 }
 
-/** Return the first item of work that lacks something, counted from one, and what it lacks. */
+/** Return the number (from 1) of the first incomplete task, and its empty field. */
 export function lackOfWork(items: WorkItem[]): [number, 'text' | 'grid' | 'category'] | undefined {
-  for (const [at, item] of items.entries()) {
-    const part = (['text', 'grid', 'category'] as const).find(name => isEmpty(item[name]))
-    if (part) return [at + 1, part]
+  for (const [index, item] of items.entries()) {
+    const emptyField = (['text', 'grid', 'category'] as const).find(name => isEmpty(item[name]))
+    if (emptyField) return [index + 1, emptyField]
   }
   return undefined
 }

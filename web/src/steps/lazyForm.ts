@@ -2,8 +2,8 @@ import { defineAsyncComponent } from 'vue'
 
 const load = () => import('./ActionForm.vue')
 
-/** The form of a step, for pages that open without one: they are drawn before it has come. */
+/** A lazily loaded `ActionForm`, for pages that open without a form. */
 export const ActionForm = defineAsyncComponent(load)
 
-// It follows in the background, because whoever opens a form by its key types on at once. Opening it reports a failure.
+// Preload it: after a keyboard shortcut, users start typing at once. A failure is reported when the form is opened.
 load().catch(() => {})

@@ -2,7 +2,7 @@ import type { CaseView } from '../api/types'
 import type { View } from './form'
 import { t } from './words'
 
-/** Return a case for the form of a step, with what that step is to correct. */
+/** Add initial form values to a case, for the steps that edit existing data. */
 export function forStep(view: CaseView, step: string): View {
   const { redaction, restriction } = view
   if (step === 'name_accused')
@@ -22,34 +22,40 @@ const CLAUSE_END = /[，。；：！？,.;:!?\n]/
 const ABOUT_REPORTER =
   /[我俺](?![区市局办处方们]|中心|单位)|本人|(?:举报|上报|反映|来电)人|(?:\d|租户|住户|业主|邻居).{0,24}(?:反映|举报|投诉)|先生|女士|\b(?:I|[Mm]y|me)\b/
 
-/** Two characters tell a name: what follows them may be its third, or the next word. */
+/** Captures only two characters of a name: a third might belong to the next word. */
 const OWN_NAME =
   /(?:我叫|我姓|姓名|联系人|(?:举报|投诉|反映|来电)人|(?:我是|本人)(?:[^，。,]{0,14}(?:的|住户|居民|业主))?)[：: ]?([\u4e00-\u9fff]{2})/g
-const NO_NAME = /^(?:住户|居民|业主|小区|社区|这|一|在|是)/
-const FLAT = /\d{3,4}(?![\d元块年米])/g
+const NOT_A_NAME = /^(?:住户|居民|业主|小区|社区|这|一|在|是)/
+const FLAT_NUMBER = /\d{3,4}(?![\d元块年米])/g
 
 type Report = { [Name in 'text' | 'address' | 'answer' | 'additions' | 'household']?: CaseView[Name] | undefined }
 
 /** Return the names and flat numbers that a report gives as its reporter's own. */
-function identifiersOf({ text, address, answer, additions = [], household }: Report): string[] {
-  const said = [text, answer, ...additions.map(each => each.text)].join('\n')
-  const names = [...said.matchAll(OWN_NAME)].map(([, name]) => name!).filter(name => !NO_NAME.test(name))
-  const homes = [address, household, ...said.split(CLAUSE_END).filter(each => /我住|我家|我是|本人|家住/.test(each))]
-  return [...names, ...(homes.join(' ').match(FLAT) ?? [])]
+function findIdentifiers({ text, address, answer, additions = [], household }: Report): string[] {
+  const fullText = [text, answer, ...additions.map(addition => addition.text)].join('\n')
+  const names = [...fullText.matchAll(OWN_NAME)].map(([, name]) => name!).filter(name => !NOT_A_NAME.test(name))
+  const homes = [
+    address,
+    household,
+    ...fullText.split(CLAUSE_END).filter(clause => /我住|我家|我是|本人|家住/.test(clause)),
+  ]
+  return [...names, ...(homes.join(' ').match(FLAT_NUMBER) ?? [])]
 }
 
-/** Return the clauses of a text for departments that seem to speak of a report's author, or have her name or flat. */
-export function telltales(text: string, report: Report = {}): string[] {
-  const identifiers = identifiersOf(report)
-  const clauses = text.split(CLAUSE_END).map(each => each.trim())
-  return clauses.filter(each => ABOUT_REPORTER.test(each) || identifiers.some(known => each.includes(known)))
+/** Return the clauses of a text that may identify the reporter: by reference, name or flat number. */
+export function findIdentifyingClauses(text: string, report: Report = {}): string[] {
+  const identifiers = findIdentifiers(report)
+  const clauses = text.split(CLAUSE_END).map(clause => clause.trim())
+  return clauses.filter(
+    clause => ABOUT_REPORTER.test(clause) || identifiers.some(identifier => clause.includes(identifier)),
+  )
 }
 
 /** Create a check that warns about text that may identify a reporter. Submitting the same clauses again passes. */
-export function useTelltaleWarning(): (text: string, report: Report) => string {
+export function usePrivacyWarning(): (text: string, report: Report) => string {
   let lastWarning = ''
   return (text, report) => {
-    const clauses = telltales(text, report)
+    const clauses = findIdentifyingClauses(text, report)
     const isNew = clauses.length > 0 && clauses.join() !== lastWarning
     lastWarning = clauses.join()
     return isNew ? t.telltale(clauses) : ''

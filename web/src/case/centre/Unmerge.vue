@@ -6,13 +6,13 @@ import Listing from '../../ui/Listing.vue'
 import { t } from './words'
 
 /** 撤销并案: the form that takes one report out of its main case. */
-const props = defineProps<{ of: string }>()
+const props = defineProps<{ caseId: string }>()
 const emit = defineEmits<{ close: [] }>()
 
-const found = read(() => url('/cases/{case_id}', { case_id: props.of }))
-const view = found.answer
+const reading = read(() => url('/cases/{case_id}', { case_id: props.caseId }))
+const view = reading.answer
 
-function finish() {
+function onDone() {
   emit('close')
   refreshAll()
 }
@@ -20,9 +20,9 @@ function finish() {
 
 <template>
   <div>
-    <Listing :reading="found" :empty="false" nothing="">
+    <Listing :reading="reading" :empty="false" nothing="">
       <p v-if="view?.merged_count" class="notice">{{ t.takesAlong(view.merged_count) }}</p>
-      <ActionForm v-if="view" :view="view" step="unmerge" @done="finish" @cancel="emit('close')" />
+      <ActionForm v-if="view" :view="view" step="unmerge" @done="onDone" @cancel="emit('close')" />
     </Listing>
   </div>
 </template>

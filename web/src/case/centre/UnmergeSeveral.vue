@@ -1,19 +1,19 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { UnmergeCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { MergedReport } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** 撤销并案 of several reports with one reason. One that is refused does not hold up the others. */
-const props = defineProps<{ of: string; reports: MergedReport[] }>()
+/** 撤销并案: unmerges several reports with one reason. A refusal of one does not stop the others. */
+const props = defineProps<{ caseId: string; reports: MergedReport[] }>()
 const emit = defineEmits<{ done: [caseIds: string[]] }>()
 
-const form = useForm({ draft: `unmerge ${props.of}`, initial: { reason: '' } })
+const form = useForm({ draft: `unmerge ${props.caseId}`, initial: { reason: '' } })
 
 async function unmerge() {
   const { reports } = props

@@ -1,13 +1,13 @@
 import type { CaseView, MergedReport } from '../../api/types'
 
 /** Return whether a report is of another community or category than its main case, as one merged by mistake often is. */
-export const isUnlike = (main: CaseView, { community, category }: MergedReport): boolean =>
+export const isLikelyMismatch = (main: CaseView, { community, category }: MergedReport): boolean =>
   community !== main.community || (!!category && !!main.category && category !== main.category)
 
-/** Return the merged reports that have every wanted word in their excerpt or note; those unlike the main case come first. */
-export function findMerged(main: CaseView, wanted: string, noteOf: (report: MergedReport) => string): MergedReport[] {
-  const parts = wanted.toLowerCase().split(/\s+/)
+/** Filter the merged reports by search words. Likely mismatches come first. */
+export function findMerged(main: CaseView, query: string, describe: (report: MergedReport) => string): MergedReport[] {
+  const terms = query.toLowerCase().split(/\s+/)
   return (main.merged ?? [])
-    .filter(each => parts.every(part => `${each.excerpt} ${noteOf(each)}`.toLowerCase().includes(part)))
-    .sort((one, other) => Number(isUnlike(main, other)) - Number(isUnlike(main, one)))
+    .filter(report => terms.every(term => `${report.excerpt} ${describe(report)}`.toLowerCase().includes(term)))
+    .sort((a, b) => Number(isLikelyMismatch(main, b)) - Number(isLikelyMismatch(main, a)))
 }

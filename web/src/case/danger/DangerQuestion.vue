@@ -8,7 +8,7 @@ import Emergency from '../../ui/Emergency.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
-/** Asks the reporter of a possible danger, or the clerk who speaks `forCaller`, whether it is one. */
+/** Asks the reporter whether somebody is in danger. With `forCaller`, a clerk relays the question. */
 const props = defineProps<{ of: string; denied?: boolean; forCaller?: boolean }>()
 
 const inDanger = ref<boolean>()
@@ -18,7 +18,7 @@ watch(
   { immediate: true },
 )
 const sending = useAction()
-const answer = (value: boolean) =>
+const sendAnswer = (value: boolean) =>
   sending.run(async () => {
     const path = url('/cases/{case_id}/danger/statement', { case_id: props.of })
     inDanger.value = !!(await api.post(path, { in_danger: value })).certain
@@ -31,13 +31,13 @@ const answer = (value: boolean) =>
   <section v-else class="card unprinted" :aria-label="t.question">
     <template v-if="inDanger === false">
       <p role="status">{{ t.denied }}</p>
-      <div><button type="button" class="button" :disabled="sending.busy" @click="answer(true)">{{ t.yesAfterAll }}</button></div>
+      <div><button type="button" class="button" :disabled="sending.busy" @click="sendAnswer(true)">{{ t.yesAfterAll }}</button></div>
     </template>
     <template v-else>
       <div role="alert"><h2>{{ forCaller ? t.askCaller : t.question }}</h2></div>
       <div class="answers">
-        <button type="button" class="button main" :disabled="sending.busy" @click="answer(true)">{{ t.yes }}</button>
-        <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.no }}</button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="sendAnswer(true)">{{ t.yes }}</button>
+        <button type="button" class="button" :disabled="sending.busy" @click="sendAnswer(false)">{{ t.no }}</button>
       </div>
     </template>
     <ErrorMessage :error="sending.error" />

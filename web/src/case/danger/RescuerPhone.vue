@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { t } from './words'
 
-/** The duty number of a rescuer. Where the community itself must go, it is that community's number. */
+/** Shows the duty phone of the department or community that responds to a danger. */
 const props = defineProps<{ department: string; community: string; name: string }>()
 
 const { answer } = read(() => '/duty-phones')

@@ -1,26 +1,26 @@
 <script setup lang="ts">
 import { nameOf, words } from '../../words/words'
 import AfterSealing from '../erasure/AfterSealing.vue'
-import { scoreOf } from '../story'
-import { t as ofCase } from '../words'
-import { fullMoment, punctuality, type Dossier } from './dossier'
+import { formatScore } from '../story'
+import { t as caseWords } from '../words'
+import { formatTimestamp, describePunctuality, type Dossier } from './dossier'
 import { t } from './words'
 
-/** The page in a dossier's file. */
+/** The content of a downloaded dossier. */
 const props = defineProps<{ dossier: Dossier }>()
 const { view, names, lines, orders, deadlines, notes, files, seal, district } = props.dossier
 
-const at = view.reported_at
+const reportedAt = view.reported_at
 const facts = [
   [words.number, view.number],
   [t.state, words.states[view.state] ?? view.state],
-  [ofCase.reported, [fullMoment(at), ofCase.channels[view.channel]].filter(Boolean).join(' · ')],
-  [words.where, [names.place(view.grid, at), view.address ?? t.noAddress].filter(Boolean).join(' ')],
-  [words.category, view.category && names.category(view.category, at)],
-  [ofCase.lead, view.lead && names.department(view.lead, view.updated_at)],
+  [caseWords.reported, [formatTimestamp(reportedAt), caseWords.channels[view.channel]].filter(Boolean).join(' · ')],
+  [words.where, [names.place(view.grid, reportedAt), view.address ?? t.noAddress].filter(Boolean).join(' ')],
+  [words.category, view.category && names.category(view.category, reportedAt)],
+  [caseWords.lead, view.lead && names.department(view.lead, view.updated_at)],
   [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],
-  [t.closure, view.closure && !view.score ? ofCase.closures[view.closure] : ''],
-  [t.score, view.score ? scoreOf(view.score) : t.noScore],
+  [t.closure, view.closure && !view.score ? caseWords.closures[view.closure] : ''],
+  [t.score, view.score ? formatScore(view.score) : t.noScore],
   [t.merged, view.merged?.map(({ number }) => number).join(' · ')],
 ].filter(([, value]) => value)
 </script>
@@ -29,22 +29,22 @@ const facts = [
   <main>
     <p v-if="district.code">{{ nameOf(district) }}</p>
     <h1>{{ t.title(view.number) }}</h1>
-    <p>{{ t.made(fullMoment(dossier.at), dossier.by) }}</p>
+    <p>{{ t.made(formatTimestamp(dossier.at), dossier.by) }}</p>
     <table>
       <tbody><tr v-for="[name, value] in facts" :key="name!"><th scope="row">{{ name }}</th><td>{{ value }}</td></tr></tbody>
     </table>
     <h2>{{ t.report }}</h2>
     <p v-if="view.confidential"><strong>{{ view.withheld ? t.redacted : t.confidential }}</strong></p>
     <p>{{ view.text }}</p>
-    <h2>{{ ofCase.story }}</h2>
+    <h2>{{ caseWords.story }}</h2>
     <table>
       <thead><tr><th scope="col" class="narrow">{{ t.when }}</th><th scope="col" class="narrow">{{ t.who }}</th><th scope="col">{{ t.what }}</th></tr></thead>
       <tbody>
         <tr v-for="line in lines" :key="line.key">
-          <td>{{ fullMoment(line.at) }}</td>
-          <td>{{ line.who || ofCase.roles.system }}</td>
+          <td>{{ formatTimestamp(line.at) }}</td>
+          <td>{{ line.who || caseWords.roles.system }}</td>
           <td>
-            <p><strong>{{ line.title }}</strong>{{ ['', ...(line.isUnused ? [ofCase.unused] : []), ...line.facts].join(' · ') }}</p>
+            <p><strong>{{ line.title }}</strong>{{ ['', ...(line.isUnused ? [caseWords.unused] : []), ...line.facts].join(' · ') }}</p>
             <p v-for="({ label, text }, index) in line.quotes" :key="index">{{ label }}{{ text }}</p>
             <p v-if="line.link">{{ line.link.text }}</p>
           </td>
@@ -52,22 +52,22 @@ const facts = [
       </tbody>
     </table>
     <template v-if="orders.length">
-      <h2>{{ ofCase.orders }}</h2>
+      <h2>{{ caseWords.orders }}</h2>
       <table>
-        <thead><tr><th scope="col" class="narrow">{{ t.offered }}</th><th scope="col" class="narrow">{{ t.department }}</th><th scope="col">{{ ofCase.deadlines }}</th></tr></thead>
+        <thead><tr><th scope="col" class="narrow">{{ t.offered }}</th><th scope="col" class="narrow">{{ t.department }}</th><th scope="col">{{ caseWords.deadlines }}</th></tr></thead>
         <tbody>
           <tr v-for="order in orders" :key="order.order_id">
-            <td>{{ fullMoment(order.offered_at) }}</td>
+            <td>{{ formatTimestamp(order.offered_at) }}</td>
             <td>{{ names.department(order.department, order.offered_at) }} · {{ words.orderStates[order.state] }}</td>
-            <td><p v-for="(each, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ fullMoment(each.due_at) }} · {{ ofCase.reasons[each.reason] }} · {{ names.department(each.party, each.recorded_at) }}<template v-if="each.provisional"> · {{ ofCase.provisionalShort }}</template></p><strong>{{ punctuality(order, dossier) }}</strong></td>
+            <td><p v-for="(deadline, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ formatTimestamp(deadline.due_at) }} · {{ caseWords.reasons[deadline.reason] }} · {{ names.department(deadline.party, deadline.recorded_at) }}<template v-if="deadline.provisional"> · {{ caseWords.provisionalShort }}</template></p><strong>{{ describePunctuality(order, dossier) }}</strong></td>
           </tr>
         </tbody>
       </table>
     </template>
-    <h2>{{ ofCase.notes }}</h2>
+    <h2>{{ caseWords.notes }}</h2>
     <p v-if="!notes?.length">{{ notes ? t.noNotes : t.withoutNotes }}</p>
     <table v-else>
-      <tbody><tr v-for="each in notes" :key="each.note_id"><td class="narrow">{{ fullMoment(each.at) }}</td><td class="narrow">{{ each.by_name ?? ofCase.left }}</td><td><p>{{ each.text }}</p></td></tr></tbody>
+      <tbody><tr v-for="note in notes" :key="note.note_id"><td class="narrow">{{ formatTimestamp(note.at) }}</td><td class="narrow">{{ note.by_name ?? caseWords.left }}</td><td><p>{{ note.text }}</p></td></tr></tbody>
     </table>
     <h2>{{ t.evidence }}</h2>
     <p v-if="!files.length">{{ t.noEvidence }}</p>
@@ -77,12 +77,12 @@ const facts = [
       <img v-else-if="file.kind === 'photo'" :src="content" :alt="label">
       <a v-else :href="content" :download="`${view.number}-${index + 1}`">{{ t.saveFile }}</a>
     </figure>
-    <h2>{{ ofCase.seal }}</h2>
+    <h2>{{ caseWords.seal }}</h2>
     <template v-if="seal">
-      <p>{{ ofCase.sealed(fullMoment(seal.sealed_at), seal.commitments.length) }}</p>
+      <p>{{ caseWords.sealed(formatTimestamp(seal.sealed_at), seal.commitments.length) }}</p>
       <p><strong>{{ seal.seal }}</strong></p>
       <AfterSealing :seal="seal" />
-      <p>{{ ofCase.sealHow }} {{ ofCase.sealPublic }}</p>
+      <p>{{ caseWords.sealHow }} {{ caseWords.sealPublic }}</p>
       <p>{{ t.sealedText }}</p>
       <p><code>{{ JSON.stringify({ case_id: seal.case_id, commitments: seal.commitments, number: seal.number }) }}</code></p>
     </template>

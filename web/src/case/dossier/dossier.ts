@@ -7,15 +7,15 @@ import { account } from '../../session/session'
 import { now } from '../../time/clock'
 import { formatExactTime, formatFullDate, formatDuration } from '../../time/format'
 import { words } from '../../words/words'
-import { namesWith, type Names } from '../names'
-import { groupsOf } from '../pictures'
-import { entriesOf } from '../record'
+import { createNames, type Names } from '../names'
+import { groupFilesByStage } from '../pictures'
+import { entriesWithResolutions } from '../record'
 import { withSupervision } from '../steering/supervision'
-import { storyOf, withName, type Line } from '../story'
+import { buildTimeline, formatRoleAndName, type Line } from '../story'
 import { t } from '../words'
-import { t as ofDossier } from './words'
+import { t as dossierWords } from './words'
 
-/** All that is on record about a case, as far as its reader may see it. A lost file has no `content`. */
+/** The full record of a case, as far as the user may see it. A lost file has an empty `content`. */
 export interface Dossier {
   view: CaseView
   names: Names
@@ -31,20 +31,22 @@ export interface Dossier {
   by: string
 }
 
-export const fullMoment = (at: string): string => `${formatFullDate(at)} ${formatExactTime(at)}`
+export const formatTimestamp = (at: string): string => `${formatFullDate(at)} ${formatExactTime(at)}`
 
-/** Return whether an order's lead kept its last deadline, or nothing if that is still open or no longer matters. */
-export function punctuality(order: OrderView, { deadlines, at }: Pick<Dossier, 'deadlines' | 'at'>): string {
-  const last = deadlines.filter(each => each.order_id === order.order_id && each.party === order.department).pop()
-  if (!last) return ''
-  const lateMs = Date.parse(order.completed_at ?? at) - Date.parse(last.due_at)
+/** Describe whether the lead department met its deadline. Empty if the order is not yet due, or was ended. */
+export function describePunctuality(order: OrderView, { deadlines, at }: Pick<Dossier, 'deadlines' | 'at'>): string {
+  const lastDeadline = deadlines
+    .filter(deadline => deadline.order_id === order.order_id && deadline.party === order.department)
+    .pop()
+  if (!lastDeadline) return ''
+  const lateMs = Date.parse(order.completed_at ?? at) - Date.parse(lastDeadline.due_at)
   if (order.completed_at)
-    return lateMs > 0 ? ofDossier.completedLate(formatDuration(lateMs)) : ofDossier.completedInTime
-  return lateMs > 0 && order.due_at && !order.ending ? ofDossier.overdue(formatDuration(lateMs)) : ''
+    return lateMs > 0 ? dossierWords.completedLate(formatDuration(lateMs)) : dossierWords.completedInTime
+  return lateMs > 0 && order.due_at && !order.ending ? dossierWords.overdue(formatDuration(lateMs)) : ''
 }
 
-/** Return a file as a `data:` address. Throws: Unreachable, since a dossier with a hole is none. */
-async function contentOf({ url: link }: EvidenceFile): Promise<string> {
+/** Download a file as a data URL. Throws: Unreachable, because a dossier must be complete. */
+async function fetchDataUrl({ url: link }: EvidenceFile): Promise<string> {
   const response = await fetch(link!).catch(() => null)
   const blob = response?.ok && (await response.blob().catch(() => null))
   if (!blob) throw new Unreachable(words.unreachable)
@@ -56,46 +58,46 @@ async function contentOf({ url: link }: EvidenceFile): Promise<string> {
   })
 }
 
-async function withContents(evidence: EvidenceFile[]): Promise<Dossier['files']> {
+async function embedFiles(evidence: EvidenceFile[]): Promise<Dossier['files']> {
   const files = []
-  for (const group of groupsOf(evidence))
+  for (const group of groupFilesByStage(evidence))
     for (const [index, file] of group.files.entries())
-      files.push({ label: t.picture(group.label, index + 1), file, content: await contentOf(file) })
+      files.push({ label: t.picture(group.label, index + 1), file, content: await fetchDataUrl(file) })
   const lost = evidence.filter(file => !file.url)
   return [...files, ...lost.map(file => ({ label: t.stages[file.stage] ?? '', file, content: '' }))]
 }
 
-/** Read a case anew, with its files. Throws: Problem, Unreachable. */
-export async function gather(caseId: string, withNotes: boolean): Promise<Dossier> {
-  const of = { case_id: caseId }
+/** Fetch a case's record and files, bypassing the cache. Throws: Problem, Unreachable. */
+export async function loadDossier(caseId: string, withNotes: boolean): Promise<Dossier> {
+  const params = { case_id: caseId }
   const [view, timeline, orders, evidence, actors, supervision, deadlines, notes, departments, district] =
     await Promise.all([
-      api.get(url('/cases/{case_id}', of)),
-      api.get(url('/cases/{case_id}/timeline', of)),
-      api.get(url('/cases/{case_id}/orders', of)),
-      api.get(url('/cases/{case_id}/evidence', of)),
-      api.get(url('/cases/{case_id}/actors', of)),
-      api.get(url('/cases/{case_id}/supervision', of)),
-      api.get(url('/cases/{case_id}/deadlines', of)),
-      withNotes ? api.get(url('/cases/{case_id}/notes', of)) : null,
+      api.get(url('/cases/{case_id}', params)),
+      api.get(url('/cases/{case_id}/timeline', params)),
+      api.get(url('/cases/{case_id}/orders', params)),
+      api.get(url('/cases/{case_id}/evidence', params)),
+      api.get(url('/cases/{case_id}/actors', params)),
+      api.get(url('/cases/{case_id}/supervision', params)),
+      api.get(url('/cases/{case_id}/deadlines', params)),
+      withNotes ? api.get(url('/cases/{case_id}/notes', params)) : null,
       api.get('/reference/departments'),
       readDistrict(),
     ])
-  const names = { ...namesWith(() => departments.items), moment: fullMoment }
-  const people = new Map(actors.items.map(({ position, name }) => [String(position), name]))
-  const story = storyOf(entriesOf(timeline), orders.items, names)
+  const names = { ...createNames(() => departments.items), moment: formatTimestamp }
+  const actorNames = new Map(actors.items.map(({ position, name }) => [String(position), name]))
+  const story = buildTimeline(entriesWithResolutions(timeline), orders.items, names)
   return {
     view,
     names,
     lines: withSupervision(story, supervision.items[0]).map(line => ({
       ...line,
-      who: withName(line.who, people.get(line.key) ?? undefined),
+      who: formatRoleAndName(line.who, actorNames.get(line.key) ?? undefined),
     })),
     orders: [...orders.items].reverse(),
     deadlines: deadlines.items,
     notes: notes && [...notes.items].reverse(),
-    files: await withContents(evidence.items),
-    seal: view.seal ? await api.get(url('/cases/{case_id}/seal', of)) : null,
+    files: await embedFiles(evidence.items),
+    seal: view.seal ? await api.get(url('/cases/{case_id}/seal', params)) : null,
     district,
     at: new Date(now()).toISOString(),
     by: account.value?.display_name ?? '',

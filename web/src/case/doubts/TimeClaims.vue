@@ -3,7 +3,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { t } from './words'
 
-/** The late results whose departments say that they were done in time. */
+/** Lists late results that the department claims to have finished on time. */
 const page = read(() => url('/cases', { time_claimed: true, order: 'oldest' }), { canWait: true }).answer
 </script>
 
@@ -11,7 +11,7 @@ const page = read(() => url('/cases', { time_claimed: true, order: 'oldest' }), 
   <details v-if="page?.items.length" class="claims">
     <summary>{{ t.toRuleOn }} {{ page.items.length }}{{ page.next_cursor ? '+' : '' }}</summary>
     <ul>
-      <li v-for="each in page.items" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.excerpt || each.number }}</a></li>
+      <li v-for="item in page.items" :key="item.case_id"><a :href="`/cases/${item.case_id}`">{{ item.excerpt || item.number }}</a></li>
     </ul>
   </details>
 </template>

@@ -3,7 +3,7 @@ import type { SealView } from '../../api/types'
 import { formatDate } from '../../time/format'
 import { t } from './words'
 
-/** The records of a seal that were erased later. */
+/** Lists the records that were erased after the case was sealed. */
 defineProps<{ seal: SealView }>()
 </script>
 
@@ -11,7 +11,7 @@ defineProps<{ seal: SealView }>()
   <div v-if="seal.erased">
     <p>{{ t.afterSealing }}</p>
     <ul>
-      <li v-for="each in seal.erased" :key="each.position">{{ t.document(each.position + 1, t.documents[each.document], formatDate(each.erased_at)) }}</li>
+      <li v-for="record in seal.erased" :key="record.position">{{ t.document(record.position + 1, t.documents[record.document], formatDate(record.erased_at)) }}</li>
     </ul>
   </div>
 </template>

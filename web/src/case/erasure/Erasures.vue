@@ -1,9 +1,4 @@
 <script setup lang="ts">
-import { FieldErrors } from '../../forms/form'
-import { useForm } from '../../forms/form'
-import SelectField from '../../forms/SelectField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
@@ -11,47 +6,54 @@ import { api } from '../../api/client'
 import { ProposeErasureLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErasureView, EvidenceFile } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { t as ofCase } from '../words'
-import FileSample from './FileSample.vue'
+import { t as caseWords } from '../words'
+import FilePreview from './FilePreview.vue'
 import { t } from './words'
 
-/** 涂黑: what was erased in a case, and the two steps by which staff erase more. */
-const props = defineProps<{ of: string; files: EvidenceFile[] }>()
+/** 涂黑: lists a case's erasures. One staff member proposes an erasure and another confirms it. */
+const props = defineProps<{ caseId: string; files: EvidenceFile[] }>()
 
 const CAUSES = ['requested', 'third_party', 'mistake'] as const
-const ASK_AGAIN_MS = 1000
-const address = url('/cases/{case_id}/erasures', { case_id: props.of })
-const { answer, refresh } = read(() => address, { isPrivate: true, canWait: true })
-const form = useForm({ draft: `erasure ${props.of}`, initial: { passage: '', media: '', cause: 'requested' as (typeof CAUSES)[number] } })
+const POLL_INTERVAL_MS = 1000
+const path = url('/cases/{case_id}/erasures', { case_id: props.caseId })
+const { answer: erasures, refresh } = read(() => path, { isPrivate: true, canWait: true })
+const form = useForm({
+  draft: `erasure ${props.caseId}`,
+  initial: { passage: '', media: '', cause: 'requested' as (typeof CAUSES)[number] },
+})
 const { values } = form
-const sending = useAction()
+const deciding = useAction()
 const section = ref<HTMLElement>()
 const isOpen = ref(false)
 void form.loaded.then(() => (isOpen.value ||= !!values.passage))
 
-const fileOf = (id?: string | null) => props.files.find(each => each.media_id === id)
-const chosen = computed(() => fileOf(values.media))
-const nameOf = (id: string) => answer.value?.staff?.[id] ?? ofCase.left
-const factsOf = (each: ErasureView) =>
+const findFile = (id?: string | null) => props.files.find(file => file.media_id === id)
+const selectedFile = computed(() => findFile(values.media))
+const staffName = (id: string) => erasures.value?.staff?.[id] ?? caseWords.left
+const describeErasure = (erasure: ErasureView) =>
   [
-    each.media_id ? t.aFile : t.aPassage,
-    t.causes[each.cause],
-    each.proposed_by && t.proposedBy(nameOf(each.proposed_by)),
-    each.decided_by && t.decidedBy(nameOf(each.decided_by)),
-    formatDateTime(each.at),
+    erasure.media_id ? t.aFile : t.aPassage,
+    t.causes[erasure.cause],
+    erasure.proposed_by && t.proposedBy(staffName(erasure.proposed_by)),
+    erasure.decided_by && t.decidedBy(staffName(erasure.decided_by)),
+    formatDateTime(erasure.at),
   ]
     .filter(Boolean)
     .join(' · ')
 
-// An erasure is no step of the case, so no live notice tells of its end.
+// Erasures send no live update, so poll while one is queued.
 let timer: ReturnType<typeof setTimeout> | undefined
-watch(answer, (now, before) => {
-  const done = (found: typeof now) => found?.items.filter(each => each.state === 'done').length
+watch(erasures, (current, previous) => {
+  const countDone = (list: typeof current) => list?.items.filter(erasure => erasure.state === 'done').length
   clearTimeout(timer)
-  if (now?.items.some(each => each.state === 'queued')) timer = setTimeout(refresh, ASK_AGAIN_MS)
-  if (before && done(now) !== done(before)) refreshAll()
+  if (current?.items.some(erasure => erasure.state === 'queued')) timer = setTimeout(refresh, POLL_INTERVAL_MS)
+  if (previous && countDone(current) !== countDone(previous)) refreshAll()
 })
 onScopeDispose(() => clearTimeout(timer))
 
@@ -59,30 +61,30 @@ async function propose() {
   const { cause } = values
   const passage = values.passage.trim()
   const isOnPage = passage.length > 1 && section.value?.closest('article')?.textContent?.includes(passage)
-  if (!chosen.value && !isOnPage) throw new FieldErrors({ passage: t.notOnPage })
-  await form.post(address, chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage })
+  if (!selectedFile.value && !isOnPage) throw new FieldErrors({ passage: t.notOnPage })
+  await form.post(path, selectedFile.value ? { cause, media: selectedFile.value.media_id } : { cause, passage })
   isOpen.value = false
   void refresh()
 }
 
 const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
-  sending.run(async () => {
+  deciding.run(async () => {
     await api.post(url('/erasures/{erasure_id}/decision', { erasure_id }), { agreed })
     await refresh()
   })
 </script>
 
 <template>
-  <section v-if="answer?.may_propose" ref="section" class="stack">
-    <h2 v-if="answer.items.length">{{ t.title }}</h2>
-    <div v-for="each in answer.items" :key="each.erasure_id" class="stack">
-      <p><strong>{{ t.states[each.state] }}</strong> <span class="soft">{{ factsOf(each) }}</span></p>
-      <template v-if="each.may_decline">
-        <p v-if="each.passage"><mark>{{ each.passage }}</mark></p>
-        <FileSample :file="fileOf(each.media_id)" />
+  <section v-if="erasures?.may_propose" ref="section" class="stack">
+    <h2 v-if="erasures.items.length">{{ t.title }}</h2>
+    <div v-for="erasure in erasures.items" :key="erasure.erasure_id" class="stack">
+      <p><strong>{{ t.states[erasure.state] }}</strong> <span class="soft">{{ describeErasure(erasure) }}</span></p>
+      <template v-if="erasure.may_decline">
+        <p v-if="erasure.passage"><mark>{{ erasure.passage }}</mark></p>
+        <FilePreview :file="findFile(erasure.media_id)" />
         <div class="wrap unprinted">
-          <button v-if="each.may_confirm" type="button" class="button" :disabled="sending.busy" @click="decide(each, true)">{{ t.confirm }}</button>
-          <button type="button" class="button plain" :disabled="sending.busy" @click="decide(each, false)">{{ each.may_confirm ? t.decline : t.withdraw }}</button>
+          <button v-if="erasure.may_confirm" type="button" class="button" :disabled="deciding.busy" @click="decide(erasure, true)">{{ t.confirm }}</button>
+          <button type="button" class="button plain" :disabled="deciding.busy" @click="decide(erasure, false)">{{ erasure.may_confirm ? t.decline : t.withdraw }}</button>
         </div>
       </template>
     </div>
@@ -91,14 +93,14 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
       <p class="soft">{{ t.how }}</p>
       <SelectField v-if="files.length" id="erased-what" v-model="values.media" :label="t.what">
         <option value="">{{ t.aPassage }}</option>
-        <option v-for="(each, at) in files" :key="each.media_id" :value="each.media_id">{{ t.file(at + 1) }} · {{ ofCase.stages[each.stage] }}</option>
+        <option v-for="(file, index) in files" :key="file.media_id" :value="file.media_id">{{ t.file(index + 1) }} · {{ caseWords.stages[file.stage] }}</option>
       </SelectField>
-      <FileSample v-if="chosen" :file="chosen" />
+      <FilePreview v-if="selectedFile" :file="selectedFile" />
       <TextField v-else id="erased-passage" v-model="values.passage" name="passage" :label="t.passage" v-bind="ProposeErasureLimits.passage" />
       <SelectField id="erased-why" v-model="values.cause" :label="t.why">
-        <option v-for="each in CAUSES" :key="each" :value="each">{{ t.causes[each] }}</option>
+        <option v-for="cause in CAUSES" :key="cause" :value="cause">{{ t.causes[cause] }}</option>
       </SelectField>
     </AppForm>
-    <ErrorMessage :error="sending.error" />
+    <ErrorMessage :error="deciding.error" />
   </section>
 </template>

@@ -3,15 +3,15 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { t } from './words'
 
-/** Leads a dispatcher or an inspector to the cases in which an erasure waits for them. */
+/** Links to the cases with an erasure that awaits the user's decision. */
 const { answer } = read(() => '/erasures', { isPrivate: true, canWait: true })
-const cases = computed(() => new Map(answer.value?.items.map(each => [each.case_id, each.number])))
+const caseNumbers = computed(() => new Map(answer.value?.items.map(erasure => [erasure.case_id, erasure.number])))
 </script>
 
 <template>
-  <p v-if="cases.size" class="wrap">
+  <p v-if="caseNumbers.size" class="wrap">
     <strong>{{ t.waiting }}</strong>
-    <a v-for="[id, number] in cases" :key="id" :href="`/cases/${id}`">{{ number }}</a>
+    <a v-for="[id, number] in caseNumbers" :key="id" :href="`/cases/${id}`">{{ number }}</a>
   </p>
 </template>
 

@@ -8,54 +8,57 @@ import type { OrderView, PhoneRevealed } from '../../api/types'
 import { account, hasRole } from '../../session/session'
 import { t } from './words'
 
-/** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
+/** Reveals the reporter's phone number to the department working on an order. It is never stored. */
 const props = defineProps<{ order: OrderView; anonymous?: boolean }>()
 
 const LocalOffices = defineAsyncComponent(() => import('../../district/offices/LocalOffices.vue'))
 
 const COMMUNITY = 'COM'
-const department = computed(() => {
+const ownDepartment = computed(() => {
   if (hasRole('department')) return account.value?.department
   const isOwn = (hasRole('clerk') || hasRole('committee')) && account.value?.community === props.order.community
   return isOwn ? COMMUNITY : null
 })
-const isAtWork = computed(() => {
+const isWorkingOnOrder = computed(() => {
   const { state, parts, sandbox } = props.order
-  const isOpen = parts?.some(each => each.department === department.value && each.state === 'open')
+  const isOpen = parts?.some(part => part.department === ownDepartment.value && part.state === 'open')
   return !sandbox && isOpen && ['signed', 'suspended'].includes(state)
 })
 
-const found = ref<PhoneRevealed>()
-const asking = useAction()
+const contact = ref<PhoneRevealed>()
+const lookup = useAction()
 /** Local staff can find a reporter who has no phone. They must not be asked about one whose number is withheld. */
 const hasNoPhone = ref(false)
-const show = () =>
-  asking.run(
-    async () => (found.value = await api.post(url('/department/orders/{order_id}/contact', props.order))),
+const revealPhone = () =>
+  lookup.run(
+    async () => (contact.value = await api.post(url('/department/orders/{order_id}/contact', props.order))),
     error => {
       const code = error instanceof Problem ? error.code : ''
       hasNoPhone.value = code === 'no_phone'
-      if (code === 'reporter_unknown') asking.error = t.anonymous
+      if (code === 'reporter_unknown') lookup.error = t.anonymous
     },
   )
 watch(
   () => props.order.order_id,
-  () => ([found.value, asking.error] = [undefined, '']),
+  () => {
+    contact.value = undefined
+    lookup.error = ''
+  },
 )
 </script>
 
 <template>
-  <p v-if="isAtWork && anonymous" class="soft unprinted">{{ t.anonymous }}</p>
-  <div v-else-if="isAtWork" class="call unprinted">
-    <template v-if="found">
-      <p v-if="found.name">{{ t.name(found.name) }}</p>
-      <a class="button" :href="`tel:${found.phone}`">{{ t.call(found.phone) }}</a>
-      <a v-if="found.stated_phone" class="button" :href="`tel:${found.stated_phone}`">{{ t.callStated(found.stated_phone) }}</a>
+  <p v-if="isWorkingOnOrder && anonymous" class="soft unprinted">{{ t.anonymous }}</p>
+  <div v-else-if="isWorkingOnOrder" class="call unprinted">
+    <template v-if="contact">
+      <p v-if="contact.name">{{ t.name(contact.name) }}</p>
+      <a class="button" :href="`tel:${contact.phone}`">{{ t.call(contact.phone) }}</a>
+      <a v-if="contact.stated_phone" class="button" :href="`tel:${contact.stated_phone}`">{{ t.callStated(contact.stated_phone) }}</a>
     </template>
-    <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
-    <p v-if="asking.error" role="alert">{{ asking.error }}</p>
+    <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">{{ t.show }}</button>
+    <p v-if="lookup.error" role="alert">{{ lookup.error }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>
-    <div v-if="asking.error && hasNoPhone" class="stack"><LocalOffices :place="order.grid" /></div>
+    <div v-if="lookup.error && hasNoPhone" class="stack"><LocalOffices :place="order.grid" /></div>
   </div>
 </template>
 

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { CaseView } from '../../api/types'
 import { ActionForm } from '../../steps/lazyForm'
 import Sheet from '../../ui/Sheet.vue'
-import { addressWith } from './address'
+import { extendAddress } from './address'
 import { t } from './words'
 
 /**
@@ -13,9 +13,9 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView; text: string }>()
 const emit = defineEmits<{ done: [] }>()
 const isOpen = ref(false)
-const address = computed(() => addressWith(props.view.address ?? '', props.text))
+const address = computed(() => extendAddress(props.view.address ?? '', props.text))
 
-function finish() {
+function onDone() {
   isOpen.value = false
   emit('done')
 }
@@ -24,6 +24,6 @@ function finish() {
 <template>
   <div v-if="!view.confidential" class="unprinted">
     <button v-if="address !== view.address" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.useAsPlace }}</button>
-    <Sheet v-model="isOpen" :title="t.useAsPlace"><ActionForm :view="{ ...view, given: { address }, fixed: { reason: t.placeFromAnswer } }" step="correct_place" is-fixed @done="finish" /></Sheet>
+    <Sheet v-model="isOpen" :title="t.useAsPlace"><ActionForm :view="{ ...view, given: { address }, fixed: { reason: t.placeFromAnswer } }" step="correct_place" is-fixed @done="onDone" /></Sheet>
   </div>
 </template>

@@ -2,24 +2,24 @@ import type { OrderView } from '../../api/types'
 import type { Names } from '../names'
 import { t } from './words'
 
-/** A redirect in words. `next` is the new order of a department that has got the case back. */
+/** The notice about a redirect. `next` is the new order's id if the same department got the case back. */
 export interface Redirect {
   title: string
   reason?: string | undefined
   next?: string
 }
 
-const redirectsOf = (order?: OrderView) => order?.history?.filter(({ step }) => step === 'redirect') ?? []
-const reasonOf = (order?: OrderView) => redirectsOf(order).find(({ detail }) => detail.text)?.detail.text
+const redirectEntries = (order?: OrderView) => order?.history?.filter(({ step }) => step === 'redirect') ?? []
+const redirectReason = (order?: OrderView) => redirectEntries(order).find(({ detail }) => detail.text)?.detail.text
 
-/** Return where an ended order has gone, or what the dispatcher said with an open one; null if there is nothing to tell. */
-export function redirectOf(order: OrderView, orders: OrderView[], names: Names): Redirect | null {
-  const onward = redirectsOf(order).find(({ detail }) => detail.to)
-  if (!onward) {
-    const reason = ['offered', 'signed', 'suspended'].includes(order.state) && reasonOf(order)
+/** Describe where an ended order was redirected, or the dispatcher's reason for an open one. */
+export function describeRedirect(order: OrderView, orders: OrderView[], names: Names): Redirect | null {
+  const outgoing = redirectEntries(order).find(({ detail }) => detail.to)
+  if (!outgoing) {
+    const reason = ['offered', 'signed', 'suspended'].includes(order.state) && redirectReason(order)
     return reason ? { title: t.centreSays, reason } : null
   }
-  const { to, next } = onward.detail
-  if (!next) return { title: t.wentTo(names.department(to!, onward.at)) }
-  return { title: t.cameBack, reason: reasonOf(orders.find(each => each.order_id === next)), next }
+  const { to, next } = outgoing.detail
+  if (!next) return { title: t.wentTo(names.department(to!, outgoing.at)) }
+  return { title: t.cameBack, reason: redirectReason(orders.find(order => order.order_id === next)), next }
 }

@@ -4,28 +4,30 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { t } from './words'
 
-/** Say that somebody is at work on the open case, and name the colleague who is at it already. */
+/** Tells the server that the user is working on a case, and warns if a colleague already is. */
 const props = defineProps<{ id: string }>()
 
-/** Whoever only passes a case is not at work on it. */
-const LOOKED_AT_MS = 400
+/** Skimming past a case does not count as working on it. */
+const HOLD_DELAY_MS = 400
 /** A hold lasts for a minute. */
-const AGAIN_MS = 45_000
+const RENEW_INTERVAL_MS = 45_000
 const heldBy = ref<string | null>(null)
 const path = url('/cases/{case_id}/hold', { case_id: props.id })
-let isSaid = false
+let hasSentHold = false
 
 async function hold() {
-  isSaid = true
+  hasSentHold = true
   const view = await api.put(path).catch(() => null)
   heldBy.value = view?.held_by ?? null
 }
-const first = setTimeout(hold, LOOKED_AT_MS)
-const timer = setInterval(() => document.hidden || void hold(), AGAIN_MS)
+const delayTimer = setTimeout(hold, HOLD_DELAY_MS)
+const renewTimer = setInterval(() => {
+  if (!document.hidden) void hold()
+}, RENEW_INTERVAL_MS)
 onScopeDispose(() => {
-  clearTimeout(first)
-  clearInterval(timer)
-  if (isSaid) void api.delete(path).catch(() => {})
+  clearTimeout(delayTimer)
+  clearInterval(renewTimer)
+  if (hasSentHold) void api.delete(path).catch(() => {})
 })
 </script>
 

@@ -7,11 +7,11 @@ export interface Due {
   isLate: boolean
 }
 
-/** What is left until something is due, or by how much it is late. */
+/** Describe the time remaining or overdue. */
 export function dueOf(at: string | null | undefined): Due | null {
   if (!at) return null
-  const left = Date.parse(at) - now()
-  return left < 0
-    ? { text: t.lateBy(formatDuration(-left)), isLate: true }
-    : { text: t.dueIn(formatDuration(left)), isLate: false }
+  const remainingMs = Date.parse(at) - now()
+  return remainingMs < 0
+    ? { text: t.lateBy(formatDuration(-remainingMs)), isLate: true }
+    : { text: t.dueIn(formatDuration(remainingMs)), isLate: false }
 }

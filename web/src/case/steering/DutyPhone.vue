@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { SetDutyPhoneLimits } from '../../api/lengths'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** 值班电话: the number of a department or a community, which can be put right where it is shown. */
+/** 值班电话: a department's or community's duty phone, editable in place. */
 const props = defineProps<{ unit: string; name: string; editable: boolean }>()
 
 const phones = read(() => '/duty-phones').answer

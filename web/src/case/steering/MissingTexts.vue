@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import type { OrderView } from '../../api/types'
+import { isOpen } from './marks'
 import { t } from './words'
 
 /**
@@ -11,18 +12,17 @@ const props = defineProps<{ orders: OrderView[]; refresh: () => Promise<unknown>
 
 const FIRST_PAUSE_MS = 3000
 const LONGEST_PAUSE_MS = 30_000
-const OPEN = ['offered', 'signed', 'suspended']
 
-const missing = computed(
-  () => props.orders.filter(each => each.excerpt === null && !each.sandbox && OPEN.includes(each.state)).length,
+const missingCount = computed(
+  () => props.orders.filter(order => order.excerpt === null && !order.sandbox && isOpen(order)).length,
 )
 watch(
-  () => missing.value > 0,
-  async (isWanted, _before, onCleanup) => {
-    onCleanup(() => (isWanted = false))
-    for (let ms = FIRST_PAUSE_MS; isWanted; ms = Math.min(2 * ms, LONGEST_PAUSE_MS)) {
-      await new Promise(done => setTimeout(done, ms))
-      if (isWanted) await props.refresh()
+  () => missingCount.value > 0,
+  async (shouldRetry, _before, onCleanup) => {
+    onCleanup(() => (shouldRetry = false))
+    for (let ms = FIRST_PAUSE_MS; shouldRetry; ms = Math.min(2 * ms, LONGEST_PAUSE_MS)) {
+      await new Promise(resolve => setTimeout(resolve, ms))
+      if (shouldRetry) await props.refresh()
     }
   },
   { immediate: true },
@@ -30,5 +30,5 @@ watch(
 </script>
 
 <template>
-  <p v-if="missing" role="status">{{ t.missingTexts(missing) }}</p>
+  <p v-if="missingCount" role="status">{{ t.missingTexts(missingCount) }}</p>
 </template>

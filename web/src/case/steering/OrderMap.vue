@@ -13,58 +13,61 @@ import { dueOf } from '../queue/due'
 import { t } from './words'
 
 /** A department's open orders on a map. */
-const MOST = 100
+const MAX_ORDERS = 100
 /** Degrees within which orders share a mark, since the closest map cannot tell them apart. */
-const NEAR = 0.0003
-const found = read(() => url('/department/orders', { order: 'due', limit: MOST }))
-const orders = computed(() => found.answer.value?.items ?? [])
-const names = computed(() => found.answer.value?.names)
-const titleOf = (order: OrderView) => inOneLanguage(order.excerpt ?? '') || named(names.value, order.category)
+const CLUSTER_RADIUS_DEG = 0.0003
+const reading = read(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
+const orders = computed(() => reading.answer.value?.items ?? [])
+const names = computed(() => reading.answer.value?.names)
+const orderTitle = (order: OrderView) => inOneLanguage(order.excerpt ?? '') || named(names.value, order.category)
 
-function pointOf(order: OrderView): Point | null {
-  const at = order.point ?? places.value.find(({ code }) => code === order.grid)
-  return at?.longitude_deg == null ? null : { longitude_deg: at.longitude_deg, latitude_deg: at.latitude_deg! }
+function orderPosition(order: OrderView): Point | null {
+  const position = order.point ?? places.value.find(({ code }) => code === order.grid)
+  return position?.longitude_deg == null
+    ? null
+    : { longitude_deg: position.longitude_deg, latitude_deg: position.latitude_deg! }
 }
 
-const spots = computed(() => {
-  const all: { point: Point; orders: OrderView[] }[] = []
+const clusters = computed(() => {
+  const result: { point: Point; orders: OrderView[] }[] = []
   for (const order of orders.value) {
-    const point = pointOf(order)
+    const point = orderPosition(order)
     if (!point) continue
-    const near = all.find(
-      ({ point: at }) =>
-        Math.hypot(at.longitude_deg - point.longitude_deg, at.latitude_deg - point.latitude_deg) < NEAR,
+    const nearby = result.find(
+      ({ point: position }) =>
+        Math.hypot(position.longitude_deg - point.longitude_deg, position.latitude_deg - point.latitude_deg) <
+        CLUSTER_RADIUS_DEG,
     )
-    if (near) near.orders.push(order)
-    else all.push({ point, orders: [order] })
+    if (nearby) nearby.orders.push(order)
+    else result.push({ point, orders: [order] })
   }
-  return all
+  return result
 })
 const marks = computed<Mark[]>(() =>
-  spots.value.map(({ point, orders: here }) => ({
-    code: here[0]!.order_id,
+  clusters.value.map(({ point, orders: clustered }) => ({
+    code: clustered[0]!.order_id,
     point,
-    count: here.length,
-    label: here.map(titleOf).join('\n'),
+    count: clustered.length,
+    label: clustered.map(orderTitle).join('\n'),
   })),
 )
-const chosen = ref('')
+const selectedId = ref('')
 /** Until a mark is chosen, the list has the orders that the map cannot show. */
-const listed = computed(
+const listedOrders = computed(
   () =>
-    spots.value.find(spot => spot.orders.some(each => each.order_id === chosen.value))?.orders ??
-    orders.value.filter(each => !pointOf(each)),
+    clusters.value.find(cluster => cluster.orders.some(order => order.order_id === selectedId.value))?.orders ??
+    orders.value.filter(order => !orderPosition(order)),
 )
 </script>
 
 <template>
-  <Listing :reading="found" :empty="!orders.length" :nothing="t.noOrders">
-    <p class="soft">{{ t.mapHow }} {{ found.answer.value?.next_cursor && t.mapOfFirst(MOST) }}</p>
-    <div class="marked"><PlaceMap :marks="marks" @chosen="chosen = $event" /></div>
+  <Listing :reading="reading" :empty="!orders.length" :nothing="t.noOrders">
+    <p class="soft">{{ t.mapHow }} {{ reading.answer.value?.next_cursor && t.mapOfFirst(MAX_ORDERS) }}</p>
+    <div class="marked"><PlaceMap :marks="marks" @chosen="selectedId = $event" /></div>
     <ul>
-      <li v-for="each in listed" :key="each.order_id">
-        <a :href="`/orders/${each.order_id}`">{{ titleOf(each) }}</a>
-        <p class="soft">{{ named(names, each.grid) }} {{ each.address }} {{ dueOf(each.due_at)?.text }}</p>
+      <li v-for="order in listedOrders" :key="order.order_id">
+        <a :href="`/orders/${order.order_id}`">{{ orderTitle(order) }}</a>
+        <p class="soft">{{ named(names, order.grid) }} {{ order.address }} {{ dueOf(order.due_at)?.text }}</p>
       </li>
     </ul>
   </Listing>

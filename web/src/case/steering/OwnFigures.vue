@@ -10,28 +10,33 @@ import { t } from './words'
 
 /** A department's published figures of one month, with their counts. */
 const MONTHS = 13
-const [year, present] = toLocalMinute().split('-').map(Number) as [number, number]
-const firstDay = (back: number) => new Date(Date.UTC(year, present - 1 - back)).toISOString().slice(0, 10)
+const [year, currentMonth] = toLocalMinute().split('-').map(Number) as [number, number]
+const monthStart = (monthsAgo: number) =>
+  new Date(Date.UTC(year, currentMonth - 1 - monthsAgo)).toISOString().slice(0, 10)
 
-const back = ref(0)
-const found = read(() =>
-  url('/figures', { scope: 'department', since: firstDay(back.value), until: firstDay(back.value - 1) }),
+const monthsAgo = ref(0)
+const reading = read(() =>
+  url('/figures', { scope: 'department', since: monthStart(monthsAgo.value), until: monthStart(monthsAgo.value - 1) }),
 )
-const own = computed(() => found.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [])
-const rates = computed(() => Object.keys(t.rates).flatMap(name => own.value.filter(({ figure }) => figure === name)))
+const ownFigures = computed(
+  () => reading.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [],
+)
+const rates = computed(() =>
+  Object.keys(t.rates).flatMap(name => ownFigures.value.filter(({ figure }) => figure === name)),
+)
 </script>
 
 <template>
-  <select v-model="back" class="input" :aria-label="t.month">
-    <option v-for="each in MONTHS" :key="each" :value="each - 1">{{ firstDay(each - 1).slice(0, 7) }}</option>
+  <select v-model="monthsAgo" class="input" :aria-label="t.month">
+    <option v-for="month in MONTHS" :key="month" :value="month - 1">{{ monthStart(month - 1).slice(0, 7) }}</option>
   </select>
-  <Listing :reading="found" :empty="!rates.length" :nothing="t.noFigures">
+  <Listing :reading="reading" :empty="!rates.length" :nothing="t.noFigures">
     <table>
       <tbody>
-        <tr v-for="each in rates" :key="each.figure">
-          <th scope="row">{{ t.rates[each.figure] }}<small class="soft">{{ t.counted[each.figure] }}</small></th>
-          <td><strong>{{ percent(each.numerator, each.denominator) }}</strong></td>
-          <td class="soft">{{ t.outOf(each.numerator, each.denominator) }}</td>
+        <tr v-for="rate in rates" :key="rate.figure">
+          <th scope="row">{{ t.rates[rate.figure] }}<small class="soft">{{ t.counted[rate.figure] }}</small></th>
+          <td><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></td>
+          <td class="soft">{{ t.outOf(rate.numerator, rate.denominator) }}</td>
         </tr>
       </tbody>
     </table>

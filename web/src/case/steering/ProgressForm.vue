@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { refreshAll } from '../../api/answers'
 import { ReportCentreProgressLimits, ReportProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
 /** Reports progress on a department's order or, without `orderId`, on a case that is with the guidance centre. */

@@ -6,10 +6,12 @@ import DutyPhone from './DutyPhone.vue'
 import { ownDepartment, unitOf } from './marks'
 import { t } from './words'
 
-/** What a department has beside its list of orders, on the phone and at the desk. */
+/** The toolbar of a department's order list: map, figures and duty phone. */
 const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
 const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
-const [showsMap, showsFigures, showsPhone] = [ref(false), ref(false), ref(false)]
+const showsMap = ref(false)
+const showsFigures = ref(false)
+const showsPhone = ref(false)
 </script>
 
 <template>

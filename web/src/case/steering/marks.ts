@@ -6,18 +6,18 @@ const COMMUNITY = 'COM'
 
 export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', 'suspended'].includes(state)
 
-/** Return the department for which the reader handles orders. */
+/** Return the code of the user's department. All communities share one code. */
 export const ownDepartment = (): string => (hasRole('department') ? (account.value?.department ?? '') : COMMUNITY)
 
-/** Return the code of those who do a part: the communities share one department. */
+/** Return the department's code, or the community's own code if a community does the work. */
 export const unitOf = (department: string, community: string | null | undefined): string =>
   department === COMMUNITY ? (community ?? '') : department
 
 /** Return when a supervision becomes overdue: at the end of its day in the district. */
 export const endOf = (day: string): string => `${day}T23:59:59+08:00`
 
-/** Return what a department's list says about an order before all else. */
+/** Return an order's "supervised" and "urged" badges. */
 export function marksOf({ parts = [], supervision }: OrderView): string[] {
-  const isUrged = parts.some(each => each.urged_at && each.department === ownDepartment())
+  const isUrged = parts.some(part => part.urged_at && part.department === ownDepartment())
   return [...(supervision ? [t.marks.supervised] : []), ...(isUrged ? [t.marks.urged] : [])]
 }

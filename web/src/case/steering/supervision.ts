@@ -1,37 +1,37 @@
 import type { CentreSupervision, OrderView } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
-import { withName, type Line } from '../story'
+import { formatRoleAndName, type Line } from '../story'
 import { t } from '../words'
 
-const END = 'end_supervision'
+const END_STEP = 'end_supervision'
 
-export const authorOf = ({ role = '', name }: { role?: string; name?: string }): string =>
-  withName(t.roles[role] ?? '', name)
+export const formatAuthor = ({ role = '', name }: { role?: string; name?: string }): string =>
+  formatRoleAndName(t.roles[role] ?? '', name)
 
 /** Return who gave the latest instruction on any of a case's orders: a later round inherits it. */
-export function supervisorOf(orders: readonly OrderView[]): string {
-  const given = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
-  return authorOf(given.sort((one, other) => Date.parse(one.at) - Date.parse(other.at)).pop()?.detail ?? {})
+export function latestSupervisor(orders: readonly OrderView[]): string {
+  const supervision = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
+  return formatAuthor(supervision.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).pop()?.detail ?? {})
 }
 
-function lineOf(step: string, at: string, key: string): Line {
+function createLine(step: string, at: string, key: string): Line {
   return { key, at, step, title: t.orderDeeds[step]!, who: '', facts: [], quotes: [], link: null, isUnused: false }
 }
 
-/** Return a story with the instructions to the guidance centre, its reports, and an end that no order has recorded. */
-export function withSupervision(story: readonly Line[], given: CentreSupervision | undefined): Line[] {
-  const added = (given?.entries ?? []).map(
+/** Insert the guidance centre's supervision events into a timeline, by time. */
+export function withSupervision(story: readonly Line[], supervision: CentreSupervision | undefined): Line[] {
+  const added = (supervision?.entries ?? []).map(
     (entry, index): Line => ({
-      ...lineOf(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
-      who: authorOf(entry),
+      ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
+      who: formatAuthor(entry),
       facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],
       quotes: [{ label: '', text: entry.text }],
     }),
   )
-  const endedAt = given?.ended_at
-  if (endedAt && !story.some(({ step, at }) => step === END && Date.parse(at) >= Date.parse(endedAt)))
-    added.push(lineOf(END, endedAt, 'supervision ended'))
+  const endedAt = supervision?.ended_at
+  if (endedAt && !story.some(({ step, at }) => step === END_STEP && Date.parse(at) >= Date.parse(endedAt)))
+    added.push(createLine(END_STEP, endedAt, 'supervision ended'))
   const lines = [...story]
   for (const line of added) {
     const next = lines.findIndex(({ at }) => Date.parse(at) > Date.parse(line.at))

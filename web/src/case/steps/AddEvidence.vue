@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
+import { useForm } from '../../forms/form'
 import Photos from '../../media/Photos.vue'
 import { filesInProgress } from '../../media/progress'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 
-/** 补充佐证: photos and videos that follow the step that they belong to. */
+/** 补充佐证: adds photos and videos to a case. Works offline. */
 const props = defineProps<{ case: CaseView }>()
 const form = useForm({ draft: `evidence ${props.case.case_id}`, initial: {}, files: ['evidence'] })
 const { files } = form

@@ -2,12 +2,12 @@
 import type { Addition } from '../story'
 import { t } from '../words'
 
-/** For whoever checks: what was added since the department answered may say that the work is not done. */
+/** Shows the checker what was added after the result, because it may dispute the work. */
 defineProps<{ added: Addition[] }>()
 </script>
 
 <template>
-  <p v-for="each in added" :key="each.key" class="since">{{ t.addedSince(each.who) }}<strong>{{ each.text }}</strong></p>
+  <p v-for="addition in added" :key="addition.key" class="since">{{ t.addedSince(addition.who) }}<strong>{{ addition.text }}</strong></p>
 </template>
 
 <style scoped>

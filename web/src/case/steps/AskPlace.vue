@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
 import { entries } from '../../outbox/outbox'
 import { account, hasRole } from '../../session/session'
 import { inChinese, nameOf, words } from '../../words/words'
@@ -16,21 +16,25 @@ const props = defineProps<{ of: string; isMissing: boolean }>()
 
 const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
-const isPlace = (text: unknown): boolean => PLACE_LABELS.some(label => String(text).startsWith(label))
+const isPlaceAnswer = (text: unknown): boolean => PLACE_LABELS.some(label => String(text).startsWith(label))
 
 const form = useForm({ draft: `place ${props.of}`, initial: { place: '' }, files: ['sounds'] })
 const { values, files } = form
-const told = ref('')
+const submittedPlace = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
 const home = hasRole('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
 const flat = computed(() => home?.value?.items[1])
-const kept = computed(() =>
-  entries.value.filter(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
+const queuedAnswers = computed(() =>
+  entries.value.filter(
+    ({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlaceAnswer(body.text),
+  ),
 )
-const isTold = computed(() => kept.value.length || timeline.value?.entries.some(({ detail }) => isPlace(detail.text)))
-const isUnsent = computed(() => kept.value.some(({ state }) => state !== 'arrived'))
+const isAnswered = computed(
+  () => queuedAnswers.value.length || timeline.value?.entries.some(({ detail }) => isPlaceAnswer(detail.text)),
+)
+const isUnsent = computed(() => queuedAnswers.value.some(({ state }) => state !== 'arrived'))
 
-function sendHome() {
+function submitHomeAddress() {
   values.place = nameOf(flat.value)
   return form.submit(submit)
 }
@@ -41,27 +45,21 @@ async function submit() {
   if (!place) throw new Error(t.needsPlace)
   const text = PLACE_LABELS[inChinese() ? 0 : 1] + place
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
-  await form.enqueue({    kind: 'answer',
-    path,
-    title: text,
-    caseId: props.of,
-    body: { text },
-    shots: { evidence },
-  })
-  told.value = place
+  await form.enqueue({ kind: 'answer', path, title: text, caseId: props.of, body: { text }, shots: { evidence } })
+  submittedPlace.value = place
 }
 </script>
 
 <template>
-  <AppForm v-if="isMissing && !isTold" class="where" :form="form" :action="submit" :submit-label="t.tellPlace" secondary>
+  <AppForm v-if="isMissing && !isAnswered" class="where" :form="form" :action="submit" :submit-label="t.tellPlace" secondary>
     <FormField id="where" v-slot="{ control }" :label="t.whereExactly">
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
-      <button v-if="flat && !values.place" type="button" class="button" @click="sendHome">{{ words.atHome }}</button>
+      <button v-if="flat && !values.place" type="button" class="button" @click="submitHomeAddress">{{ words.atHome }}</button>
       <input :id="control.id" v-model="values.place" class="input" v-bind="ReportCaseLimits.address" aria-describedby="where-how">
     </FormField>
     <Recorder v-model="files.sounds" />
   </AppForm>
-  <p v-else-if="told" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(told) }}</p>
+  <p v-else-if="submittedPlace" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(submittedPlace) }}</p>
 </template>
 
 <style scoped>

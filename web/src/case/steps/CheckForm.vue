@@ -1,32 +1,31 @@
 <script setup lang="ts">
-import { FieldErrors } from '../../forms/form'
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
 import { caseTitle } from '../../district/title'
+import AppForm from '../../forms/AppForm.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { mapLink } from '../../map/link'
 import Photos from '../../media/Photos.vue'
 import { waiting } from '../../outbox/outbox'
 import { offset, wayTo, currentPosition } from '../../place/geolocation'
 import { navigate } from '../../router/router'
-import { t as forms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { addedSinceResult, type Line } from '../story'
-import { t as ofCase } from '../words'
+import { t as caseWords } from '../words'
 import AddedSince from './AddedSince.vue'
 import { t } from './words'
 
-/** 核查: the grid worker looks at the place and says whether it has been done. */
+/** 核查: the grid worker's on-site check of a result. Works offline. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const form = useForm({
- draft: `check ${props.case.case_id}`,
- initial: {
+  draft: `check ${props.case.case_id}`,
+  initial: {
     passes: null as boolean | null,
     reason: '',
     whyPass: '',
@@ -36,26 +35,26 @@ const form = useForm({
   files: ['evidence'],
 })
 const { values, files } = form
-const here = ref<Point | null>(null)
-const isKept = computed(() =>
+const position = ref<Point | null>(null)
+const isQueued = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
 const isOverruling = computed(() => !!values.passes && addedSince.value.length > 0)
-const whyPassLabel = computed(() => forms.fields['pass_check.reason'])
-const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
-const map = computed(() => props.case.point && mapLink(props.case.point))
-onMounted(async () => (here.value = await currentPosition()))
+const whyPassLabel = computed(() => stepWords.fields['pass_check.reason'])
+const directions = computed(() => position.value && props.case.point && wayTo(position.value, props.case.point))
+const mapUrl = computed(() => props.case.point && mapLink(props.case.point))
+onMounted(async () => (position.value = await currentPosition()))
 
-/** How near the system wants a check to be made; it would refuse one from afar only once the phone has a network. */
-const REACH_M = 200
+/** The server's limit, checked here too because an offline phone would learn of the refusal too late. */
+const MAX_DISTANCE_M = 200
 
-async function isAtThePlace(): Promise<boolean> {
-  const isNear = () => !!here.value && Math.hypot(...offset(here.value, props.case.point!)) <= REACH_M
+async function isOnSite(): Promise<boolean> {
+  const isNear = () => !!position.value && Math.hypot(...offset(position.value, props.case.point!)) <= MAX_DISTANCE_M
   const needsPoint = props.case.actions?.some(({ step, needs }) => step === 'pass_check' && needs?.includes('point'))
   if (!needsPoint || !props.case.point || isNear()) return true
   // The page may have been opened on the way there.
-  here.value = (await currentPosition()) ?? here.value
+  position.value = (await currentPosition()) ?? position.value
   return isNear()
 }
 
@@ -64,20 +63,20 @@ async function submit() {
   if (!files.evidence.length) throw new Error(t.needsPhoto)
   if (!passes && !reason.trim()) throw new FieldErrors({ reason: words.needsWords })
   if (isOverruling.value && !whyPass.trim()) throw new FieldErrors({ whyPass: t.needsWhyPass })
-  // A check that is edited before it is sent was still made where it was first kept.
-  here.value = values.madeAt ?? here.value
-  if (!afar?.trim() && !(await isAtThePlace())) {
+  // Editing a queued check keeps its original position.
+  position.value = values.madeAt ?? position.value
+  if (!afar?.trim() && !(await isOnSite())) {
     values.afar ??= ''
-    throw new Error(here.value ? ofCase.tooFar : t.noPosition)
+    throw new Error(position.value ? caseWords.tooFar : t.noPosition)
   }
-  values.madeAt = here.value
+  values.madeAt = position.value
   await form.enqueue({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
     body: {
-      ...(here.value && { point: here.value }),
+      ...(position.value && { point: position.value }),
       ...(!passes && { reason: reason.trim() }),
       ...(isOverruling.value && { reason: whyPass.trim() }),
       ...(afar?.trim() && { afar_reason: afar.trim() }),
@@ -90,13 +89,13 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm v-if="!isKept" class="card" :form="form" :action="submit" :submit-label="words.send" :disabled="values.passes === null">
+  <AppForm v-if="!isQueued" class="card" :form="form" :action="submit" :submit-label="words.send" :disabled="values.passes === null">
     <h2>{{ t.checkAsk }}</h2>
-    <p v-if="way || map" class="way">
-      <span v-if="way">{{ way }}</span>
-      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ ofCase.openMap }}</a>
+    <p v-if="directions || mapUrl" class="way">
+      <span v-if="directions">{{ directions }}</span>
+      <a v-if="mapUrl" :href="mapUrl" target="_blank" rel="noreferrer">{{ caseWords.openMap }}</a>
     </p>
-    <Photos v-model="files.evidence" :label="ofCase.checkHow" />
+    <Photos v-model="files.evidence" :label="caseWords.checkHow" />
     <AddedSince :added="addedSince" />
     <div class="choice" role="radiogroup" :aria-label="t.checkAsk">
       <label><input v-model="values.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>
@@ -106,7 +105,7 @@ async function submit() {
     <TextField v-if="isOverruling" id="why-pass" v-model="values.whyPass" name="whyPass" :label="whyPassLabel" rows="2" v-bind="PassCheckLimits.reason" />
     <TextField v-if="values.passes === false" id="reason" v-model="values.reason" name="reason" :label="t.whatIsLeft" rows="3" v-bind="FailCheckLimits.reason" />
     <button v-if="values.afar === null" type="button" class="button plain" @click="values.afar = ''">{{ t.notThere }}</button>
-    <TextField v-else id="afar" v-model="values.afar" :label="here ? t.whyAfar : t.whyNoPosition" rows="2" v-bind="PassCheckLimits.afar_reason" />
+    <TextField v-else id="afar" v-model="values.afar" :label="position ? t.whyAfar : t.whyNoPosition" rows="2" v-bind="PassCheckLimits.afar_reason" />
   </AppForm>
 </template>
 

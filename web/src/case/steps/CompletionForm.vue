@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { watch } from 'vue'
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
-import { computed } from 'vue'
+import { watch, computed } from 'vue'
 import { CompletionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
 import Photos from '../../media/Photos.vue'
 import { navigate } from '../../router/router'
 import { hasRole } from '../../session/session'
@@ -15,24 +14,30 @@ import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 
-/** 办结: say and show what was done, also without a network. `isPart`: a co-handler completes its own part. */
+/** 办结: submits an order's result. Works offline. With `isPart`, a co-handler completes its own part. */
 const props = defineProps<{ order: OrderView; title: string; isPart: boolean }>()
 
-const form = useForm({ draft: `order ${props.order.order_id}`, initial: { text: '', contact: '' }, files: ['evidence'] })
+const form = useForm({
+  draft: `order ${props.order.order_id}`,
+  initial: { text: '', contact: '' },
+  files: ['evidence'],
+})
 const { values, files } = form
-const lacks = computed(() =>
+const missingInputMessage = computed(() =>
   [
     !files.evidence.length && t.needsResultPhoto,
     !values.text.trim() && words.needsWords,
     !values.contact && t.needsContact,
-  ].filter(Boolean).join(' '),
+  ]
+    .filter(Boolean)
+    .join(' '),
 )
-watch(lacks, message => {
- if (form.error) form.error = message
+watch(missingInputMessage, message => {
+  if (form.error) form.error = message
 })
 
 async function complete() {
-  if (lacks.value) throw new Error(lacks.value)
+  if (missingInputMessage.value) throw new Error(missingInputMessage.value)
   await form.enqueue({
     kind: 'complete',
     path: url(props.isPart ? '/department/orders/{order_id}/parts' : '/department/orders/{order_id}/completion', {

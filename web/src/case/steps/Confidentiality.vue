@@ -8,16 +8,16 @@ import { entries, enqueue } from '../../outbox/outbox'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** 保密: change who reads a report, also without a network. */
+/** 保密: buttons that set or lift a report's confidentiality. Works offline. */
 const props = defineProps<{ case: CaseView }>()
 
-const isSent = computed(() =>
+const isQueued = computed(() =>
   entries.value.some(
     ({ caseId, kind, state }) => caseId === props.case.case_id && kind === 'confidentiality' && state === 'waiting',
   ),
 )
 
-function send(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
+function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
   const { case_id: caseId, text, category } = props.case
   if (confirm(question))
     void enqueue({
@@ -31,8 +31,8 @@ function send(step: 'confidentiality' | 'confidentiality/lifting', question: str
 </script>
 
 <template>
-  <template v-if="!isSent">
-    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="send('confidentiality', t.reallyMark)">{{ words.markConfidential }}</button>
-    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="send('confidentiality/lifting', t.reallyLift)">{{ words.liftConfidentiality }}</button>
+  <template v-if="!isQueued">
+    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="confirmAndSend('confidentiality', t.reallyMark)">{{ words.markConfidential }}</button>
+    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="confirmAndSend('confidentiality/lifting', t.reallyLift)">{{ words.liftConfidentiality }}</button>
   </template>
 </template>

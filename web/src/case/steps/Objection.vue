@@ -1,49 +1,43 @@
 <script setup lang="ts">
-import FormField from '../../forms/FormField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { nextTick, ref } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import AppForm from '../../forms/AppForm.vue'
+import FormField from '../../forms/FormField.vue'
 import Photos from '../../media/Photos.vue'
 import Recorder from '../../media/voice/Recorder.vue'
 import { t } from '../handling/words'
-import { objectionDraft } from './objectionDraft'
+import { useObjectionForm } from './objectionForm'
 import Phrases from './Phrases.vue'
 
 /** The reporter's objection to a result that has not been checked: tapped, spoken or typed. It is added to the report. */
-const props = defineProps<{ of: string; label: string; toCentre: boolean }>()
+const props = defineProps<{ caseId: string; label: string; toCentre: boolean }>()
 
-const form = objectionDraft(props.of)
+const form = useObjectionForm(props.caseId)
 const { values, files } = form
-const box = ref<{ $el: HTMLElement }>()
+const formComponent = ref<{ $el: HTMLElement }>()
 
 async function open() {
   values.isOpen = true
   await nextTick()
   // Focus on the text box would raise a keyboard over the phrases.
-  box.value?.$el.focus({ preventScroll: true })
-  box.value?.$el.scrollIntoView()
+  formComponent.value?.$el.focus({ preventScroll: true })
+  formComponent.value?.$el.scrollIntoView()
 }
 
 async function submit() {
   const sounds = files.sounds
   const text = values.text.trim() || (sounds.length ? t.inRecording : '')
   if (!text) throw new Error(t.needsPhrase)
-  const path = url('/cases/{case_id}/additions', { case_id: props.of })
+  const path = url('/cases/{case_id}/additions', { case_id: props.caseId })
   const evidence = [...files.evidence, ...sounds]
-  await form.enqueue({    kind: 'answer',
-    path,
-    title: text,
-    caseId: props.of,
-    body: { text },
-    shots: { evidence },
-  })
+  await form.enqueue({ kind: 'answer', path, title: text, caseId: props.caseId, body: { text }, shots: { evidence } })
   scrollTo(0, 0)
 }
 </script>
 
 <template>
-  <AppForm v-if="values.isOpen" ref="box" tabindex="-1" :form="form" :action="submit" :submit-label="toCentre ? t.tellCentre : t.tellChecker">
+  <AppForm v-if="values.isOpen" ref="formComponent" tabindex="-1" :form="form" :action="submit" :submit-label="toCentre ? t.tellCentre : t.tellChecker">
     <FormField id="objection" v-slot="{ control }" :label="t.whatIsWrong">
       <Phrases v-model="values.text" :phrases="t.phrases" />
       <textarea :id="control.id" v-model="values.text" class="input" rows="2" v-bind="AnswerQuestionLimits.text" />

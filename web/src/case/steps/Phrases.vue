@@ -5,17 +5,17 @@ import { t } from '../handling/words'
 defineProps<{ phrases: string[] }>()
 const text = defineModel<string>({ required: true })
 
-const has = (phrase: string): boolean => text.value.includes(t.sentence(phrase))
+const isSelected = (phrase: string): boolean => text.value.includes(t.sentence(phrase))
 
 function toggle(phrase: string) {
   const sentence = t.sentence(phrase)
-  text.value = has(phrase) ? text.value.replace(sentence, '') : text.value.replace(/[^。\s]$/, '$& ') + sentence
+  text.value = isSelected(phrase) ? text.value.replace(sentence, '') : text.value.replace(/[^。\s]$/, '$& ') + sentence
 }
 </script>
 
 <template>
   <div class="wrap">
-    <button v-for="each in phrases" :key="each" type="button" class="button" :aria-pressed="has(each)" @click="toggle(each)">{{ each }}</button>
+    <button v-for="phrase in phrases" :key="phrase" type="button" class="button" :aria-pressed="isSelected(phrase)" @click="toggle(phrase)">{{ phrase }}</button>
   </div>
 </template>
 

@@ -1,43 +1,46 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/title'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
 import Photos from '../../media/Photos.vue'
 import { entries, type Submission } from '../../outbox/outbox'
 import { formatDateTime } from '../../time/format'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
-import { t as handling } from '../handling/words'
+import { t as handlingWords } from '../handling/words'
 import { addedSinceResult, type Line } from '../story'
 import { t } from '../words'
 import Phrases from './Phrases.vue'
 import UnsentObjection from './UnsentObjection.vue'
 
-/** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
+/** The reporter's form for answering a question, rating the result or reopening the case. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
-const form = useForm({ draft: `reporter ${props.case.case_id}`, initial: { text: '', solved: null as boolean | null, score: 0 }, files: ['evidence', 'sounds'] })
+const form = useForm({
+  draft: `reporter ${props.case.case_id}`,
+  initial: { text: '', solved: null as boolean | null, score: 0 },
+  files: ['evidence', 'sounds'],
+})
 const { values, files } = form
 const attachments = computed(() => [...files.evidence, ...files.sounds])
 watch([() => values.text, () => attachments.value.length], () => (form.error = ''))
-/** The problem has come back: only then is there anything to write. */
-const isBack = ref(false)
-const waits = computed(() =>
+const isReopening = ref(false)
+const hasUnsentStep = computed(() =>
   entries.value.some(
     ({ caseId, state, kind }) => caseId === props.case.case_id && state === 'waiting' && kind !== 'evidence',
   ),
 )
 const mode = computed(() => {
-  if (waits.value) return null
+  if (hasUnsentStep.value) return null
   if (allows(props.case, 'answer_question')) return 'answer'
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
@@ -45,31 +48,33 @@ const mode = computed(() => {
 const needsText = computed(() => mode.value !== 'rate' || values.solved === false)
 const textLabels = computed(() => ({ answer: t.answerIt, reopen: t.reopenAsk, rate: t.whyNot }))
 
-const offered = computed(() =>
+const reusableAdditions = computed(() =>
   mode.value === 'answer' ? [] : addedSinceResult(props.lines).filter(({ text }) => !values.text.includes(text)),
 )
-const take = (text: string) => (values.text = `${values.text}\n${text}`.trim())
+const appendText = (text: string) => (values.text = `${values.text}\n${text}`.trim())
 
 /** After a choice or a recording, the rest of the form may lie below the screen. */
-const button = ref<HTMLElement>()
-const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'center' }))
+const submitButton = ref<HTMLElement>()
+const scrollToSubmit = () => nextTick(() => submitButton.value?.scrollIntoView({ block: 'center' }))
 
-function takeObjection(text: string) {
-  take(text)
+function reuseObjection(text: string) {
+  appendText(text)
   values.solved = false
-  void showRest()
+  void scrollToSubmit()
 }
 
-/** Keep a step to be sent, and go to the top of the page, which says what becomes of it. */
+/** Queue a step, and scroll to the top of the page, which shows its status. */
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
-  form.enqueue<T>({
-    ...submission,
-    path,
-    title: caseTitle(props.case.text, props.case.category),
-    caseId: props.case.case_id,
-    ...(submission.kind === 'answer' && { shots: { evidence: attachments.value } }),
-    ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
-  }).then(() => scrollTo(0, 0))
+  form
+    .enqueue<T>({
+      ...submission,
+      path,
+      title: caseTitle(props.case.text, props.case.category),
+      caseId: props.case.case_id,
+      ...(submission.kind === 'answer' && { shots: { evidence: attachments.value } }),
+      ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
+    })
+    .then(() => scrollTo(0, 0))
 
 function submit() {
   const { text, solved, score } = values
@@ -79,44 +84,51 @@ function submit() {
     return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
   }
   if (mode.value === 'rate' && solved)
-    return send(url('/cases/{case_id}/visits/satisfied', props.case), { kind: 'satisfied', body: { resolved: true, score, channel: 'app' } })
-  if (!reason) throw new Error(handling.needsPhrase)
-  if (mode.value === 'reopen') return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
-  return send(url('/cases/{case_id}/visits/dissatisfied', props.case), { kind: 'dissatisfied', body: { reason, channel: 'app' } })
+    return send(url('/cases/{case_id}/visits/satisfied', props.case), {
+      kind: 'satisfied',
+      body: { resolved: true, score, channel: 'app' },
+    })
+  if (!reason) throw new Error(handlingWords.needsPhrase)
+  if (mode.value === 'reopen')
+    return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
+  return send(url('/cases/{case_id}/visits/dissatisfied', props.case), {
+    kind: 'dissatisfied',
+    body: { reason, channel: 'app' },
+  })
 }
 </script>
 
 <template>
-  <p v-if="mode === 'reopen' && !isBack && !values.text"><button type="button" class="button again" @click="isBack = true">{{ t.isBack }}</button></p>
+  <p v-if="mode === 'reopen' && !isReopening && !values.text"><button type="button" class="button again" @click="isReopening = true">{{ t.isBack }}</button></p>
   <AppForm v-else-if="mode" class="card" :form="form" :action="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
-      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(formatDateTime(props.case.due_at)) }}</p>
+      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handlingWords.answerBy(formatDateTime(props.case.due_at)) }}</p>
       <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
-      <Recorder v-model="files.sounds" @update:model-value="showRest" />
+      <Recorder v-model="files.sounds" @update:model-value="scrollToSubmit" />
       <Photos v-model="files.evidence" />
     </template>
     <template v-else-if="mode === 'rate'">
       <h2>{{ t.solvedAsk }}</h2>
-      <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="showRest">
+      <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="scrollToSubmit">
         <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
         <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
-      <UnsentObjection v-if="!values.solved" :of="props.case.case_id" class="offer" @taken="takeObjection" />
-      <p v-if="values.solved === null" class="soft">{{ handling.ifUnrated }}</p>
+      <UnsentObjection v-if="!values.solved" :case-id="props.case.case_id" class="offer" @taken="reuseObjection" />
+      <p v-if="values.solved === null" class="soft">{{ handlingWords.ifUnrated }}</p>
       <FormField v-if="values.solved" :label="words.score" group>
-        <div class="scores" @change="showRest">
+        <div class="scores" @change="scrollToSubmit">
           <label v-for="(score, index) in words.scores" :key="score"><input v-model="values.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
         </div>
       </FormField>
     </template>
     <TextField v-if="needsText" id="said" v-model="values.text" :label="textLabels[mode]" rows="3" v-bind="AnswerQuestionLimits.text">
-      <Phrases v-if="mode !== 'answer'" v-model="values.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
-      <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
+      <Phrases v-if="mode !== 'answer'" v-model="values.text" :phrases="mode === 'reopen' ? handlingWords.phrasesIfBack : handlingWords.phrases" />
+      <button v-for="addition in reusableAdditions" :key="addition.key" type="button" class="button offer" @click="appendText(addition.text)">{{ t.useAdded(addition.text) }}</button>
     </TextField>
     <template v-if="needsText || values.score" #buttons="{ disabled }">
-      <button ref="button" class="button main" :disabled="disabled">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+      <button ref="submitButton" class="button main" :disabled="disabled">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
     </template>
   </AppForm>
 </template>

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { t } from '../words'
-import { objectionDraft } from './objectionDraft'
+import { useObjectionForm } from './objectionForm'
 
-/** The words of an objection that were still unsent when the result passed its check. */
-const props = defineProps<{ of: string }>()
+/** Offers to reuse the draft of an objection that was still unsent when the result passed its check. */
+const props = defineProps<{ caseId: string }>()
 const emit = defineEmits<{ taken: [text: string] }>()
-const { values } = objectionDraft(props.of)
+const { values } = useObjectionForm(props.caseId)
 
-function take() {
+function reuseDraft() {
   emit('taken', values.text)
   Object.assign(values, { text: '', isOpen: false })
 }
 </script>
 
 <template>
-  <button v-if="values.text" type="button" class="button" @click="take">{{ t.useUnsent(values.text) }}</button>
+  <button v-if="values.text" type="button" class="button" @click="reuseDraft">{{ t.useUnsent(values.text) }}</button>
 </template>

@@ -3,20 +3,20 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import Player from './Player.vue'
-import WriteDown from './WriteDown.vue'
+import SummaryForm from './SummaryForm.vue'
 
-/** A report's recordings and the line for them, at a desk that does not show the whole case. */
+/** Plays a report's recordings and asks for a summary, on desks that do not show the whole case. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
 const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
-const sounds = computed(() => files.value?.items.filter(each => each.kind === 'sound' && each.url) ?? [])
+const sounds = computed(() => files.value?.items.filter(file => file.kind === 'sound' && file.url) ?? [])
 </script>
 
 <template>
   <div class="listen">
     <Player v-for="(file, index) in sounds" :key="file.media_id" :file="file" :number="index + 1" />
-    <WriteDown v-if="view" :view="view" @done="emit('done')" />
+    <SummaryForm v-if="view" :view="view" @done="emit('done')" />
   </div>
 </template>
 

@@ -7,16 +7,18 @@ import { t } from './words'
 /** One recording of a case. */
 const props = defineProps<{ file: EvidenceFile; number: number }>()
 
-/** Each reading of the case brings a new link, which must not interrupt whoever listens. It replaces one that has expired. */
-const address = ref(props.file.url!)
+/** Every refresh brings a new signed URL. Switch to it only after an error, so that playback is not interrupted. */
+const sourceUrl = ref(props.file.url!)
 const player = ref<HTMLAudioElement>()
 const hasFailed = ref(false)
 watch(
   () => props.file.url,
-  url => hasFailed.value && (address.value = url!),
+  url => {
+    if (hasFailed.value) sourceUrl.value = url!
+  },
 )
 
-function failed() {
+function onError() {
   if (!hasFailed.value) refreshAll()
   hasFailed.value = true
 }
@@ -25,7 +27,7 @@ function failed() {
 <template>
   <div class="player">
     <span class="soft">{{ t.recording(number) }} · {{ t.seconds(Math.max(1, Math.round((file.duration_ms ?? 0) / 1000))) }}</span>
-    <audio ref="player" class="unprinted" :src="address" :aria-label="t.recording(number)" controls preload="metadata" @error="failed" @loadedmetadata="hasFailed = false" />
+    <audio ref="player" class="unprinted" :src="sourceUrl" :aria-label="t.recording(number)" controls preload="metadata" @error="onError" @loadedmetadata="hasFailed = false" />
     <button v-if="hasFailed" type="button" class="button plain unprinted" @click="player!.load()">{{ t.cannotPlay }}</button>
   </div>
 </template>

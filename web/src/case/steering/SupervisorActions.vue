@@ -1,11 +1,4 @@
 <script setup lang="ts">
-import { useTelltaleWarning } from '../../steps/redaction'
-import { localDay } from '../../time/calendar'
-import { FieldErrors } from '../../forms/form'
-import { useForm } from '../../forms/form'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
@@ -14,7 +7,13 @@ import { SuperviseOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { hasRole } from '../../session/session'
+import { usePrivacyWarning } from '../../steps/redaction'
+import { localDay } from '../../time/calendar'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import type { Names } from '../names'
@@ -22,17 +21,21 @@ import DutyPhone from './DutyPhone.vue'
 import { isOpen, unitOf } from './marks'
 import { t } from './words'
 
-/** What a dispatcher or an inspector does about a case and its latest order: ring, urge, supervise. */
+/** Lets a dispatcher or inspector call, urge or supervise the departments working on a case. */
 const props = defineProps<{ view: CaseView; order: OrderView | undefined; names: Names }>()
 const emit = defineEmits<{ done: [] }>()
 
-const atWork = computed(() => (props.order?.parts ?? []).filter(each => isOpen(props.order!) && each.state === 'open'))
+const openParts = computed(() =>
+  (props.order?.parts ?? []).filter(part => isOpen(props.order!) && part.state === 'open'),
+)
 const canUrge = computed(() => allows(props.view, 'urge'))
-const isOver = computed(() => ['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(props.view.state))
-const ofCase = read(() => url('/cases/{case_id}/supervision', { case_id: props.view.case_id }), {
+const hasEnded = computed(() => ['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(props.view.state))
+const caseSupervisions = read(() => url('/cases/{case_id}/supervision', { case_id: props.view.case_id }), {
   canWait: true,
 }).answer
-const supervision = computed(() => props.order?.supervision ?? ofCase.value?.items.find(each => each.at_centre))
+const supervision = computed(
+  () => props.order?.supervision ?? caseSupervisions.value?.items.find(item => item.at_centre),
+)
 const hasUrged = ref(false)
 const form = useForm({
   draft: `supervision ${props.view.case_id}`,
@@ -40,7 +43,7 @@ const form = useForm({
 })
 const { values } = form
 const sending = useAction()
-const warnOfTelltales = useTelltaleWarning()
+const checkPrivacy = usePrivacyWarning()
 useKeys([{ keys: ['u'], name: () => t.urge, does: () => void sending.run(urge) }])
 
 async function urge() {
@@ -60,7 +63,7 @@ async function endSupervision() {
 async function supervise() {
   const body = { text: values.text.trim(), due_on: values.due_on }
   // Departments read the instruction, so it must not identify a confidential reporter.
-  const warning = props.view.confidential && warnOfTelltales(body.text, props.view)
+  const warning = props.view.confidential && checkPrivacy(body.text, props.view)
   if (warning) throw new FieldErrors({ text: warning })
   if (props.order) await form.post(url('/orders/{order_id}/supervision', props.order), body)
   else await form.post(url('/cases/{case_id}/supervision', props.view), body)
@@ -69,19 +72,19 @@ async function supervise() {
 </script>
 
 <template>
-  <div v-if="!isOver || supervision" class="steer unprinted">
-    <DutyPhone v-for="each in atWork" :key="unitOf(each.department, order!.community)" :unit="unitOf(each.department, order!.community)" :name="names.department(each.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
+  <div v-if="!hasEnded || supervision" class="steer unprinted">
+    <DutyPhone v-for="part in openParts" :key="unitOf(part.department, order!.community)" :unit="unitOf(part.department, order!.community)" :name="names.department(part.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
     <AppForm v-if="values.isWriting" :form="form" :action="supervise" :submit-label="supervision ? t.save : t.start" @cancel="values.isWriting = false">
       <TextField id="instruction" v-model="values.text" :label="t.instruction" rows="3" v-bind="SuperviseOrderLimits.text" name="text" required />
       <TextField id="supervised-until" v-model="values.due_on" :label="t.dueOn" type="date" :min="localDay()" name="due_on" required />
     </AppForm>
     <div v-else class="wrap">
       <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="sending.run(urge)">{{ t.urge }} <KeyCap of="u" /></button>
-      <button v-if="!isOver" type="button" class="button" @click="values.isWriting = true">{{ supervision ? t.change : t.supervise }}</button>
+      <button v-if="!hasEnded" type="button" class="button" @click="values.isWriting = true">{{ supervision ? t.change : t.supervise }}</button>
       <button v-if="supervision" type="button" class="button" :disabled="sending.busy" @click="sending.run(endSupervision)">{{ t.end }}</button>
     </div>
     <ErrorMessage v-if="sending.error" :error="sending.error" />
-    <p v-else-if="hasUrged" class="soft" role="status">{{ atWork.length ? t.urgedNow : t.urgedCentre }}</p>
+    <p v-else-if="hasUrged" class="soft" role="status">{{ openParts.length ? t.urgedNow : t.urgedCentre }}</p>
   </div>
 </template>
 

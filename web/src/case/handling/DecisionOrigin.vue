@@ -2,7 +2,7 @@
 import type { CaseDecision } from '../../api/types'
 import { t } from './words'
 
-/** Where decided work comes from, by when it is to be done, and the way to the decision. */
+/** Shows the decision that a case originates from, with its due date and a link. */
 defineProps<{ decision: CaseDecision }>()
 </script>
 

@@ -4,19 +4,19 @@ import Sheet from '../ui/Sheet.vue'
 import ReplyList from './ReplyList.vue'
 import { t } from './words'
 
-/** 常用语: put a ready-made text into what is being written. */
+/** 常用语: a button that appends a saved reply to the text. */
 const text = defineModel<string>({ required: true })
-const open = ref(false)
+const isOpen = ref(false)
 
-function add(reply: string) {
+function appendReply(reply: string) {
   text.value = [text.value.trimEnd(), reply].filter(Boolean).join('\n')
-  open.value = false
+  isOpen.value = false
 }
 </script>
 
 <template>
-  <button type="button" class="button plain" aria-haspopup="dialog" @click="open = true">{{ t.replies }}</button>
-  <Sheet v-model="open" :title="t.replies"><ReplyList :text="text" @chosen="add" /></Sheet>
+  <button type="button" class="button plain" aria-haspopup="dialog" @click="isOpen = true">{{ t.replies }}</button>
+  <Sheet v-model="isOpen" :title="t.replies"><ReplyList :text="text" @chosen="appendReply" /></Sheet>
 </template>
 
 <style scoped>

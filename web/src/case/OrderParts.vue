@@ -7,15 +7,15 @@ import { formatFullDate } from '../time/format'
 import type { Names } from './names'
 import { t } from './words'
 
-/** Who leads an order, who helps, and what it waits for. */
+/** Shows an order's lead and co-handling departments, and what the order is waiting for. */
 const props = defineProps<{ order: OrderView; names: Names }>()
 const Designation = defineAsyncComponent(() => import('./centre/Designation.vue'))
 
-const nameOf = (code: string): string => props.names.department(code, props.order.offered_at)
+const departmentName = (code: string): string => props.names.department(code, props.order.offered_at)
 const parts = computed(() => (props.order.co_handlers.length ? (props.order.parts ?? []) : []))
-/** A co-handler is told of its own part alone. */
+/** The server sends a co-handler only its own part. */
 const isCoHandler = computed(() => !!parts.value.length && parts.value.every(({ part }) => part !== 'lead'))
-const waitsFor = computed(() => {
+const waitingMessage = computed(() => {
   const { asked, state, review_on: review } = props.order
   if (asked)
     return asked.kind === 'extension'
@@ -23,28 +23,29 @@ const waitsFor = computed(() => {
       : t.asks.suspension(formatFullDate(asked.review_on!))
   if (review) return t.suspendedUntil(formatFullDate(review))
   if (isCoHandler.value) return state === 'offered' ? t.leadSignsFirst : ''
-  const areOpen = parts.value.some(each => each.part !== 'lead' && each.state === 'open')
-  return state === 'signed' && areOpen ? t.partsFirst : ''
+  const hasOpenParts = parts.value.some(part => part.part !== 'lead' && part.state === 'open')
+  return state === 'signed' && hasOpenParts ? t.partsFirst : ''
 })
-/** Only the lead, with no request pending, would look for an extension; it can still ask for a suspension. */
+/** Being allowed to ask for a suspension identifies a lead department with no pending request. */
 const isTooLateToExtend = computed(() => {
   const { order } = props
   return allows(order, 'ask_suspension') && !allows(order, 'ask_extension') && isPast(order.due_at)
 })
-/** The story tells a result, unless it was handed in under an order that has been redirected since. */
-const isTold = (department: string): boolean => !!props.order.history?.some(each => each.department === department)
+/** The timeline already shows a part's result, unless it was submitted before a redirect. */
+const isInTimeline = (department: string): boolean =>
+  !!props.order.history?.some(entry => entry.department === department)
 </script>
 
 <template>
-  <p v-if="isCoHandler"><strong>{{ t.youCoHandle(nameOf(order.department)) }}</strong></p>
+  <p v-if="isCoHandler"><strong>{{ t.youCoHandle(departmentName(order.department)) }}</strong></p>
   <ul v-if="parts.length">
     <li v-for="part in parts" :key="part.department">
-      {{ nameOf(part.department) }} <span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
-      <p v-if="part.result_text && !isTold(part.department)">{{ part.result_text }}</p>
+      {{ departmentName(part.department) }} <span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
+      <p v-if="part.result_text && !isInTimeline(part.department)">{{ part.result_text }}</p>
     </li>
   </ul>
   <Designation v-if="order.designated || order.designates || order.state === 'returned'" :order="order" />
-  <p v-if="waitsFor" class="waits">{{ waitsFor }}</p>
+  <p v-if="waitingMessage" class="waits">{{ waitingMessage }}</p>
   <p v-if="isTooLateToExtend" class="soft">{{ t.tooLateToExtend }}</p>
 </template>
 

@@ -1,5 +1,5 @@
 import { useForm } from '../../forms/form'
 
-/** Return the reporter's unfinished objection to the result of a case. */
-export const objectionDraft = (caseId: string) =>
+/** The form for a reporter's objection to a result. Two components share its draft. */
+export const useObjectionForm = (caseId: string) =>
   useForm({ draft: `objection ${caseId}`, initial: { text: '', isOpen: false }, files: ['evidence', 'sounds'] })

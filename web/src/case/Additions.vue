@@ -3,17 +3,17 @@ import { formatDateTime } from '../time/format'
 import type { Addition } from './story'
 import { t } from './words'
 
-/** Answers and additions, under the report that they complete. */
+/** Lists the answers and additions to a report. */
 defineProps<{ added: Addition[] }>()
 defineSlots<{ default?(addition: { text: string }): unknown }>()
 </script>
 
 <template>
   <ul v-if="added.length" class="added">
-    <li v-for="each in added" :key="each.key">
-      <p class="soft">{{ each.who }} · {{ formatDateTime(each.at) }} · {{ each.question ? t.answerTo(each.question) : t.deeds.add_text }}</p>
-      <p>{{ each.text }}</p>
-      <slot :text="each.text" />
+    <li v-for="addition in added" :key="addition.key">
+      <p class="soft">{{ addition.who }} · {{ formatDateTime(addition.at) }} · {{ addition.question ? t.answerTo(addition.question) : t.deeds.add_text }}</p>
+      <p>{{ addition.text }}</p>
+      <slot :text="addition.text" />
     </li>
   </ul>
 </template>

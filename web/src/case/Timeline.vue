@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { formatDateTime } from '../time/format'
 import type { Line } from './story'
-import StoryDetails from './StoryDetails.vue'
+import TimelineDetails from './TimelineDetails.vue'
 import { t } from './words'
 
-/** 办理经过: everything that has happened to a case, in order, with what people said. */
+/** 办理经过: the timeline of a case, oldest event first. */
 defineProps<{ lines: Line[] }>()
 </script>
 
@@ -14,7 +14,7 @@ defineProps<{ lines: Line[] }>()
     <ol>
       <li v-for="line in lines" :key="line.key" :class="{ unused: line.isUnused }">
         <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ formatDateTime(line.at) }}</time></p>
-        <StoryDetails :line="line" />
+        <TimelineDetails :line="line" />
       </li>
     </ol>
   </section>

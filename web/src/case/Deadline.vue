@@ -4,39 +4,38 @@ import type { CategoryView } from '../api/types'
 import { now } from '../time/clock'
 import { formatTime, formatDate, formatDuration, formatWeekday } from '../time/format'
 import { nameOf } from '../words/words'
-import type { Span } from './course'
+import type { DeadlineSpan } from './course'
 import { t } from './words'
 
-/** How much time is left, until when, and why. */
+/** Shows a deadline, the time remaining and the reason for it. */
 const props = defineProps<{
-  span: Span
+  span: DeadlineSpan
   provisional: boolean
   isDecided: boolean
   category: CategoryView | undefined
 }>()
 
-const LEAST_SHOWN = 0.02
-const left = computed(() => props.span.due - now())
-const isLate = computed(() => left.value < 0)
-const gone = computed(() =>
-  Math.min(1, Math.max(LEAST_SHOWN, (now() - props.span.since) / (props.span.due - props.span.since))),
+const MIN_BAR_FRACTION = 0.02
+const remainingMs = computed(() => props.span.due - now())
+const isLate = computed(() => remainingMs.value < 0)
+const elapsedFraction = computed(() =>
+  Math.min(1, Math.max(MIN_BAR_FRACTION, (now() - props.span.since) / (props.span.due - props.span.since))),
 )
-const due = computed(() => new Date(props.span.due).toISOString())
-const why = computed(() => {
+const explanation = computed(() => {
   if (props.isDecided && props.span.reason === 'initial') return t.asDecided
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []
-  const isOwn = props.span.reason === 'initial' && number && unit
-  return isOwn ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]
+  const usesCategoryLimit = props.span.reason === 'initial' && number && unit
+  return usesCategoryLimit ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]
 })
 </script>
 
 <template>
   <section :class="{ late: isLate }">
     <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
-    <p class="left">{{ formatDuration(left) }}</p>
-    <div class="span unprinted" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
-    <p><strong>{{ t.due(formatDate(due), formatWeekday(due), formatTime(due)) }}</strong></p>
-    <p class="soft">{{ why }}</p>
+    <p class="left">{{ formatDuration(remainingMs) }}</p>
+    <div class="span unprinted" aria-hidden="true"><i :style="{ width: `${elapsedFraction * 100}%` }" /></div>
+    <p><strong>{{ t.due(formatDate(span.due), formatWeekday(span.due), formatTime(span.due)) }}</strong></p>
+    <p class="soft">{{ explanation }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </section>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Line } from './story'
 
-/** What one line of a story says: what was decided, and what was written. */
+/** Shows the actor, facts and quotes of one timeline event. */
 defineProps<{ line: Line }>()
 </script>
 

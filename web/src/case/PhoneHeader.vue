@@ -9,14 +9,14 @@ import { words } from '../words/words'
 import { isAlarm } from './course'
 import { t } from './words'
 
-/** The top of a phone's page: where the case or the order stands, until when, and what is still on its way. */
-const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; state: string }>()
+/** The page header on a phone: the state, the deadline and any unsent submissions. */
+const props = defineProps<{ view: CaseView | null; subject: CaseView | OrderView; state: string }>()
 
-const isAlarmed = computed(() => isAlarm(props.about))
-const due = computed(() => !isAlarmed.value && props.about.due_at)
-const isLate = computed(() => !isAlarmed.value && isPast(props.about.due_at))
-const pending = computed(() =>
-  entries.value.filter(({ caseId, state }) => caseId === props.about.case_id && state === 'waiting'),
+const isUnconfirmedDanger = computed(() => isAlarm(props.subject))
+const due = computed(() => !isUnconfirmedDanger.value && props.subject.due_at)
+const isLate = computed(() => !isUnconfirmedDanger.value && isPast(props.subject.due_at))
+const unsentEntries = computed(() =>
+  entries.value.filter(({ caseId, state }) => caseId === props.subject.case_id && state === 'waiting'),
 )
 </script>
 
@@ -24,11 +24,11 @@ const pending = computed(() =>
   <header>
     <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
-      <h1>{{ isAlarmed ? words.dangerReported : state }}</h1>
+      <h1>{{ isUnconfirmedDanger ? words.dangerReported : state }}</h1>
       <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : t.stepDue(formatDateTime(due)) }}</p>
     </div>
   </header>
-  <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
+  <p v-for="entry in unsentEntries" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
 </template>
 
 <style scoped>

@@ -3,24 +3,24 @@ import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
 import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
-import { courseOf, isAlarm } from './course'
+import { stageEntries, isAlarm } from './course'
 import { t } from './words'
 
-/** The six steps of a case: when each was entered and by whom, and what has to happen before the next. */
+/** A progress bar of a case's six stages, with when and by whom each was started. */
 const props = defineProps<{
   view: CaseView
   entries: TimelineEntry[]
   late: boolean
-  who: (entry: TimelineEntry) => string
+  actorName: (entry: TimelineEntry) => string
 }>()
 
-const course = computed(() => courseOf(props.entries, props.view.step))
-/** What has happened since the present step was entered, such as a check that was passed. */
-const latest = computed(() => {
+const stages = computed(() => stageEntries(props.entries, props.view.step))
+/** The latest event within the current stage, such as a passed check. */
+const latestEvent = computed(() => {
   const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
-  return last && last.position !== course.value[props.view.step - 1]?.position ? last : null
+  return last && last.position !== stages.value[props.view.step - 1]?.position ? last : null
 })
-const lookOf = (step: number) => ({
+const stageClasses = (step: number) => ({
   past: step < props.view.step,
   now: step === props.view.step,
   late: step === props.view.step && props.late,
@@ -29,12 +29,12 @@ const lookOf = (step: number) => ({
 
 <template>
   <ol class="course" :aria-label="t.course">
-    <li v-for="(entry, index) in course" :key="index" :class="lookOf(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
+    <li v-for="(entry, index) in stages" :key="index" :class="stageClasses(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
       <strong>{{ words.steps[index] }}</strong>
       <template v-if="entry">
         <time :datetime="entry.at">{{ formatDate(entry.at) }} {{ formatTime(entry.at) }}</time>
-        <span>{{ who(entry) }}</span>
-        <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ formatDate(latest.at) }}</span>
+        <span>{{ actorName(entry) }}</span>
+        <span v-if="latestEvent && index + 1 === view.step" class="latest">{{ t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}</span>
       </template>
       <span v-else-if="view.step">{{ index === 1 && isAlarm(view) ? t.alarmLimit : t.ahead[index] }}</span>
     </li>

@@ -1,17 +1,16 @@
 <script setup lang="ts">
-import { FieldErrors } from '../../forms/form'
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** The line that staff write for a report's recordings, until somebody has. */
+/** Asks staff for a written summary of a report's recordings, until there is one. */
 const props = defineProps<{ view: CaseView }>()
 const emit = defineEmits<{ done: [] }>()
 

@@ -2,20 +2,20 @@
 import { computed } from 'vue'
 import type { OrderView } from '../../api/types'
 import type { Names } from '../names'
-import { redirectOf } from './redirect'
+import { describeRedirect } from './redirect'
 import { t } from './words'
 
-/** What a department reads of a redirect: why the order has come, or where it has gone. */
+/** Tells a department why an order was redirected to it, or where its order went. */
 const props = defineProps<{ order: OrderView; orders: OrderView[]; names: Names }>()
 
-const told = computed(() => redirectOf(props.order, props.orders, props.names))
+const redirect = computed(() => describeRedirect(props.order, props.orders, props.names))
 </script>
 
 <template>
-  <section v-if="told">
-    <p><strong>{{ told.title }}</strong></p>
-    <p v-if="told.reason" class="reason">{{ told.reason }}</p>
-    <p v-if="told.next"><a :href="`/orders/${told.next}`">{{ t.openNext }}</a></p>
+  <section v-if="redirect">
+    <p><strong>{{ redirect.title }}</strong></p>
+    <p v-if="redirect.reason" class="reason">{{ redirect.reason }}</p>
+    <p v-if="redirect.next"><a :href="`/orders/${redirect.next}`">{{ t.openNext }}</a></p>
   </section>
 </template>
 

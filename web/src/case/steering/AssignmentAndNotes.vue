@@ -1,8 +1,4 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import SelectField from '../../forms/SelectField.vue'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
@@ -11,22 +7,27 @@ import { api } from '../../api/client'
 import { AddOrderNoteLimits, AssignOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { isOpen, ownDepartment } from './marks'
 import { t } from './words'
 
-/** What stays inside a department: who does an order, and its notes on the case. */
+/** A department's internal section of an order: assignee, crew and notes. */
 const props = defineProps<{ order: OrderView }>()
 
 const colleagues = read(() => '/department/colleagues').answer
 const notes = read(() => url('/department/orders/{order_id}/notes', props.order))
 const people = computed(() => colleagues.value?.items ?? [])
-const nameOf = (id: string | null | undefined) => people.value.find(each => each.account_id === id)?.name
+const colleagueName = (id: string | null | undefined) =>
+  people.value.find(colleague => colleague.account_id === id)?.name
 const canAssign = computed(
   () =>
     isOpen(props.order) &&
-    props.order.parts?.some(each => each.department === ownDepartment() && each.state === 'open'),
+    props.order.parts?.some(part => part.department === ownDepartment() && part.state === 'open'),
 )
 
 const { values: assignment } = useForm({
@@ -35,16 +36,16 @@ const { values: assignment } = useForm({
 })
 const assigning = useAction({ concurrent: true })
 const isSaved = ref(false)
-let turn: Promise<unknown> = Promise.resolve()
+let queue: Promise<unknown> = Promise.resolve()
 
-/** Each change is sent at once, and after the one before it, so that the last one holds. */
-function assign() {
+/** Save on every change. Requests are queued, so that the last change wins. */
+function saveAssignment() {
   const body = { assignee: assignment.assignee || null, crew: assignment.crew.trim() }
   const send = () => api.post(url('/department/orders/{order_id}/assignment', props.order), body)
   isSaved.value = false
   return assigning.run(async () => {
-    turn = turn.then(send, send)
-    await turn
+    queue = queue.then(send, send)
+    await queue
     isSaved.value = true
     refreshAll()
   })
@@ -63,21 +64,21 @@ async function addNote() {
     <h2>{{ t.inside }}</h2>
     <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
-      <SelectField id="assignee" v-model="assignment.assignee" :label="t.assignee" :hint="people.length === 1 ? t.noColleague : ''" @change="assign">
+      <SelectField id="assignee" v-model="assignment.assignee" :label="t.assignee" :hint="people.length === 1 ? t.noColleague : ''" @change="saveAssignment">
         <option value="">{{ t.nobody }}</option>
-        <option v-if="assignment.assignee && !nameOf(assignment.assignee)" :value="assignment.assignee" disabled>{{ t.left }}</option>
+        <option v-if="assignment.assignee && !colleagueName(assignment.assignee)" :value="assignment.assignee" disabled>{{ t.left }}</option>
         <option v-for="{ account_id: id, name } in people" :key="id" :value="id">{{ id === callerId() ? t.me(name) : name }}</option>
       </SelectField>
-      <TextField id="crew" v-model="assignment.crew" :label="t.crew" list="crews" v-bind="AssignOrderLimits.crew" @change="assign">
+      <TextField id="crew" v-model="assignment.crew" :label="t.crew" list="crews" v-bind="AssignOrderLimits.crew" @change="saveAssignment">
         <datalist id="crews"><option v-for="crew in notes.answer.value.crews" :key="crew" :value="crew" /></datalist>
       </TextField>
     </div>
-    <p v-else-if="order.assignee || order.crew">{{ t.assignee }} {{ order.assignee && (nameOf(order.assignee) ?? t.left) }} {{ order.crew }}</p>
+    <p v-else-if="order.assignee || order.crew">{{ t.assignee }} {{ order.assignee && (colleagueName(order.assignee) ?? t.left) }} {{ order.crew }}</p>
     <ErrorMessage v-if="assigning.error" :error="assigning.error" />
     <p v-else-if="isSaved" class="soft" role="status">{{ t.assigned }}</p>
-    <div v-for="each in notes.answer.value.items" :key="each.note_id" class="note">
-      <p class="soft">{{ nameOf(each.by) ?? t.left }} · {{ formatDateTime(each.at) }}</p>
-      <p>{{ each.text }}</p>
+    <div v-for="note in notes.answer.value.items" :key="note.note_id" class="note">
+      <p class="soft">{{ colleagueName(note.by) ?? t.left }} · {{ formatDateTime(note.at) }}</p>
+      <p>{{ note.text }}</p>
     </div>
     <AppForm :form="noteForm" :action="addNote" :submit-label="t.addNote" secondary>
       <TextField id="order-note" v-model="noteForm.values.text" name="text" :label="t.newNote" rows="2" v-bind="AddOrderNoteLimits.text" required />

@@ -7,12 +7,12 @@ import { stateInList } from '../steps/caseState'
 import { formatDate } from '../time/format'
 import { t } from './words'
 
-/** What was reported here before and, for those who may know who reports, what the same person reported. */
-const props = defineProps<{ of: string }>()
+/** Lists earlier cases at the same place and, if the user may know the reporter, by the same person. */
+const props = defineProps<{ caseId: string }>()
 
-const found = read(() => url('/cases/{case_id}/earlier', { case_id: props.of })).answer
+const earlierCases = read(() => url('/cases/{case_id}/earlier', { case_id: props.caseId })).answer
 const lists = computed(() => {
-  const { place = [], reporter } = found.value ?? {}
+  const { place = [], reporter } = earlierCases.value ?? {}
   return [
     { title: t.earlierHere, cases: place },
     { title: t.earlierOfReporter, cases: reporter ?? [] },
@@ -24,9 +24,9 @@ const lists = computed(() => {
   <section v-for="{ title, cases } in lists" :key="title" class="earlier unprinted">
     <h3>{{ title }}</h3>
     <ul>
-      <li v-for="each in cases" :key="each.case_id">
-        <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
-        <span class="soft">{{ formatDate(each.reported_at) }} · {{ stateInList(each) }}</span>
+      <li v-for="earlier in cases" :key="earlier.case_id">
+        <a :href="`/cases/${earlier.case_id}`">{{ caseTitle(earlier.excerpt, earlier.category) }}</a>
+        <span class="soft">{{ formatDate(earlier.reported_at) }} · {{ stateInList(earlier) }}</span>
       </li>
     </ul>
   </section>

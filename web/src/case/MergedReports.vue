@@ -1,0 +1,110 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
+import { caseTitle } from '../district/title'
+import { hasRole } from '../session/session'
+import { formatDateTime } from '../time/format'
+import SearchField from '../ui/SearchField.vue'
+import { findMerged, isLikelyMismatch } from './centre/merged'
+import { t } from './centre/words'
+import type { Names } from './names'
+import Pictures from './Pictures.vue'
+
+/** 并案: lists the reports merged into a case, directly or indirectly. Departments can read them only here. */
+const props = defineProps<{ view: CaseView; files: EvidenceFile[]; names: Names }>()
+const Unmerge = defineAsyncComponent(() => import('./centre/Unmerge.vue'))
+const UnmergeSeveral = defineAsyncComponent(() => import('./centre/UnmergeSeveral.vue'))
+
+const reports = computed(() => props.view.merged ?? [])
+const unlistedCount = computed(() => (props.view.merged_count ?? 0) - reports.value.length)
+const unmergingId = ref('')
+
+/** A longer list is collapsed and searchable. */
+const MAX_UNCOLLAPSED = 5
+const isLong = computed(() => reports.value.length > MAX_UNCOLLAPSED)
+const isOpen = ref(false)
+const query = ref('')
+/** Keys the search field, which reads its model only when it is mounted. */
+const searchResets = ref(0)
+const visibleReports = computed(() => {
+  if (!isLong.value) return reports.value
+  return isOpen.value ? findMerged(props.view, query.value, describeReport) : []
+})
+// Clear the search once its last match has been unmerged: an empty list would look like a failure.
+watch(
+  () => reports.value.length,
+  (count, previousCount) => {
+    if (count > previousCount || visibleReports.value.length) return
+    query.value = ''
+    searchResets.value++
+  },
+)
+
+const canSelect = computed(() => hasRole('dispatcher') && reports.value.length > 1)
+const selectedIds = ref<string[]>([])
+const selected = computed(() => reports.value.filter(report => selectedIds.value.includes(report.case_id)))
+const deselect = (ids: string[]) => (selectedIds.value = selectedIds.value.filter(id => !ids.includes(id)))
+
+function describeReport({ number, grid, address, reported_at: at, master_id: master }: MergedReport): string {
+  const parent = reports.value.find(report => report.case_id === master)
+  const parts = [number, props.names.place(grid, at), address, formatDateTime(at), parent && t.through(parent.number)]
+  return parts.filter(Boolean).join(' · ')
+}
+</script>
+
+<template>
+  <section>
+    <h2>{{ t.reports(view.merged_count!) }}</h2>
+    <template v-if="isLong">
+      <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t.fold : t.unfold }}</button>
+      <SearchField v-if="isOpen" :key="searchResets" v-model="query" class="unprinted" :label="t.find" is-local />
+      <p v-if="isOpen && !visibleReports.length" class="soft" role="status">{{ t.notFound }}</p>
+    </template>
+    <p v-if="canSelect && visibleReports.length" class="unprinted">
+      <button type="button" class="button plain" @click="selectedIds = visibleReports.map(each => each.case_id)">{{ t.selectAll }}</button>
+      <button v-if="selected.length" type="button" class="button plain" @click="selectedIds = []">{{ t.selectNone }}</button>
+    </p>
+    <ul v-if="visibleReports.length">
+      <li v-for="report in visibleReports" :key="report.case_id">
+        <input v-if="canSelect" v-model="selectedIds" class="unprinted" type="checkbox" :value="report.case_id" :aria-label="t.select(report.number)">
+        <div class="report">
+          <p v-if="hasRole('department')">{{ caseTitle(report.excerpt, report.category) }}</p>
+          <a v-else :href="`/cases/${report.case_id}`">{{ caseTitle(report.excerpt, report.category) }}</a>
+          <p class="soft">{{ describeReport(report) }} <b v-if="isLikelyMismatch(view, report)">{{ t.unlike }}</b></p>
+        </div>
+        <Unmerge v-if="unmergingId === report.case_id" :case-id="report.case_id" class="undo" @close="unmergingId = ''" />
+        <button v-else-if="hasRole('dispatcher')" type="button" class="button plain unprinted" @click="unmergingId = report.case_id">{{ t.takeOut }}</button>
+      </li>
+    </ul>
+    <Pictures v-if="!isLong || isOpen" :files="files" />
+    <UnmergeSeveral v-if="selected.length" :case-id="view.case_id" :reports="selected" class="several unprinted" @done="deselect" />
+    <p v-if="unlistedCount" class="soft">{{ t.unlisted(unlistedCount) }}</p>
+  </section>
+</template>
+
+<style scoped>
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+  padding: var(--gap-2) 0;
+  border-bottom: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+b {
+  color: var(--lantern);
+}
+.undo {
+  flex-basis: 100%;
+}
+.report {
+  flex: 1;
+}
+.several {
+  position: sticky;
+  bottom: 0;
+  padding: var(--gap-3);
+  background: var(--paper);
+}
+</style>
