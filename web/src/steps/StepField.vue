@@ -147,7 +147,7 @@ function inputAttributes(): object | null {
   // A correction may keep a prefilled date that has passed.
   const isUnchanged = model.value === props.view.given?.[name]
   if (kind === 'line') return { maxlength: most }
-  if (kind === 'number') return { type: 'number', min: least, max: maxDays.value ?? most }
+  if (kind === 'number') return { type: 'number', min: least, max: most }
   if (kind === 'day') return { type: 'date', min: isUnchanged ? undefined : localDay() }
   if (kind === 'past') return { type: 'date', max: localDay() }
   if (kind === 'ahead') return { type: 'datetime-local', min: isUnchanged ? undefined : toLocalMinute() }

@@ -1,7 +1,5 @@
+import { formatFullDate } from '../../time/format'
 import { bilingual } from '../../words/words'
-
-const dayIn = (locale: string, day: string): string =>
-  new Date(day).toLocaleDateString(locale, { year: 'numeric', month: 'long', day: 'numeric', timeZone: 'UTC' })
 
 const zh = {
   show: '查看上报人电话',
@@ -41,7 +39,7 @@ const zh = {
     assembly: '会议表决通过后交办。',
     vote: '居民表决通过后交办。',
   } as Record<string, string>,
-  by: (day: string): string => `议定${dayIn('zh-CN', day)}前办完。`,
+  by: (day: string): string => `议定${formatFullDate(day)}前办完。`,
   read: '查看决议',
 }
 
@@ -84,12 +82,12 @@ const en: typeof zh = {
     assembly: 'Decided by an assembly of residents.',
     vote: 'Decided by a vote.',
   },
-  by: day => `To be done by ${dayIn('en-GB', day)}.`,
+  by: day => `To be done by ${formatFullDate(day)}.`,
   read: 'Read the decision',
 }
 
 /** The texts for work on a case that only some pages load: ringing the reporter, redirects, decided work, withdrawal. */
 export const t = bilingual(zh, en)
 
-/** The answer to where a danger is begins with one of these, by which a later visit knows that it was given. */
+/** Prefixes that mark an addition as the location of a danger, so that the page does not ask for it again. */
 export const PLACE_LABELS = ['具体位置：', 'Exact place: '] as const

@@ -13,7 +13,7 @@ const props = defineProps<{ unit: string; name: string; editable: boolean }>()
 const phones = read(() => '/duty-phones').answer
 const phone = computed(() => phones.value?.phones[props.unit] ?? '')
 const isEditing = ref(false)
-const form = useForm({ draft: `duty phone ${props.unit}`, initial: () => ({ phone: phone.value }) })
+const form = useForm({ draft: `duty-phone ${props.unit}`, initial: () => ({ phone: phone.value }) })
 
 async function save() {
   await form.post('/duty-phones', { unit: props.unit, phone: form.values.phone })

@@ -70,4 +70,7 @@ async function submit() {
   border-radius: var(--round);
   background: var(--paper);
 }
+.where :deep(.form-buttons) {
+  display: grid;
+}
 </style>

@@ -41,7 +41,7 @@ const isQueued = computed(() =>
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
 const isOverruling = computed(() => !!values.passes && addedSince.value.length > 0)
-const whyPassLabel = computed(() => stepWords.fields['pass_check.reason'])
+const whyPassLabel = computed(() => stepWords.fields['pass_check.reason']!)
 const directions = computed(() => position.value && props.case.point && wayTo(position.value, props.case.point))
 const mapUrl = computed(() => props.case.point && mapLink(props.case.point))
 onMounted(async () => (position.value = await currentPosition()))
