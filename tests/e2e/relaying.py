@@ -12,6 +12,7 @@ from tests.e2e.desk import DESK
 from tests.e2e.district import a_word, eventually, new_session
 from tests.e2e.phone import SIZE, WAIT_MS, handset
 from tests.e2e.walking import DISPATCHER, Trail
+from tests.support.browsers import find_action
 from tests.unit.web.operations import OPERATIONS
 
 _ON_PHONES = ("resident", "worker-", "officer-")
@@ -156,7 +157,7 @@ class Relay:
             # A meeting lists other cases too.
             number = self.trail.case(self.case_id)["number"] if self.case_id and move.page else ""
             within = page.locator("article li", has_text=number) if move.page else page
-            within.get_by_role("button", name=move.button, exact=True).click()
+            find_action(within, move.button).click()
         form = page.locator(move.form)
         form.wait_for()
         for label in move.taps:

@@ -14,6 +14,7 @@ from tests.e2e.desk import check, open_desk, sign_in_again
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 from tests.e2e.phone import Handset
 from tests.e2e.walking import Trail
+from tests.support.browsers import find_action
 
 pytestmark = pytest.mark.extended
 
@@ -171,7 +172,7 @@ def test_a_reporter_rates_with_the_words_that_she_has_added(district: District, 
 def test_photos_and_documents_are_added_on_the_page(district: District, opened: Opened) -> None:
     case_id = reported(district)
     page = opened("dispatcher", case_id)
-    page.get_by_role("button", name="补充佐证").click()
+    find_action(page, "补充佐证").click()
     page.locator("input[type=file]").set_input_files([district.photo])
     page.locator("input[type=file]").set_input_files([a_document()])
     page.get_by_text("PDF ·").wait_for()

@@ -46,7 +46,7 @@ def return_to_city(desk: Page, case_id: str) -> None:
     desk.locator(f'a[href="/cases/{case_id}"]').click()
     desk.get_by_role("button", name="退回市平台").click()
     desk.get_by_label("退回理由").fill("属郊区管辖。")
-    expect(desk.get_by_role("button", name="撤回", exact=True)).to_have_count(0)
+    expect(desk.get_by_role("button", name="撤回", exact=True, include_hidden=True)).to_have_count(0)
     check(desk)
     desk.get_by_role("button", name="退回市平台").click()
     desk.get_by_text("这张工单已由热线处理").wait_for()

@@ -12,6 +12,7 @@ from tests.e2e.district import CLERK, eventually
 from tests.e2e.phone import WAIT_MS, Handset
 from tests.e2e.sorting import choose
 from tests.e2e.walking import DISPATCHER, PHONE, RESIDENT, Trail
+from tests.support.browsers import find_action
 
 pytestmark = pytest.mark.extended
 
@@ -38,7 +39,7 @@ def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: Sit
     expect(desk.locator(f"article[data-case='{middle}']")).to_be_visible()
     desk.get_by_role("link", name="打开主案").click()
     eventually(lambda: trail.case(middle)["merged_count"], lambda count: count == 2)
-    desk.get_by_role("button", name="并案", exact=True).click()
+    find_action(desk, "并案").click()
     desk.locator("form input[type=search]").fill(mark)
     expect(desk.locator("form").get_by_role("radio")).to_have_count(1, timeout=WAIT_MS)
     desk.get_by_role("radio", name="主管爆裂").check()
@@ -122,7 +123,7 @@ def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
     expect(page.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}", timeout=WAIT_MS)
     expect(page.get_by_text("称呼：王女士")).to_be_visible()
     expect(page.locator(f"[data-danger='{case_id}']")).to_be_visible(timeout=WAIT_MS)
-    expect(page.get_by_role("button", name="更正地点")).to_be_visible(timeout=WAIT_MS)
+    expect(find_action(page, "更正地点")).to_be_visible(timeout=WAIT_MS)
     expect(page.get_by_role("button", name="确认危险")).to_have_count(1)
     page.get_by_role("button", name="确认危险").click()
     expect(page.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)

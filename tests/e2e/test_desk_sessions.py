@@ -31,7 +31,7 @@ def a_lamp() -> str:
 def lose_the_session(desk: Page, login: str) -> None:
     """Send the form without a session, and sign in again where the page says so."""
     desk.context.clear_cookies()
-    desk.locator("main form button:is(.main, :not([type]))").last.click()
+    desk.locator("main form:not(.own form) button:is(.main, :not([type]))").last.click()
     desk.get_by_role("button", name="登录").click()
     sign_in_again(desk, login)
 

@@ -90,7 +90,7 @@ def test_an_officer_signs_ten_orders_at_once_and_completes_one_after_the_other(
             check(desk)
             assert sheets(desk) == 1
         desk.locator("form button.main").click()
-        desk.locator("form").wait_for(state="detached")
+        desk.locator("form.asked").wait_for(state="detached")
     desk.get_by_text("上一件的办理结果已送达").wait_for()
     for number, case_id in enumerate(cases):
         trail.case_when(case_id, "answered" if number < COMPLETED else "in_progress")

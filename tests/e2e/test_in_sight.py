@@ -254,7 +254,7 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     expect(at_desk.get_by_label("现在可以做")).to_contain_text("又说：修错了", timeout=WAIT_MS)
     at_desk.get_by_role("button", name="核查通过").click()
     at_desk.locator("form.asked button.main").click()
-    expect(at_desk.locator(".faulty[data-field=reason]")).to_contain_text("通过的理由")
+    expect(at_desk.locator("[data-field=reason] .faulty")).to_contain_text("通过的理由")
 
     check = {
         "evidence": [trail.person(WORKER).photo()],

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 if TYPE_CHECKING:
-    from playwright.sync_api import Browser, Playwright
+    from playwright.sync_api import Browser, Locator, Page, Playwright
 
 
 @pytest.fixture(scope="session")
@@ -31,3 +31,13 @@ def browser(playwright: "Playwright") -> Iterator["Browser"]:
     running = launch(playwright)
     yield running
     running.close()
+
+
+def find_action(within: "Page | Locator", name: str) -> "Locator":
+    """Return the button of an action, after opening the menu of rare actions if it is in there."""
+    button = within.get_by_role("button", name=name, exact=True)
+    closed_menu = within.locator(f'.action-menu:not([open]):has(button:text-is("{name}")) > summary')
+    button.or_(closed_menu).first.wait_for()
+    if not button.count():
+        closed_menu.click()
+    return button

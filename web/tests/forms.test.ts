@@ -23,7 +23,7 @@ test('an address takes its ids from the view and from the form', () => {
 
 test("a body is trimmed and nested, has the district's time, and omits what is empty or in the path", () => {
   const answers = { department: 'd1', text: ' done ', 'contact.channel': 'phone', 'contact.at': '2026-03-02T09:30' }
-  expect(buildBody(FORM, answers, { evidence: [] })).toEqual({
+  expect(buildBody(FORM, answers, { evidence: [] }, '2026-03-03T00:00:00Z')).toEqual({
     step: 'excuse',
     text: 'done',
     contact: { channel: 'phone', at: '2026-03-02T09:30:00+08:00' },

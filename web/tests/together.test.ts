@@ -38,7 +38,7 @@ test('a merge shows the words and place of its main case, and leaves out what is
 test('several merges are undone with one reason, although one is refused', async () => {
   const server = fakeServer(({ path }) => (path.includes('/0/') ? refusal(409, 'conflict') : json({})))
   const onDone = vi.fn()
-  const page = show(UnmergeSeveral, { reports, onDone })
+  const page = show(UnmergeSeveral, { caseId: 'main', reports, onDone })
   const field = page.querySelector('textarea')!
   field.value = '并错了'
   field.dispatchEvent(new Event('input'))

@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.phone import SIZE
 from tests.integration.web.test_without_typing import CASE, open_case
+from tests.support.browsers import find_action
 from tests.support.tampering import AN_ID
 
 pytestmark = pytest.mark.extended
@@ -64,7 +65,7 @@ def test_a_correction_offers_another_department_only_until_the_answer(
     page: Page, state: str, said: str, fields: int
 ) -> None:
     open_case(page, "correct_category", state=state)
-    page.get_by_role("button", name="更正类别").click()
+    find_action(page, "更正类别").click()
     expect(page.locator("form.asked")).to_contain_text(said)
     expect(page.locator("[data-field=lead]")).to_have_count(fields)
 
