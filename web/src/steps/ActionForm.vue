@@ -83,7 +83,7 @@ const form = useForm<Answers, string>({
 })
 const { values, files } = form
 // Paths from `forms.json` cannot be type-checked.
-const post = form.post as (path: string, body: object, options: RequestOptions) => Promise<unknown>
+const post = form.post as unknown as (path: string, body: object, options: RequestOptions) => Promise<unknown>
 /** Null until the server asks the user to confirm an unusual value. */
 const isConfirmed = ref<boolean | null>(null)
 const checkPrivacy = usePrivacyWarning()
