@@ -13,7 +13,8 @@ const isMounted = computed(() => mounted.value === own)
 
 async function mountSheet(): Promise<void> {
   // The sheet is printed as soon as it is rendered, so its letterhead and issuer must be loaded first.
-  await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict()])
+  // Offline, it is printed without them.
+  await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict().catch(() => {})])
   mounted.value = own
 }
 const mark = () => document.documentElement.classList.toggle('has-print-out', !!mounted.value)
