@@ -17,9 +17,10 @@ const newerThanEs2021 = Object.keys(esX.configs['restrict-to-es2021'].rules).fil
 
 /** These send requests that were type-checked when they were stored, or that come from `forms.json`. */
 const MAY_CALL_UNCHECKED = ['src/api/*.ts', 'src/outbox/*.ts', 'src/forms/*.ts']
-/** These make identifiers: for files, ballots, sign-in state, and queues that store their commands before sending. */
+/** These make identifiers: for files, imports, ballots, sign-in state, and queues that store their commands before sending. */
 const MAY_MAKE_KEYS = [
   'src/media/**/*.ts',
+  'src/desk/tickets/importer.ts',
   'src/signin/wechat.ts',
   'src/phone/decide/ballots.ts',
   'src/case/centre/triageDecisions.ts',
