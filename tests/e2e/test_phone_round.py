@@ -259,7 +259,7 @@ def an_entry_is_withdrawn(district, phone):
     card = page.get_by_role("listitem").filter(has_text=mistaken)
     card.get_by_role("button", name="撤回这条日志").click()
     card.get_by_role("button", name="确认撤回").click()
-    expect(card.get_by_role("alert")).to_have_text("请写明为什么撤回。")
+    expect(card.get_by_role("alert")).to_have_text("请填写。")
     card.get_by_label("为什么撤回").fill("是别的网格的事")
     has_no_barriers(page)
     card.get_by_role("button", name="确认撤回").click()
@@ -280,19 +280,19 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     page.get_by_label("可以代做什么").fill("代为提交申请")
     until = page.get_by_label("委托到").input_value()
     page.get_by_label("委托到").fill("2020-01-01")
-    page.get_by_label("收到的原件").fill("证" * 51)
     page.get_by_role("button", name="保存").click()
-    expect(page.get_by_role("alert").locator("p")).to_contain_text(
-        ["还没有填好：“办什么事”“您不能去时，由谁代办”。", "一年以内", "不超过50个字", "请先让委托人签字"]
-    )
+    expect(page.locator(".faulty .fault")).to_contain_text(["请填写", "请填写", "不能早于", "请勾选"])
     for label, words in (
         ("办什么事", "补办残疾人证"),
         ("您不能去时", "李晓明"),
         ("委托到", until),
-        ("收到的原件", "身份证\n户口簿"),
+        ("收到的原件", "证" * 51),
     ):
         page.get_by_label(label).fill(words)
     page.get_by_text("委托人已在授权书上签字").click()
+    page.get_by_role("button", name="保存").click()
+    expect(page.get_by_role("alert")).to_contain_text("不超过50个字")
+    page.get_by_label("收到的原件").fill("身份证\n户口簿")
     has_no_barriers(page)
     with phone.offline():
         page.get_by_role("button", name="保存").click()
@@ -454,6 +454,8 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
         check(desk)
         desk.get_by_role("button", name="受理").click()
         expect(desk.locator("#text")).to_have_value("", timeout=30_000)
+    desk.get_by_role("button", name="打印空白表").click()
+    expect(desk.locator(".print-out .blank")).to_have_count(5)
     assert len(re.findall(rb"/Type /Page\b", desk.pdf(format="A4"))) == 5
     clerk = district.person("clerk-c02")
     assert {"name": "settled_at_once", "numerator": 1, "denominator": 3} in clerk.get(
@@ -462,6 +464,7 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
     assert len(clerk.get("/cases", category="1106").json()["items"]) == 1
     assert ",'=高龄津贴" in clerk.get("/diary/file").text
 
+    desk.get_by_text("录入纸质表").click()
     desk.get_by_role("link", name="志愿服务").click()
     desk.get_by_label("请哪个服务队").select_option(label="助老服务队")
     desk.get_by_label("给志愿者看的说明").fill("上门理发")

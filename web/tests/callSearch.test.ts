@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { hangUp } from '../src/desk/calls/caller'
+import { clearCaller } from '../src/desk/calls/caller'
 import Table from '../src/desk/cases/Table.vue'
 import Find from '../src/desk/search/FindCalls.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
@@ -16,7 +16,7 @@ vi.mock('../src/desk/Frame.vue', () => ({
 vi.mock('../src/print/PrintOut.vue', () => import('../src/desk/Frame.vue'))
 const OFFICES = { centre: { name: { zh: '段南沟' }, number: '0000-0000102' }, grids: [] }
 
-afterEach(hangUp)
+afterEach(clearCaller)
 
 function enter(field: HTMLInputElement | HTMLSelectElement, value: string, event = 'input') {
   field.value = value
@@ -72,8 +72,8 @@ test('the hotline gets a service centre’s phone for a caller without a number'
 })
 
 test('a receipt says which window to ask', async () => {
-  const taken = { at: '2026-03-02T01:00:00Z', kind: 'report' }
-  await show(Receipt, { taken }, { '/offices/c02': OFFICES }).says('段南沟 0000-0000102')
+  const receipt = { at: '2026-03-02T01:00:00Z', kind: 'report' }
+  await show(Receipt, { receipt }, { '/offices/c02': OFFICES }).says('段南沟 0000-0000102')
 })
 
 test('the window looks a mobile number up at its last digit', async () => {

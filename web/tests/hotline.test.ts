@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
 import { earlierCityDeadline } from '../src/case/cityDeadline'
-import { wholeNumber } from '../src/desk/calls/number'
-import { placedOtherwise, placedWith } from '../src/desk/tickets/placing'
+import { parseCaseNumber } from '../src/desk/calls/caseNumber'
+import { rowsWithDifferentGrid, rowsToPlaceTogether } from '../src/desk/tickets/placing'
 
 test('a whole number is read however it is spaced, and six digits or a phone are none', () => {
   for (const typed of ['14030320260302000001', '140303 20260302 000001', '１40303－20260302—000001'])
-    expect(wholeNumber(typed)).toBe('140303-20260302-000001')
-  expect(['000001', '13900000001'].map(wholeNumber)).toEqual(['', ''])
+    expect(parseCaseNumber(typed)).toBe('140303-20260302-000001')
+  expect(['000001', '13900000001'].map(parseCaseNumber)).toEqual(['', ''])
 })
 
 test('placing a row places the unplaced rows with its address, but not those without any', () => {
   const rows = ['河边', '河边', '河边', '桥下', '', ''].map((address, row) => ({ row, address }))
-  const placed = (at: number) => placedWith(rows[at]!, rows, { 2: 'c01-g01' }).map(({ row }) => row)
+  const placed = (at: number) => rowsToPlaceTogether(rows[at]!, rows, { 2: 'c01-g01' }).map(({ row }) => row)
   expect([placed(0), placed(4)]).toEqual([[0, 1], [4]])
 })
 
 test('a corrected grid is offered to the rows with the same address that have another', () => {
   const rows = ['河边', '河边', '河边', '桥下', '', ''].map((address, row) => ({ row, address }))
   const grids = { 0: 'c01-g02', 1: 'c01-g01', 2: 'c01-g02', 3: 'c01-g01', 4: 'c01-g02', 5: 'c01-g01' }
-  expect([0, 4].map(at => placedOtherwise(rows[at]!, rows, grids).map(({ row }) => row))).toEqual([[1], []])
+  expect([0, 4].map(at => rowsWithDifferentGrid(rows[at]!, rows, grids).map(({ row }) => row))).toEqual([[1], []])
 })
 
 test('the city’s deadline is a warning only where the department’s is later', () => {

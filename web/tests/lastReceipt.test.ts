@@ -8,7 +8,7 @@ async function load(accountId: string) {
   vi.resetModules()
   const { shallowRef } = await import('vue')
   vi.doMock('../src/session/session', () => ({ account: shallowRef({ account_id: accountId }) }))
-  return (await import('../src/desk/window/matter')).lastTaken
+  return (await import('../src/desk/window/matter')).lastReceipt
 }
 
 test('the last receipt outlasts a reload, without its words and for its account alone', async () => {

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { useSheet } from '../src/desk/tickets/sheet'
+import { useSheetImport } from '../src/desk/tickets/importer'
 import { loadLocal } from '../src/storage/store'
 import { waitFor } from './waiting'
 
@@ -12,7 +12,7 @@ test('an import that broke off goes on with the counts, dangers and warnings of 
     .mockResolvedValueOnce({ rows: 60, new: 25, faulty: 0, left: 35, ...early })
     .mockRejectedValueOnce(new Error('no network'))
     .mockResolvedValueOnce({ rows: 60, new: 35, faulty: 0, left: 0, faults: [], dangers: [] })
-  const { file, report, importAll } = useSheet('tickets')
+  const { file, report, importAll } = useSheetImport('tickets')
   file.value = new File([''], 'tickets.csv')
   await expect(importAll()).rejects.toThrow('no network')
   await importAll()
@@ -23,16 +23,16 @@ test('the next page knows of an import that has not ended', async () => {
   post
     .mockRejectedValueOnce(new Error('closed'))
     .mockResolvedValue({ rows: 1, new: 1, left: 0, faults: [], dangers: [] })
-  const { file, importAll, begun } = useSheet('history')
+  const { file, importAll, unfinished } = useSheetImport('history')
   file.value = new File([''], 'old.csv')
   // The draft is written only after the stored one has been read.
   await loadLocal('')
   await loadLocal('')
   await expect(importAll()).rejects.toThrow('closed')
-  const next = useSheet('history')
-  await waitFor(() => expect(next.begun.fields.value.name).toBe('old.csv'))
+  const next = useSheetImport('history')
+  await waitFor(() => expect(next.unfinished.values.name).toBe('old.csv'))
   await importAll()
-  expect(begun.fields.value.name).toBe('')
+  expect(unfinished.values.name).toBe('')
 })
 
 test.each([
@@ -43,9 +43,9 @@ test.each([
     faults: addresses.map((address, at) => ({ row: at + 2, cause: 'place', address })),
   })
   post.mockResolvedValueOnce(unplaced('东街', '西街')).mockResolvedValueOnce(unplaced('西街', '南街'))
-  const { open, chosen } = useSheet('tickets')
-  await open(new File([''], 'tickets.csv'))
-  chosen.grids = { 2: 'g01', 3: 'g02' }
-  await open(new File([''], name))
-  expect(chosen.grids).toEqual(grids)
+  const { openFile, mapping } = useSheetImport('tickets')
+  await openFile(new File([''], 'tickets.csv'))
+  mapping.grids = { 2: 'g01', 3: 'g02' }
+  await openFile(new File([''], name))
+  expect(mapping.grids).toEqual(grids)
 })

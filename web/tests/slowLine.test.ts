@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import Household from '../src/care/round/Household.vue'
+import HouseholdPicker from '../src/care/round/HouseholdPicker.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { openOutbox } from '../src/outbox/outbox'
@@ -7,7 +7,7 @@ import { show } from './committeeDesk'
 import { fakeServer, json, refusal } from './server'
 
 test('the choice of a household has its place before the households have come', () => {
-  const { page } = show(Household, { modelValue: 'h', label: '哪一户' }, {})
+  const { page } = show(HouseholdPicker, { modelValue: 'h', label: '哪一户' }, {})
   expect(page.textContent).toBe('哪一户正在读取…')
 })
 

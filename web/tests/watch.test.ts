@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import Watch from '../src/care/Watch.vue'
+import WatchCard from '../src/care/WatchCard.vue'
 import { entries } from '../src/outbox/outbox'
 import type { Entry } from '../src/storage/store'
 import { mount } from './pages'
@@ -16,9 +16,9 @@ test.each([
   (state, of, hours, isSaid) => {
     entries.value = [{ path: `/watches/${of}/signs`, state: 'arrived', keptAt: Date.now() - hours * HOUR_MS } as Entry]
     const address = { zh: '5单元401', en: 'Flat 401' }
-    const shown = { commitment_id: 'w1', state, address, about: '窗帘', expected_at: '2026-03-02T10:00:00Z' }
+    const agreement = { commitment_id: 'w1', state, address, about: '窗帘', expected_at: '2026-03-02T10:00:00Z' }
     const page = document.createElement('div')
-    mount(page, Watch, { shown })
+    mount(page, WatchCard, { agreement })
     expect(page.textContent.includes('已经收到')).toBe(isSaid)
   },
 )

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import Watch from '../src/care/Watch.vue'
+import WatchCard from '../src/care/WatchCard.vue'
 import CallInDanger from '../src/case/centre/CallInDanger.vue'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
@@ -11,7 +11,7 @@ vi.mock('../src/session/session', async original => ({
   hasRole: (role: string) => role === user.role,
 }))
 
-const shown = {
+const agreement = {
   commitment_id: 'w1',
   state: 'missed',
   address: { zh: '401', en: '401' },
@@ -23,12 +23,12 @@ const contacts = [
 ]
 
 test.each([
-  ['grid_worker', Watch, { shown }],
-  ['department', Watch, { shown, caseId: 'c1' }],
+  ['grid_worker', WatchCard, { agreement }],
+  ['department', WatchCard, { agreement, caseId: 'c1' }],
   ['dispatcher', CallInDanger, { of: 'c1', anonymous: true }],
 ])('a %s who answers the alarm of a watch has people to ring', async (role, component, props) => {
   user.role = role
-  let items: object[] = [shown]
+  let items: object[] = [agreement]
   fakeServer(() => json({ items }))
   const page = document.createElement('div')
   mount(page, component, props)
@@ -45,6 +45,6 @@ test.each([
 ])('a %s is offered no numbers of a watch that is %s', (role, state) => {
   user.role = role
   const page = document.createElement('div')
-  mount(page, Watch, { shown: { ...shown, state } })
+  mount(page, WatchCard, { agreement: { ...agreement, state } })
   expect(page.querySelector('.contacts')).toBeNull()
 })

@@ -16,7 +16,7 @@ test('without a network, the case of a watch shows its own address', async () =>
   await saveCopy('/watches', { items: [watch('401'), watch('502')] })
   fakeServer(offline)
   const page = document.createElement('div')
-  mount(page, Watches, { of: { case_id: '401' } })
+  mount(page, Watches, { filter: { case_id: '401' } })
   await waitFor(() => expect(page.textContent).toContain('401室'))
   expect(page.textContent).not.toContain('502室')
 })

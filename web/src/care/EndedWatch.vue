@@ -4,18 +4,18 @@ import { formatDateTime } from '../time/format'
 import { localized } from '../words/words'
 import { t } from './words'
 
-/** A watch that has ended lately. Staff also read why. */
-defineProps<{ shown: EndedWatch }>()
+/** A neighbour watch that ended recently. Only staff see the reason. */
+defineProps<{ agreement: EndedWatch }>()
 </script>
 
 <template>
   <li class="card">
     <div>
-      <p class="soft">{{ t.watch }} · {{ t.endedOn(formatDateTime(shown.ended_at)) }}</p>
-      <p><strong>{{ localized(shown.address) }}</strong></p>
-      <p>{{ shown.ending ? t.endings[shown.ending] : t.toResume }}</p>
-      <p v-if="shown.reason" class="soft">{{ shown.reason }}</p>
+      <p class="soft">{{ t.watch }} · {{ t.endedOn(formatDateTime(agreement.ended_at)) }}</p>
+      <p><strong>{{ localized(agreement.address) }}</strong></p>
+      <p>{{ agreement.ending ? t.endings[agreement.ending] : t.toResume }}</p>
+      <p v-if="agreement.reason" class="soft">{{ agreement.reason }}</p>
     </div>
-    <a v-if="shown.ending === 'withdrawn' || shown.ending === 'by_staff'" class="button" href="/watches/new">{{ t.agreeAgain }}</a>
+    <a v-if="agreement.ending === 'withdrawn' || agreement.ending === 'by_staff'" class="button" href="/watches/new">{{ t.agreeAgain }}</a>
   </li>
 </template>

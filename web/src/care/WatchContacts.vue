@@ -6,29 +6,29 @@ import { url } from '../api/routes'
 import type { WatchContacts, WatchView } from '../api/types'
 import { t } from './words'
 
-/** Whom to ring about the alarm of a watch. The numbers are fetched on request, and never stored. */
+/** The people to call about a missed check-in. Their numbers are fetched on request and never stored. */
 const props = defineProps<{ of: WatchView; caseId?: string | null | undefined }>()
 
-const found = ref<WatchContacts>()
-const asking = useAction()
-const show = () =>
-  asking.run(async () => {
+const contacts = ref<WatchContacts>()
+const loading = useAction()
+const loadContacts = () =>
+  loading.run(async () => {
     const body = { case_id: props.caseId ?? null }
-    found.value = await api.post(url('/watches/{commitment_id}/contacts', props.of), body)
+    contacts.value = await api.post(url('/watches/{commitment_id}/contacts', props.of), body)
   })
 </script>
 
 <template>
   <div class="contacts unprinted">
-    <ul v-if="found" :aria-label="t.whomToRing">
-      <li v-for="(each, index) in found.items" :key="index">
-        <span><span class="soft">{{ t.contactRoles[each.role] }}</span> {{ each.name }}</span>
-        <a v-if="each.phone" class="button" :href="`tel:${each.phone}`">{{ t.ringContact(each.phone) }}</a>
+    <ul v-if="contacts" :aria-label="t.whomToRing">
+      <li v-for="(contact, index) in contacts.items" :key="index">
+        <span><span class="soft">{{ t.contactRoles[contact.role] }}</span> {{ contact.name }}</span>
+        <a v-if="contact.phone" class="button" :href="`tel:${contact.phone}`">{{ t.ringContact(contact.phone) }}</a>
         <span v-else class="soft">{{ t.noPhone }}</span>
       </li>
     </ul>
-    <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.whomToRing }}</button>
-    <p v-if="asking.error" class="fault" role="alert">{{ asking.error }}</p>
+    <button v-else type="button" class="button" :disabled="loading.busy" @click="loadContacts">{{ t.whomToRing }}</button>
+    <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
     <p v-else class="soft">{{ t.contactsRecorded }}</p>
   </div>
 </template>

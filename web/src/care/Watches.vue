@@ -6,24 +6,24 @@ import { loadCopy } from '../api/copies'
 import { url, type Query } from '../api/routes'
 import type { Watches } from '../api/types'
 import EndedWatch from './EndedWatch.vue'
-import Watch from './Watch.vue'
+import WatchCard from './WatchCard.vue'
 
-/** One's own watches, or those `of` a household or a case. The slot is shown if there are none. */
-const props = defineProps<{ of?: Query<'/watches'> }>()
-const { answer, problem, refresh } = read(() => url('/watches', props.of ?? {}), { isPrivate: !!props.of })
+/** Lists the user's neighbour watches, or those of a household or case. The slot is the empty state. */
+const props = defineProps<{ filter?: Query<'/watches'> }>()
+const { answer, problem, refresh } = read(() => url('/watches', props.filter ?? {}), { isPrivate: !!props.filter })
 
-// The case of a watch has no address of its own, but a grid worker's phone has stored the day's watches.
-watch(problem, async why => {
-  const caseId = props.of?.case_id
-  const copy = caseId && why instanceof Unreachable && (await loadCopy<Watches>('/watches'))
+// A watch's case has no street address. Offline, take it from the watches cached on the worker's phone.
+watch(problem, async error => {
+  const caseId = props.filter?.case_id
+  const copy = caseId && error instanceof Unreachable && (await loadCopy<Watches>('/watches'))
   if (copy) answer.value ??= { items: copy.answer.items.filter(each => each.case_id === caseId) }
 })
 </script>
 
 <template>
   <ul v-if="answer?.items.length || answer?.ended?.length" class="stack">
-    <Watch v-for="each in answer.items" :key="each.commitment_id" :shown="each" :case-id="of?.case_id" @changed="refresh" />
-    <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :shown="each" />
+    <WatchCard v-for="agreement in answer.items" :key="agreement.commitment_id" :agreement="agreement" :case-id="filter?.case_id" @changed="refresh" />
+    <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :agreement="each" />
   </ul>
   <slot v-else-if="answer" />
 </template>

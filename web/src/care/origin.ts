@@ -1,5 +1,5 @@
 import { defineAsyncComponent } from 'vue'
 
-/** What a case was made of; its code follows that of the page. */
-export const Origin = defineAsyncComponent(() => import('./Origin.vue'))
+// Loaded lazily, to keep the case page small.
+export const Origin = defineAsyncComponent(() => import('./CaseOrigin.vue'))
 export const WatchContacts = defineAsyncComponent(() => import('./WatchContacts.vue'))

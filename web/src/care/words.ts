@@ -147,6 +147,7 @@ const zh = {
   scan: '扫一扫，找网格员、报问题',
   reportHere: '反映问题',
   fromDiary: '来自民情日志',
+  printInBrowser: '要打印，请点右上角的“…”，选“在浏览器打开”。',
 }
 
 const en: typeof zh = {
@@ -304,7 +305,7 @@ const en: typeof zh = {
   scan: 'Scan to find your grid worker or report something',
   reportHere: 'Report a problem',
   fromDiary: 'From the diary',
+  printInBrowser: 'To print, tap “…” at the top right and choose “Open in Browser”.',
 }
 
-/** The texts of watches, volunteers, what is near, and service cards. */
 export const t = bilingual(zh, en)

@@ -3,15 +3,17 @@ import type { OwnContacts } from '../api/types'
 export type Advice = 'registerPhone' | 'noTexts' | 'askForEmail' | 'noEmail' | 'noneConnected'
 
 /**
- * Return how somebody whom no channel reaches can get one; nothing if the page offers all there is.
- * Text messages go to the phones in the register of residents, e-mail to the address of a member of staff's invitation.
+ * Advise a user without any notification channel on how to get one; null if no advice is needed.
+ * SMS needs a phone number in the residents' register; e-mail needs the address from a staff invitation.
  */
 export function adviceFor(isResident: boolean, { items, linkable, connected = [] }: OwnContacts): Advice | null {
   if (items.length) return null
-  if (isResident) return linkable.length ? null : connected.includes('sms') ? 'registerPhone' : 'noTexts'
-  return connected.includes('email') ? 'askForEmail' : linkable.length ? 'noEmail' : 'noneConnected'
+  if (isResident && linkable.length) return null
+  if (isResident) return connected.includes('sms') ? 'registerPhone' : 'noTexts'
+  if (connected.includes('email')) return 'askForEmail'
+  return linkable.length ? 'noEmail' : 'noneConnected'
 }
 
-/** Return whether one of the channels that somebody has switched on has an address for them. */
-export const isReached = ({ items }: OwnContacts, used: string[]): boolean =>
-  items.some(({ channel }) => used.includes(channel))
+/** Return whether the user has an address on any enabled channel. */
+export const isReached = ({ items }: OwnContacts, enabledChannels: string[]): boolean =>
+  items.some(({ channel }) => enabledChannels.includes(channel))

@@ -92,5 +92,4 @@ const en: typeof zh = {
   saved: 'Saved.',
 }
 
-/** The texts of the page about notifications. */
 export const t = bilingual(zh, en)

@@ -3,8 +3,12 @@ import type { Submission } from '../../outbox/outbox'
 import { account } from '../../session/session'
 import { t } from './words'
 
-/** Return the report of what a grid worker has heard at a home, or on the way. */
-export const reportOf = (heard: string, home: Doorstep | undefined, confidential: boolean): Submission<'/cases'> => ({
+/** Build the outbox submission that reports a diary entry's text as a case. */
+export const buildDiaryReport = (
+  heard: string,
+  home: Doorstep | undefined,
+  confidential: boolean,
+): Submission<'/cases'> => ({
   kind: 'report',
   path: '/cases',
   title: confidential ? t.confidentialEntry : heard,

@@ -1,7 +1,6 @@
 import { bilingual } from '../../words/words'
 
-/** What can come of a visit. */
-export const MET = ['spoke', 'phoned', 'not_home', 'declined'] as const
+export const VISIT_OUTCOMES = ['spoke', 'phoned', 'not_home', 'declined'] as const
 
 const zh = {
   due: '走访和答应的事',
@@ -100,7 +99,6 @@ const zh = {
   isSignedAgain: '委托人已在更正后的授权书上签字',
   missing: (labels: string[]): string => `还没有填好：${labels.map(label => `“${label}”`).join('')}。`,
   errandNeedsHome: '代办要记在住户名下。请先让社区服务中心录入住户；已填的内容会留在这部手机上。',
-  untilWhen: '“委托到”请选今天起一年以内的日期。',
   papersHow: (label: string, most: number, longest: number): string =>
     `“${label}”请一行写一件，最多${most}件，每件不超过${longest}个字。`,
   errandFinished: '已办结',
@@ -119,7 +117,6 @@ const zh = {
   principalLater: '暂时读不到住户名单。可以先保存，联网后打开这项代办补填委托人。',
   correctErrand: '更正代办',
   correctLater: '联网后才能查看委托人或更正。',
-  needsSignature: '请先让委托人签字。',
   office: '交给了哪个单位',
   handIn: '已递交',
   withOffice: (office: string): string => `材料在${office}`,
@@ -136,7 +133,6 @@ const zh = {
   withdraw: '撤回这条日志',
   whyWithdraw: '为什么撤回',
   whyWithdrawHow: '如：同一次走访记了两遍',
-  needsWhyWithdraw: '请写明为什么撤回。',
   withdrawnStays: '撤回后不能恢复。原文和撤回原因留在“民情日志”里，不再显示在住户页面，不算走访，居民也看不到。',
   visitsAnew: '这一户的下次走访重新排定。这条日志新约的定期走访，如果此后还没有人去过，随之结束。',
   promiseEnds: '这条日志里答应的事不再提醒。',
@@ -271,7 +267,6 @@ const en: typeof zh = {
   missing: labels => `Still to be filled in: ${labels.map(label => `“${label}”`).join(', ')}.`,
   errandNeedsHome:
     'An errand belongs to a household. Ask the service centre to enter it first; what you typed stays on this phone.',
-  untilWhen: '“Until when” must be a day from today to a year ahead.',
   papersHow: (label, most, longest) =>
     `“${label}” takes one paper a line: up to ${most}, of ${longest} characters each.`,
   errandFinished: 'Finished',
@@ -290,7 +285,6 @@ const en: typeof zh = {
   principalLater: 'The list of residents is not available now. Save the errand, and add who signed on its page later.',
   correctErrand: 'Correct the errand',
   correctLater: 'With a network you can see who has signed, or correct the errand.',
-  needsSignature: 'It has to be signed first.',
   office: 'Which office has the papers',
   handIn: 'Handed in',
   withOffice: office => `The papers are with: ${office}`,
@@ -307,7 +301,6 @@ const en: typeof zh = {
   withdraw: 'Withdraw this entry',
   whyWithdraw: 'Why you withdraw it',
   whyWithdrawHow: 'e.g. the same visit was written twice',
-  needsWhyWithdraw: 'Write why you withdraw it.',
   withdrawnStays:
     'This cannot be undone. The entry stays in the diary with your reason, but leaves the household’s page and counts as no visit. No resident reads it.',
   visitsAnew:

@@ -104,5 +104,4 @@ const en: typeof zh = {
     'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
 }
 
-/** The texts of the page for calls. */
 export const t = bilingual(zh, en)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, useId } from 'vue'
-import { useAction } from '../../api/action'
+import { computed, nextTick, ref } from 'vue'
+import { errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
@@ -8,88 +8,68 @@ import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../forms/legacyDraft'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import CallBack from '../calls/CallBack.vue'
 import { t } from './words'
 
-/** The hotline ends a ticket itself: its words for the city are added to the case, which is then withdrawn. */
+/** Lets the hotline end a ticket: the reply to the city is added to the case, which is then withdrawn. */
 const props = defineProps<{ view: CaseView }>()
-const id = useId()
-const form = draft(`ticket ${props.view.case_id}`, { way: '', text: '' }, [])
-const { fields } = form
-const box = ref<HTMLTextAreaElement>()
-const sending = useAction()
-const way = computed(() => t.endings[fields.value.way])
-const mayEnd = computed(() => allows(props.view, 'withdraw'))
+const form = useForm({ draft: `ticket ${props.view.case_id}`, initial: { way: '', text: '' } })
+const { values } = form
+const textField = ref<{ focus(): void }>()
+const ending = computed(() => t.endings[values.way])
+const canEnd = computed(() => allows(props.view, 'withdraw'))
 const isAtTriage = computed(() => props.view.state === 'reported')
-const mayRing = computed(() => !props.view.confidential && (mayEnd.value || props.view.state === 'cancelled'))
-const phone = () => api.post(url('/cases/{case_id}/ticket/contact', props.view))
-/** Words that have arrived are not added again when the withdrawal is repeated. */
-let added = ''
+const canCallBack = computed(() => !props.view.confidential && (canEnd.value || props.view.state === 'cancelled'))
+const revealPhone = () => api.post(url('/cases/{case_id}/ticket/contact', props.view))
 
-function choose(name: string) {
-  fields.value.way = name
-  void nextTick(() => box.value?.focus())
+function chooseEnding(name: string) {
+  values.way = name
+  void nextTick(() => textField.value?.focus())
 }
 
-async function end() {
-  const typed = fields.value.text.trim()
-  if (!typed) return void (sending.error = t.needsWords)
-  const [text, of] = [way.value!.begins + typed, { case_id: props.view.case_id }]
-  if (added !== text) {
-    added = ''
-    await api.post(url('/cases/{case_id}/additions', of), { text })
-    added = text
+async function endTicket() {
+  let isReplyAdded = false
+  try {
+    await form.post(url('/cases/{case_id}/additions', props.view), { text: ending.value!.begins + values.text.trim() })
+    isReplyAdded = true
+    await form.post(url('/cases/{case_id}/withdrawal', props.view), {})
+    refreshAll()
+  } catch (error) {
+    if (!isFinal(error)) throw error
+    refreshAll()
+    throw isReplyAdded ? new Error(t.notEnded(errorMessage(error))) : error
   }
-  await api.post(url('/cases/{case_id}/withdrawal', of), {})
-  added = ''
-  form.clear()
-  refreshAll()
-}
-
-function failed(error: unknown) {
-  if (!isFinal(error)) return void (sending.error = t.endingUnsure)
-  if (added) sending.error = t.notEnded(sending.error)
-  refreshAll()
 }
 </script>
 
 <template>
-  <section v-if="mayEnd || isAtTriage || (sending.error && view.state !== 'cancelled')" class="ending unprinted">
-    <form v-if="mayEnd && way" novalidate @submit.prevent="sending.run(end, failed)">
-      <h3>{{ way.name }}</h3>
+  <section v-if="canEnd || isAtTriage || (form.error && view.state !== 'cancelled')" class="ending unprinted">
+    <AppForm v-if="canEnd && ending" :form="form" :action="endTicket" :submit-label="ending.name" @cancel="values.way = form.error = ''">
+      <h3>{{ ending.name }}</h3>
       <p v-if="view.danger" class="fault">{{ t.endsDanger }}</p>
-      <div class="field">
-        <label :for="id">{{ way.asks }}</label>
-        <textarea :id="id" ref="box" v-model="fields.text" class="input" rows="3" :readonly="sending.busy" :maxlength="AddTextLimits.text.maxlength - way.begins.length" :aria-describedby="`${id}how`" />
-        <p :id="`${id}how`" class="soft">{{ t.endingHow }}</p>
-      </div>
-      <div class="wrap">
-        <button class="button main" :disabled="sending.busy">{{ way.name }}</button>
-        <button type="button" class="button plain" :disabled="sending.busy" @click="fields.way = sending.error = ''">{{ t.neverMind }}</button>
-      </div>
-    </form>
-    <template v-else-if="mayEnd">
+      <TextField ref="textField" v-model="values.text" name="text" :label="ending.asks" :hint="t.endingHow" rows="3" :maxlength="AddTextLimits.text.maxlength - ending.begins.length" required />
+    </AppForm>
+    <template v-else-if="canEnd">
       <p>{{ t.mayEnd }}</p>
       <div class="wrap">
-        <button v-for="(each, name) in t.endings" :key="name" type="button" class="button" @click="choose(name)">{{ each.name }}</button>
+        <button v-for="(option, name) in t.endings" :key="name" type="button" class="button" @click="chooseEnding(name)">{{ option.name }}</button>
       </div>
     </template>
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>
-    <ErrorMessage :error="sending.error" />
+    <ErrorMessage v-if="!canEnd" :error="form.error" />
   </section>
-  <CallBack v-if="mayRing" class="unprinted" :label="t.ringCaller" :reveal="phone" />
+  <CallBack v-if="canCallBack" class="unprinted" :label="t.ringCaller" :reveal="revealPhone" />
 </template>
 
 <style scoped>
-.ending,
-form {
+.ending {
   display: grid;
   gap: var(--gap-3);
   grid-template-columns: minmax(0, 1fr);
-}
-.ending {
   padding: var(--gap-3) var(--gap-4);
   border-radius: var(--round);
   background: var(--river-pale);

@@ -121,10 +121,7 @@ const zh = {
   endingHow:
     '这段话会记入案件，并写进反馈给市平台的表，不会发给来电人。案件随即撤回，不再转部门；弄错了可以“恢复受理”。',
   endsDanger: '这件事可能有生命危险，撤回后本区不会再有人去。请先确认已经有人处置。',
-  needsWords: '请先写下要告诉市平台的话。',
-  endingUnsure: '没有收到系统的回应。您写的都还在，请再点一次，不会重复记录。',
   notEnded: (why: string): string => `您写的话已记入案件，但案件没能撤回，仍在办理，请联系调度员。${why}`,
-  neverMind: '取消',
   history: '历史案件',
   historyHow: '原系统已办结的案件。工作人员查找时能找到；不派单、不封存，也不计入任何统计。',
   fromBefore: '原系统的历史案件',
@@ -138,6 +135,7 @@ const zh = {
   closedOn: (day: string): string => `${day}结案`,
   confidential: '保密',
   result: (text: string): string => `结果：${text}`,
+  downloadInBrowser: '要下载文件，请点右上角的“…”，选“在浏览器打开”。',
 }
 
 const counts = (rows: number, parts: [number, string][]): string =>
@@ -280,10 +278,7 @@ const en: typeof zh = {
     'Your words go on the case and into the results for the city, but not to the caller. The case is then withdrawn; Restore undoes that.',
   endsDanger:
     'A life may be in danger, and nobody from this district will come. First make sure that help is on its way.',
-  needsWords: 'First write what the city should be told.',
-  endingUnsure: 'The system did not answer. Your words are still here: press again, and nothing is recorded twice.',
   notEnded: why => `Your words are on the case, but it could not be withdrawn and goes on. Ask the dispatcher. ${why}`,
-  neverMind: 'Cancel',
   history: 'Historical cases',
   historyHow:
     'The closed cases of a previous system. Staff find them when they search; they are never dispatched, sealed or counted.',
@@ -298,7 +293,7 @@ const en: typeof zh = {
   closedOn: day => `closed ${day}`,
   confidential: 'confidential',
   result: text => `Result: ${text}`,
+  downloadInBrowser: 'To download the file, tap “…” at the top right and choose “Open in Browser”.',
 }
 
-/** The texts for the city's tickets and for historical cases. */
 export const t = bilingual(zh, en)

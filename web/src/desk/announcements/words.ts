@@ -80,5 +80,4 @@ const en: typeof zh = {
   ending: 'What to say at the end',
 }
 
-/** The texts of the desk for announcements. */
 export const t = bilingual(zh, en)

@@ -3,11 +3,11 @@ import { ref } from 'vue'
 import { t } from '../../case/calls/words'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
-import Questions from './Questions.vue'
+import QuestionResults from './QuestionResults.vue'
 
-/** A window finds what it has answered on the spot. The hotline has these in its search. */
+/** Lets clerks search the questions they answered. The hotline's own search already includes them. */
 const search = ref('')
-const questions = ref<InstanceType<typeof Questions>>()
+const questions = ref<InstanceType<typeof QuestionResults>>()
 </script>
 
 <template>
@@ -16,9 +16,9 @@ const questions = ref<InstanceType<typeof Questions>>()
       <header>
         <h2>{{ t.questions }}</h2>
         <SearchField v-model="search" :label="t.findQuestion" autofocus />
-        <p v-if="!questions?.hasFound" class="soft" role="status">{{ t.findQuestionHow }}</p>
+        <p v-if="!questions?.hasResults" class="soft" role="status">{{ t.findQuestionHow }}</p>
       </header>
-      <div><Questions ref="questions" :search="search" /></div>
+      <div><QuestionResults ref="questions" :search="search" /></div>
     </article>
   </Frame>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { navigate } from '../../router/router'
 
-/** Calls are taken on the page of the one window; bookmarks still lead here. */
+/** Redirects old bookmarks to the service window. */
 navigate('/desk/window', 'replaceState')
 </script>
 

@@ -1,14 +1,13 @@
 import { ref, watch } from 'vue'
 import { Problem } from '../../api/call'
-import { api } from '../../api/client'
+import { api, type WithBody } from '../../api/client'
 import type { CallerFound } from '../../api/types'
 import { account } from '../../session/session'
 
-/** Whose phone it is, as far as is on record. */
-export type Holder = CallerFound | 'several' | null
+export type PhoneOwner = CallerFound | 'several' | null
 
-/** Find out who has a phone; their name tells residents apart who share it. */
-export async function holderOf(phone: string, name = ''): Promise<Holder> {
+/** Look up a phone number in the register. The name distinguishes residents who share one. */
+export async function findPhoneOwner(phone: string, name = ''): Promise<PhoneOwner> {
   try {
     return await api.post('/people/callers', { phone, ...(name && { name }) })
   } catch (error) {
@@ -19,14 +18,19 @@ export async function holderOf(phone: string, name = ''): Promise<Holder> {
   }
 }
 
-/** Return for whom to report: the resident, or whoever is noted now. */
-export async function callerOf(holder: Holder, phone: string, name: string, key: string): Promise<string> {
-  const found = holder === 'several' && name ? await holderOf(phone, name) : holder
-  if (found && found !== 'several') return found.account_id
-  return (await api.post('/people/callers/notes', { phone, ...(name && { name }) }, { key })).caller
+/** Return the id to report under: the resident's account, or a new caller record. */
+export async function findOrCreateCaller(
+  owner: PhoneOwner,
+  phone: string,
+  name: string,
+  post: WithBody<'post'>,
+): Promise<string> {
+  const match = owner === 'several' && name ? await findPhoneOwner(phone, name) : owner
+  if (match && match !== 'several') return match.account_id
+  return (await post('/people/callers/notes', { phone, ...(name && { name }) })).caller
 }
 
-/** Who is on the line. It outlasts a look at another tab, but is never stored on the device. */
+/** The current caller. Survives navigation, but is never stored on the device. */
 export const caller = ref({ phone: '', name: '', isOther: false })
-export const hangUp = (): void => void (caller.value = { phone: '', name: '', isOther: false })
-watch(() => account.value?.account_id, hangUp)
+export const clearCaller = (): void => void (caller.value = { phone: '', name: '', isOther: false })
+watch(() => account.value?.account_id, clearCaller)

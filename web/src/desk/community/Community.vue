@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CommunityFigure, Listing as Entry } from '../../api/types'
-import { described } from '../../care/listings'
+import { listingDetails } from '../../care/listings'
 import { t as care } from '../../care/words'
 import { communities, nameOfCode, readNames } from '../../district/names'
 import { PlaceMap } from '../../map/placeMap'
@@ -18,35 +18,39 @@ import ListingForm from './ListingForm.vue'
 import Offices from './Offices.vue'
 import { t } from './words'
 
-/** A community for those who plan it: its figures, who walks too far, and its directory. */
+/** A community's planning page: key figures, facilities within walking distance, and its directory. */
 const SORTS = ['facility', 'premises', 'provider'] as const
-const MEANS = ['minutes_to_door', 'activity_area']
-const REACH_M = 385
-const WARNED_DAYS = 90
+const AVERAGED_FIGURES = ['minutes_to_door', 'activity_area']
+const WALKING_RADIUS_M = 385
+const EXPIRY_WARNING_DAYS = 90
 void readNames()
-const chosen = ref(account.value?.community)
+const selectedCode = ref(account.value?.community)
 const code = computed({
-  get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '',
-  set: each => (chosen.value = each),
+  get: () => selectedCode.value ?? communities.value.find(isOffered)?.code ?? '',
+  set: value => (selectedCode.value = value),
 })
 const reading = read(() => url('/communities/{code}', { code: code.value }), { isPushed: true })
 const directory = read(() => '/directory', { isPushed: true })
-const found = reading.answer
-const kind = ref('shop')
-const edited = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)
+const overview = reading.answer
+const facilityKind = ref('shop')
+const editing = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)
 
 const reach = computed(() => ({
-  metres: REACH_M,
+  metres: WALKING_RADIUS_M,
   around:
-    directory.answer.value?.items.flatMap(({ facility }) => (facility?.kind === kind.value ? [facility.point] : [])) ??
-    [],
-  tooFar: found.value?.coverage.find(each => each.kind === kind.value)?.too_far ?? [],
+    directory.answer.value?.items.flatMap(({ facility }) =>
+      facility?.kind === facilityKind.value ? [facility.point] : [],
+    ) ?? [],
+  tooFar: overview.value?.coverage.find(each => each.kind === facilityKind.value)?.too_far ?? [],
 }))
-const valueOf = ({ name, numerator, denominator }: CommunityFigure): string =>
-  !denominator ? '–' : MEANS.includes(name) ? (numerator / denominator).toFixed(1) : `${numerator} / ${denominator}`
 
-function saved() {
-  edited.value = null
+function formatFigure({ name, numerator, denominator }: CommunityFigure): string {
+  if (!denominator) return '–'
+  return AVERAGED_FIGURES.includes(name) ? (numerator / denominator).toFixed(1) : `${numerator} / ${denominator}`
+}
+
+function onSaved() {
+  editing.value = null
   void reading.refresh()
   void directory.refresh()
 }
@@ -57,19 +61,19 @@ function saved() {
     <div class="stack community">
       <header class="wrap">
         <div><h2>{{ nameOfCode(code) || t.title }}</h2><p class="soft">{{ t.how }}</p></div>
-        <select v-if="!account?.community" v-model="code" class="input" :aria-label="t.community"><option v-for="each in communities.filter(isOffered)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <select v-if="!account?.community" v-model="code" class="input" :aria-label="t.community"><option v-for="community in communities.filter(isOffered)" :key="community.code" :value="community.code">{{ nameOf(community) }}</option></select>
       </header>
       <Listing :reading="reading" :empty="false" nothing="">
-        <template v-if="found">
-          <dl class="card"><div v-for="each in found.figures" :key="each.name"><dt class="soft">{{ t.figures[each.name] }}</dt><dd>{{ valueOf(each) }}</dd></div></dl>
+        <template v-if="overview">
+          <dl class="card"><div v-for="figure in overview.figures" :key="figure.name"><dt class="soft">{{ t.figures[figure.name] }}</dt><dd>{{ formatFigure(figure) }}</dd></div></dl>
           <Offices :community="code" />
           <section class="card columns">
             <div>
               <h3>{{ t.circle }}</h3>
               <p class="soft">{{ t.circleHow }}</p>
-              <label v-for="each in found.coverage" :key="each.kind" class="covered">
-                <input v-model="kind" type="radio" name="covered" :value="each.kind">{{ care.kinds[each.kind] }}
-                <i><i :style="{ width: `${(100 * each.households) / (found.households || 1)}%` }" /></i><span>{{ each.households }} / {{ found.households }}</span>
+              <label v-for="coverage in overview.coverage" :key="coverage.kind" class="covered">
+                <input v-model="facilityKind" type="radio" name="covered" :value="coverage.kind">{{ care.kinds[coverage.kind] }}
+                <i><i :style="{ width: `${(100 * coverage.households) / (overview.households || 1)}%` }" /></i><span>{{ coverage.households }} / {{ overview.households }}</span>
               </label>
               <details v-if="reach.tooFar.length" class="fold"><summary>{{ t.tooFar(reach.tooFar.length) }}</summary><p class="soft">{{ reach.tooFar.map(nameOfCode).join(' · ') }}</p></details>
             </div>
@@ -77,20 +81,20 @@ function saved() {
           </section>
           <div class="columns">
             <section v-for="sort in SORTS" :key="sort" class="card" :aria-label="care.sorts[sort]">
-              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="hasRole('clerk')" type="button" class="button" @click="edited = { sort, entry: null }">{{ t.add }}</button></header>
-              <div v-for="entry in found.listings.filter(each => each[sort])" :key="entry.listing_id">
-                <button v-if="hasRole('clerk')" type="button" class="name" @click="edited = { sort, entry }">{{ entry.name }}</button>
+              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="hasRole('clerk')" type="button" class="button" @click="editing = { sort, entry: null }">{{ t.add }}</button></header>
+              <div v-for="entry in overview.listings.filter(each => each[sort])" :key="entry.listing_id">
+                <button v-if="hasRole('clerk')" type="button" class="button plain name" @click="editing = { sort, entry }">{{ entry.name }}</button>
                 <p v-else class="label">{{ entry.name }}</p>
-                <p class="soft">{{ [described(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}</p>
-                <p v-if="entry.premises?.until && entry.premises.until <= localDay(WARNED_DAYS)" class="fault">{{ t.ends(formatFullDate(entry.premises.until)) }}</p>
+                <p class="soft">{{ [listingDetails(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}</p>
+                <p v-if="entry.premises?.until && entry.premises.until <= localDay(EXPIRY_WARNING_DAYS)" class="fault">{{ t.ends(formatFullDate(entry.premises.until)) }}</p>
               </div>
             </section>
           </div>
         </template>
       </Listing>
     </div>
-    <Sheet :model-value="!!edited" :title="care.sorts[edited?.sort ?? 'facility']!" @update:model-value="edited = null">
-      <ListingForm v-if="edited" v-bind="edited" :community="code" @saved="saved" />
+    <Sheet :model-value="!!editing" :title="care.sorts[editing?.sort ?? 'facility']!" @update:model-value="editing = null">
+      <ListingForm v-if="editing" v-bind="editing" :community="code" @saved="onSaved" />
     </Sheet>
   </Frame>
 </template>
@@ -142,11 +146,6 @@ i i {
 }
 .name {
   padding: 0;
-  border: 0;
-  background: none;
-  color: var(--river);
-  font-weight: 600;
   text-align: left;
-  cursor: pointer;
 }
 </style>

@@ -1,85 +1,96 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
+import { shallowRef } from 'vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import TextField from '../../forms/TextField.vue'
+import AppForm from '../../forms/AppForm.vue'
 import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits } from '../../api/lengths'
-import { url, type Body, type Target } from '../../api/routes'
-import type { FacilityKind, Listing, PremisesUse, Tenure } from '../../api/types'
+import { url } from '../../api/routes'
+import type { FacilityKind, Listing, Point, PremisesUse, Tenure } from '../../api/types'
 import { t as care } from '../../care/words'
 import { PlaceMap } from '../../map/placeMap'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** Enters something into the directory, corrects it, or takes it out. */
-const { sort, entry } = defineProps<{
+/** Adds, edits or removes a directory entry. */
+const { sort, entry, community } = defineProps<{
   sort: 'facility' | 'premises' | 'provider'
   entry: Listing | null
   community: string
 }>()
 const emit = defineEmits<{ saved: [] }>()
-const name = ref(entry?.name ?? '')
-const facility = reactive({ kind: 'shop' as FacilityKind, hours: '', step_free: false, ...entry?.facility })
-const premises = reactive({
-  use: 'activity' as PremisesUse,
-  tenure: 'owned' as Tenure,
-  step_free: false,
-  planned: false,
-  ...entry?.premises,
+const form = useForm({
+  draft: `listing ${community} ${entry?.listing_id ?? sort}`,
+  initial: {
+    name: entry?.name ?? '',
+    facility: { kind: 'shop' as FacilityKind, hours: '', step_free: false, ...entry?.facility },
+    premises: {
+      use: 'activity' as PremisesUse,
+      tenure: 'owned' as Tenure,
+      step_free: false,
+      planned: false,
+      ...entry?.premises,
+    },
+    provider: { credit_code: '', services: '', phone: '', ...entry?.provider },
+    area: entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '',
+  },
 })
-const provider = reactive({ credit_code: '', services: '', phone: '', ...entry?.provider })
-const area = ref(entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '')
-const reason = ref('')
-const sending = useAction()
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
-  sending.run(() => api.post<T>(path, body).then(() => emit('saved')))
+const { values } = form
+const removalForm = useForm({ draft: !!entry && `listing-removal ${entry.listing_id}`, initial: { reason: '' } })
+/** The map reports its position as it opens, so it has to wait for the draft's point. */
+const mapStart = shallowRef<{ point: Point | undefined }>()
+void form.loaded.then(() => (mapStart.value = { point: values.facility.point }))
 
-function save() {
-  const rooms = { ...premises, until: premises.until || null, area_hundredths_m2: Math.round(100 * Number(area.value)) }
-  return send('/directory', {
-    name: name.value,
-    replaces: entry?.listing_id ?? null,
-    ...{
-      facility: { facility: { ...facility, point: facility.point! } },
-      premises: { premises: rooms },
-      provider: { provider },
-    }[sort],
-  })
+function buildDetails() {
+  const { facility, premises, provider, area } = values
+  if (sort === 'facility') return { facility: { ...facility, point: facility.point! } }
+  if (sort === 'provider') return { provider: { ...provider, credit_code: provider.credit_code.trim() } }
+  return {
+    premises: { ...premises, until: premises.until || null, area_hundredths_m2: Math.round(100 * Number(area)) },
+  }
+}
+
+async function save() {
+  await form.post('/directory', { name: values.name, replaces: entry?.listing_id ?? null, ...buildDetails() })
+  emit('saved')
+}
+
+async function remove() {
+  await removalForm.post(url('/directory/{listing_id}/removal', entry!), removalForm.values)
+  emit('saved')
 }
 </script>
 
 <template>
   <div class="stack">
-    <form class="stack" @submit.prevent="save">
-      <label class="field">{{ t.name }}<input v-model="name" class="input" v-bind="SaveListingLimits.name" required autofocus></label>
+    <AppForm :form="form" :action="save" :submit-label="care.save">
+      <TextField v-model="values.name" name="name" :label="t.name" v-bind="SaveListingLimits.name" required autofocus />
       <template v-if="sort === 'facility'">
         <div class="choice">
-          <label class="field">{{ t.kind }}<select v-model="facility.kind" class="input"><option v-for="(each, code) in care.kinds" :key="code" :value="code">{{ each }}</option></select></label>
-          <label class="field">{{ t.hours }}<input v-model="facility.hours" class="input" v-bind="FacilityGivenLimits.hours" required></label>
+          <SelectField v-model="values.facility.kind" :label="t.kind" :options="care.kinds" />
+          <TextField v-model="values.facility.hours" name="hours" :label="t.hours" v-bind="FacilityGivenLimits.hours" required />
         </div>
-        <label class="tick"><input v-model="facility.step_free" type="checkbox">{{ care.stepFree }}</label>
+        <CheckboxField v-model="values.facility.step_free" :label="care.stepFree" />
         <p class="soft">{{ words.mapHow }}</p>
-        <PlaceMap :point="entry?.facility?.point" :grid="community" chooses @moved="facility.point = $event" />
+        <PlaceMap v-if="mapStart" :point="mapStart.point" :grid="community" chooses @moved="values.facility.point = $event" />
       </template>
       <div v-else-if="sort === 'premises'" class="choice">
-        <label class="field">{{ t.use }}<select v-model="premises.use" class="input"><option v-for="(each, code) in care.uses" :key="code" :value="code">{{ each }}</option></select></label>
-        <label class="field">{{ t.area }}<input v-model="area" class="input" type="number" min="0.01" step="0.01" required></label>
-        <label class="field">{{ t.tenure }}<select v-model="premises.tenure" class="input"><option v-for="(each, code) in t.tenures" :key="code" :value="code">{{ each }}</option></select></label>
-        <label class="field">{{ t.until }}<input v-model="premises.until" class="input" type="date"></label>
-        <label class="tick"><input v-model="premises.step_free" type="checkbox">{{ care.stepFree }}</label>
-        <label class="tick"><input v-model="premises.planned" type="checkbox">{{ t.planned }}</label>
+        <SelectField v-model="values.premises.use" :label="t.use" :options="care.uses" />
+        <TextField v-model="values.area" :label="t.area" type="number" min="0.01" step="0.01" required />
+        <SelectField v-model="values.premises.tenure" :label="t.tenure" :options="t.tenures" />
+        <TextField v-model="values.premises.until" :label="t.until" type="date" />
+        <CheckboxField v-model="values.premises.step_free" :label="care.stepFree" />
+        <CheckboxField v-model="values.premises.planned" :label="t.planned" />
       </div>
       <template v-else>
-        <label class="field">{{ t.code }}<input v-model.trim="provider.credit_code" class="input" v-bind="ProviderGivenLimits.credit_code" required></label>
-        <label class="field">{{ t.services }}<input v-model="provider.services" class="input" v-bind="ProviderGivenLimits.services" required></label>
-        <label class="field">{{ t.phone }}<input v-model="provider.phone" class="input" type="tel" v-bind="ProviderGivenLimits.phone" required></label>
+        <TextField v-model="values.provider.credit_code" name="credit_code" :label="t.code" v-bind="ProviderGivenLimits.credit_code" required />
+        <TextField v-model="values.provider.services" name="services" :label="t.services" v-bind="ProviderGivenLimits.services" required />
+        <TextField v-model="values.provider.phone" name="phone" :label="t.phone" type="tel" v-bind="ProviderGivenLimits.phone" required />
       </template>
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ care.save }}</button>
-    </form>
-    <form v-if="entry" class="choice" @submit.prevent="send(url('/directory/{listing_id}/removal', entry), { reason })">
-      <input v-model="reason" class="input" v-bind="RemoveListingLimits.reason" required :aria-label="t.why" :placeholder="t.why">
-      <button class="button">{{ t.remove }}</button>
-    </form>
+    </AppForm>
+    <AppForm v-if="entry" class="inline" :form="removalForm" :action="remove" :submit-label="t.remove" secondary>
+      <TextField v-model="removalForm.values.reason" name="reason" :label="t.why" hide-label :placeholder="t.why" v-bind="RemoveListingLimits.reason" required />
+    </AppForm>
   </div>
 </template>

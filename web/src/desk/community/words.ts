@@ -87,5 +87,4 @@ const en: typeof zh = {
   why: 'Why it is taken out',
 }
 
-/** The texts of a community's page for those who plan it. */
 export const t = bilingual(zh, en)

@@ -2,23 +2,23 @@
 import { computed, ref } from 'vue'
 import { hasRole } from '../../session/session'
 import SearchField from '../../ui/SearchField.vue'
-import Found from '../calls/Found.vue'
-import { wholeNumber } from '../calls/number'
-import Progress from '../calls/Progress.vue'
-import Questions from '../calls/Questions.vue'
+import CallResults from '../calls/CallResults.vue'
+import { parseCaseNumber } from '../calls/caseNumber'
+import CaseProgress from '../calls/CaseProgress.vue'
+import QuestionResults from '../calls/QuestionResults.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
-import AskCentre from './AskCentre.vue'
+import CentreContacts from './CentreContacts.vue'
 import { useLastSearch } from './lastSearch'
 import { t } from './words'
 
-/** Somebody rings again and asks what became of their report. */
+/** Finds a report when its caller asks about progress. */
 const search = useLastSearch()
-const questions = ref<InstanceType<typeof Questions>>()
+const questions = ref<InstanceType<typeof QuestionResults>>()
 const historical = ref<InstanceType<typeof Historical>>()
-const number = computed(() => (hasRole('hotline') ? wholeNumber(search.value) : ''))
-const nothing = computed(() => {
-  if (number.value || questions.value?.hasFound || historical.value?.hasFound) return ''
+const caseNumber = computed(() => (hasRole('hotline') ? parseCaseNumber(search.value) : ''))
+const emptyText = computed(() => {
+  if (caseNumber.value || questions.value?.hasResults || historical.value?.hasFound) return ''
   return search.value ? t.notFound : t.noCalls
 })
 </script>
@@ -33,13 +33,13 @@ const nothing = computed(() => {
       </header>
       <section>
         <p v-if="/^\d{6}$/.test(search)" role="status">{{ t.digitsRepeat }}</p>
-        <Found :key="search" :search="search" :nothing="nothing">
-          <template #otherwise><Progress v-if="number" :key="number" :number="number" /></template>
-        </Found>
+        <CallResults :key="search" :search="search" :empty-text="emptyText">
+          <template #empty><CaseProgress v-if="caseNumber" :key="caseNumber" :number="caseNumber" /></template>
+        </CallResults>
       </section>
-      <Questions ref="questions" :search="search" />
+      <QuestionResults ref="questions" :search="search" />
       <div><Historical ref="historical" :search="search" /></div>
-      <div v-if="search && !number && hasRole('hotline')"><AskCentre /></div>
+      <div v-if="search && !caseNumber && hasRole('hotline')"><CentreContacts /></div>
     </article>
   </Frame>
 </template>

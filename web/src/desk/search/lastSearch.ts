@@ -7,7 +7,7 @@ watch(
   () => (search.value = ''),
 )
 
-/** Return the words of the search, which Back brings again. They may name somebody, so the history only gets a mark. */
+/** The search text, restored by Back. It may contain a name, so the history state holds only a flag. */
 export function useLastSearch(): Ref<string> {
   if (!history.state?.hasSearch) search.value = ''
   history.replaceState({ ...history.state, hasSearch: true }, '')

@@ -6,42 +6,42 @@ import type { HistoricalCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { hasRole } from '../../session/session'
 
-/** The cases of a previous system that a search finds; nothing is shown without any, unless there is a `nothing` to say. */
-const props = defineProps<{ search: string; nothing?: string }>()
-const READERS = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'committee']
-const PAUSE_MS = 300
-const { answer: found, fault } = useSearch(
-  () => (READERS.some(hasRole) ? props.search : ''),
+/** Search results among the cases imported from a previous system. */
+const props = defineProps<{ search: string; emptyText?: string }>()
+const READER_ROLES = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'committee']
+const DEBOUNCE_MS = 300
+const { answer: results, error } = useSearch(
+  () => (READER_ROLES.some(hasRole) ? props.search : ''),
   q => api.post('/history/search', { q }),
-  PAUSE_MS,
+  DEBOUNCE_MS,
 )
-const noteOf = (each: HistoricalCase): string =>
+const describeCase = (record: HistoricalCase): string =>
   [
-    each.number,
-    each.reported_on,
-    each.address,
-    each.category,
-    each.department,
-    each.closed_on && t.closedOn(each.closed_on),
-    each.confidential && t.confidential,
+    record.number,
+    record.reported_on,
+    record.address,
+    record.category,
+    record.department,
+    record.closed_on && t.closedOn(record.closed_on),
+    record.confidential && t.confidential,
   ]
     .filter(Boolean)
     .join(' · ')
-defineExpose({ hasFound: computed(() => !!found.value?.items.length) })
+defineExpose({ hasFound: computed(() => !!results.value?.items.length) })
 </script>
 
 <template>
-  <section v-if="found?.items.length" class="historical">
+  <section v-if="results?.items.length" class="historical">
     <h3>{{ t.fromBefore }}</h3>
     <ul>
-      <li v-for="each in found.items" :key="each.number">
-        <p>{{ each.text }}</p>
-        <p v-if="each.result">{{ t.result(each.result) }}</p>
-        <p class="soft">{{ noteOf(each) }}</p>
+      <li v-for="record in results.items" :key="record.number">
+        <p>{{ record.text }}</p>
+        <p v-if="record.result">{{ t.result(record.result) }}</p>
+        <p class="soft">{{ describeCase(record) }}</p>
       </li>
     </ul>
   </section>
-  <p v-else-if="nothing && (found || fault)" class="soft" role="status">{{ fault || nothing }}</p>
+  <p v-else-if="emptyText && (results || error)" class="soft" role="status">{{ error || emptyText }}</p>
 </template>
 
 <style scoped>

@@ -13,11 +13,11 @@ import Frame from '../Frame.vue'
 import Historical from './Historical.vue'
 import SheetImport from './SheetImport.vue'
 
-/** An operator brings in a previous system's closed cases, and takes a file out again that was read wrongly. */
+/** Lets an operator import a previous system's closed cases, and undo a faulty import. */
 const imports = read(() => '/history/imports')
 const search = ref('')
 const removing = useAction()
-const remove = ({ import_id: id, cases }: HistoryImport) =>
+const removeImport = ({ import_id: id, cases }: HistoryImport) =>
   removing.run(async () => {
     if (!confirm(t.removeSure(cases))) return
     await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), {})
@@ -36,15 +36,15 @@ const remove = ({ import_id: id, cases }: HistoryImport) =>
       <section v-if="imports.answer.value?.items.length" class="wide">
         <h3>{{ t.imports }}</h3>
         <ul>
-          <li v-for="each in imports.answer.value.items" :key="each.import_id">
-            {{ t.oneImport(formatFullDateTime(each.at), each.cases) }}
-            <span v-if="each.removed_at" class="soft">{{ t.removed(formatFullDateTime(each.removed_at)) }}</span>
-            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="remove(each)">{{ t.remove }}</button>
+          <li v-for="batch in imports.answer.value.items" :key="batch.import_id">
+            {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
+            <span v-if="batch.removed_at" class="soft">{{ t.removed(formatFullDateTime(batch.removed_at)) }}</span>
+            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">{{ t.remove }}</button>
           </li>
         </ul>
         <ErrorMessage :error="removing.error" />
         <SearchField v-model="search" :label="t.findHistory" />
-        <Historical :search="search" :nothing="t.notFound" />
+        <Historical :search="search" :empty-text="t.notFound" />
       </section>
     </article>
   </Frame>

@@ -4,123 +4,128 @@ import { useAction } from '../../api/action'
 import { isFinal } from '../../api/call'
 import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
+import { canDownload } from '../../lib/capabilities'
 import { offeredPlaces, placeOf } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
 import { formatFullDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
-import { placedOtherwise, placedWith } from './placing'
-import { downloadResults, useSheet, type Kind } from './sheet'
+import { downloadResults, useSheetImport, type ImportKind } from './importer'
+import { rowsWithDifferentGrid, rowsToPlaceTogether } from './placing'
 import SheetDangers from './SheetDangers.vue'
 
-/** A spreadsheet of another system: choose it, see how it is read, import it. For tickets, the same file gets the results. */
-const props = defineProps<{ kind: Kind }>()
+/** Previews and imports a spreadsheet from another system. Ticket files can be exported again with results. */
+const props = defineProps<{ kind: ImportKind }>()
 const emit = defineEmits<{ imported: [] }>()
-const MOST_SHOWN = 200
-const { file, report, isImported, chosen, begun, open, choose, importAll } = useSheet(props.kind)
-const working = useAction()
+const MAX_VISIBLE_ROWS = 200
+const { file, report, isImported, mapping, unfinished, openFile, mapColumn, importAll } = useSheetImport(props.kind)
+const importing = useAction()
 
-const places = computed(() =>
+const placeOptions = computed(() =>
   offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
 )
-const unplaced = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
-const faults = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
+const unplacedRows = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
+const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
 /** A city may mask every phone, so these rows share one line. */
-const badPhones = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row))
-const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
-const placed = computed(() => unplaced.value.length - withoutGrid.value.length)
-const ready = computed(() => {
-  const { new: fresh = 0, known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!
+const invalidPhoneRows = computed(() =>
+  report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row),
+)
+const rowsWithoutGrid = computed(() => unplacedRows.value.filter(({ row }) => !mapping.grids[row]))
+const placedCount = computed(() => unplacedRows.value.length - rowsWithoutGrid.value.length)
+const importableCount = computed(() => {
+  const { new: newCount = 0, known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!
   // One known row may have changed in several ways.
   const changed = Math.min(known, rescheduled + updated + dangers.filter(each => each.known).length)
-  return (isImported.value ? 0 : fresh + changed) + placed.value
+  return (isImported.value ? 0 : newCount + changed) + placedCount.value
 })
 const lacksPhones = computed(
-  () => report.value?.columns.phone === '' && (unplaced.value.length > 0 || (!isImported.value && !!report.value.new)),
+  () =>
+    report.value?.columns.phone === '' && (unplacedRows.value.length > 0 || (!isImported.value && !!report.value.new)),
 )
-const counts = computed(() => {
-  const { rows, new: fresh = 0, known = 0, faulty = 0, left } = report.value!
-  if (isImported.value || left) return t.imported(rows, fresh, known, faulty)
-  return t.checked(rows, fresh + placed.value, known, faulty - placed.value)
+const summary = computed(() => {
+  const { rows, new: newCount = 0, known = 0, faulty = 0, left } = report.value!
+  if (isImported.value || left) return t.imported(rows, newCount, known, faulty)
+  return t.checked(rows, newCount + placedCount.value, known, faulty - placedCount.value)
 })
 
 function setGrid(rows: { row: number }[], [code]: string[]) {
   const place = placeOf(code)
-  for (const { row } of rows) chosen.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
+  for (const { row } of rows) mapping.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
 }
 
-/** The row whose grid was chosen last, and those with its address that it has left as they were. */
+/** The row whose grid was selected last. A button offers that grid to other rows with its address. */
 const lastPlaced = ref<SheetFault>()
-const leftBehind = computed(() =>
-  lastPlaced.value ? placedOtherwise(lastPlaced.value, unplaced.value, chosen.grids) : [],
+const conflictingRows = computed(() =>
+  lastPlaced.value ? rowsWithDifferentGrid(lastPlaced.value, unplacedRows.value, mapping.grids) : [],
 )
 
-function placeRow(one: SheetFault, codes: string[]) {
-  setGrid(placedWith(one, unplaced.value, chosen.grids), codes)
-  lastPlaced.value = one
+function placeRow(row: SheetFault, codes: string[]) {
+  setGrid(rowsToPlaceTogether(row, unplacedRows.value, mapping.grids), codes)
+  lastPlaced.value = row
 }
 
-function pick(event: Event) {
+function onFileChange(event: Event) {
   const input = event.target as HTMLInputElement
   const picked = input.files?.[0]
-  // Emptied, so that the same file can be chosen again once it is corrected.
-  if (picked) void working.run(() => open(picked)).then(() => (input.value = ''))
+  // Clear the input, so that the same file can be selected again after it is corrected.
+  if (picked) void importing.run(() => openFile(picked)).then(() => (input.value = ''))
 }
-const map = (field: string, event: Event) => working.run(() => choose(field, (event.target as HTMLSelectElement).value))
-const take = () => working.run(() => importAll().finally(() => emit('imported')), failed)
-function failed(error: unknown) {
-  if (!isFinal(error) && !report.value?.left) working.error = t.unanswered
+const onColumnChange = (field: string, event: Event) =>
+  importing.run(() => mapColumn(field, (event.target as HTMLSelectElement).value))
+const startImport = () => importing.run(() => importAll().finally(() => emit('imported')), onImportError)
+function onImportError(error: unknown) {
+  if (!isFinal(error) && !report.value?.left) importing.error = t.unanswered
 }
-const results = () => working.run(() => downloadResults(file.value!, report.value!.columns))
+const exportResults = () => importing.run(() => downloadResults(file.value!, report.value!.columns))
 </script>
 
 <template>
   <section class="sheet">
-    <p v-if="begun.fields.value.name && !file" class="fault" role="alert">{{ t.unfinished(begun.fields.value.name) }} <button type="button" class="button plain" @click="begun.clear()">{{ t.understood }}</button></p>
+    <p v-if="unfinished.values.name && !file" class="fault" role="alert">{{ t.unfinished(unfinished.values.name) }} <button type="button" class="button plain" @click="unfinished.reset()">{{ t.understood }}</button></p>
     <div class="field">
       <label class="picker">
         <span class="label">{{ t.file[kind] }}</span>
-        <input id="sheet" class="unseen" type="file" accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt" :disabled="working.busy" aria-describedby="sheet-how" @change="pick">
+        <input id="sheet" class="unseen" type="file" accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt" :disabled="importing.busy" aria-describedby="sheet-how" @change="onFileChange">
         <span class="button">{{ file ? t.chooseAgain : t.choose }}</span>
       </label>
       <p id="sheet-how" class="soft">{{ t.fileHow[kind] }}</p>
     </div>
     <template v-if="report">
       <h3>{{ file?.name }}</h3>
-      <SheetDangers :report="report" :busy="working.busy" @take="take" />
+      <SheetDangers :report="report" :busy="importing.busy" @import="startImport" />
       <p v-if="report.missing.length" class="fault" role="alert">{{ t.missing(report.missing.map(each => t.fields[each]!)) }}</p>
       <details :open="lacksPhones || (!isImported && !report.known)">
         <summary>{{ t.columns }}</summary>
         <div class="columns">
           <div v-for="(heading, field) in report.columns" :key="field" class="field">
             <label :for="`column-${field}`">{{ t.fields[field] }}</label>
-            <select :id="`column-${field}`" class="input" :value="heading" :disabled="working.busy" @change="map(field, $event)">
+            <select :id="`column-${field}`" class="input" :value="heading" :disabled="importing.busy" @change="onColumnChange(field, $event)">
               <option value="">{{ t.notRead }}</option>
-              <option v-for="each in report.headings" :key="each" :value="each">{{ each }}</option>
+              <option v-for="option in report.headings" :key="option" :value="option">{{ option }}</option>
             </select>
           </div>
         </div>
         <ul>
-          <li v-for="each in report.samples" :key="each.number" class="soft">{{ [each.number, each.excerpt, each.address, each.at && t.dueBy(formatFullDateTime(each.at))].filter(Boolean).join(' · ') }}</li>
+          <li v-for="sample in report.samples" :key="sample.number" class="soft">{{ [sample.number, sample.excerpt, sample.address, sample.at && t.dueBy(formatFullDateTime(sample.at))].filter(Boolean).join(' · ') }}</li>
         </ul>
       </details>
       <template v-if="!report.missing.length">
-        <p class="counts" role="status">{{ counts }} {{ report.left ? (working.busy ? t.left : t.stopped)(report.left) : '' }}</p>
+        <p class="counts" role="status">{{ summary }} {{ report.left ? (importing.busy ? t.left : t.stopped)(report.left) : '' }}</p>
         <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
         <p v-for="(right, wrong) in report.renumbered" :key="wrong" class="counts" role="status">{{ t.toRenumber(String(wrong), right) }}</p>
         <p v-if="report.updated" class="counts" role="status">{{ (isImported || report.left ? t.updated : t.toUpdate)(report.updated) }}</p>
-        <section v-if="unplaced.length">
+        <section v-if="unplacedRows.length">
           <h3>{{ t.unplaced }}</h3>
           <p class="soft">{{ t.unplacedHow }}</p>
           <ul>
-            <li v-for="each in unplaced.slice(0, MOST_SHOWN)" :key="each.row" class="placing">
-              <label :for="`grid-${each.row}`">{{ t.row(each.row) }} {{ each.value }}</label>
-              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="placeRow(each, $event)" />
-              <button v-if="each === lastPlaced && chosen.grids[each.row] && leftBehind.length" type="button" class="button plain alike" @click="setGrid(leftBehind, [chosen.grids[each.row]!])">{{ t.alike(leftBehind.length) }}</button>
+            <li v-for="unplacedRow in unplacedRows.slice(0, MAX_VISIBLE_ROWS)" :key="unplacedRow.row" class="placing">
+              <label :for="`grid-${unplacedRow.row}`">{{ t.row(unplacedRow.row) }} {{ unplacedRow.value }}</label>
+              <PickField :id="`grid-${unplacedRow.row}`" :model-value="mapping.grids[unplacedRow.row] ? [mapping.grids[unplacedRow.row]!] : []" :label="t.grid" :items="placeOptions" @update:model-value="placeRow(unplacedRow, $event)" />
+              <button v-if="unplacedRow === lastPlaced && mapping.grids[unplacedRow.row] && conflictingRows.length" type="button" class="button plain alike" @click="setGrid(conflictingRows, [mapping.grids[unplacedRow.row]!])">{{ t.alike(conflictingRows.length) }}</button>
             </li>
-            <li v-if="withoutGrid.length > 1" class="placing">
-              <label for="grid-rest">{{ t.rest(withoutGrid.length) }}</label>
-              <PickField id="grid-rest" :model-value="[]" :label="t.grid" :items="places" @update:model-value="setGrid(withoutGrid, $event)" />
+            <li v-if="rowsWithoutGrid.length > 1" class="placing">
+              <label for="grid-rest">{{ t.rest(rowsWithoutGrid.length) }}</label>
+              <PickField id="grid-rest" :model-value="[]" :label="t.grid" :items="placeOptions" @update:model-value="setGrid(rowsWithoutGrid, $event)" />
             </li>
           </ul>
         </section>
@@ -128,26 +133,26 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
           <h3>{{ t.reworded }}</h3>
           <p class="soft">{{ t.rewordedHow }}</p>
           <ul>
-            <li v-for="each in report.reworded" :key="each.row">{{ t.row(each.row) }} {{ each.text }} <a :href="`/cases/${each.case_id}`" target="_blank">{{ t.open }}</a></li>
+            <li v-for="change in report.reworded" :key="change.row">{{ t.row(change.row) }} {{ change.text }} <a :href="`/cases/${change.case_id}`" target="_blank">{{ t.open }}</a></li>
           </ul>
         </section>
-        <section v-if="faults.length">
+        <section v-if="rowErrors.length">
           <h3>{{ t.faults }}</h3>
           <ul>
-            <li v-for="each in faults.slice(0, MOST_SHOWN)" :key="`${each.row} ${each.cause}`">{{ t.row(each.row) }} {{ t.causes[each.cause]!(each.value ?? '') }}</li>
+            <li v-for="rowError in rowErrors.slice(0, MAX_VISIBLE_ROWS)" :key="`${rowError.row} ${rowError.cause}`">{{ t.row(rowError.row) }} {{ t.causes[rowError.cause]!(rowError.value ?? '') }}</li>
           </ul>
-          <p v-if="faults.length > MOST_SHOWN" class="soft">{{ t.moreFaults }}</p>
+          <p v-if="rowErrors.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
         </section>
-        <p v-if="badPhones?.length"><strong>{{ t.badPhones(badPhones) }}</strong> {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}</p>
+        <p v-if="invalidPhoneRows?.length"><strong>{{ t.badPhones(invalidPhoneRows) }}</strong> {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}</p>
         <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
         <div class="wrap">
-          <button v-if="ready || report.left" type="button" class="button main" :disabled="working.busy" @click="take">{{ report.left ? t.resume : t.take(ready) }}</button>
-          <button v-if="kind === 'tickets' && (isImported || report.known)" type="button" class="button" :disabled="working.busy" @click="results">{{ t.results }}</button>
+          <button v-if="importableCount || report.left" type="button" class="button" :class="{ main: !report.waiting_dangers?.length }" :disabled="importing.busy" @click="startImport">{{ report.left ? t.resume : t.take(importableCount) }}</button>
+          <button v-if="canDownload && kind === 'tickets' && (isImported || report.known)" type="button" class="button" :disabled="importing.busy" @click="exportResults">{{ t.results }}</button>
         </div>
       </template>
     </template>
-    <p v-if="working.busy" class="soft" role="status">{{ t.working }}</p>
-    <ErrorMessage :error="working.error" />
+    <p v-if="importing.busy" class="soft" role="status">{{ t.working }}</p>
+    <ErrorMessage :error="importing.error" />
   </section>
 </template>
 

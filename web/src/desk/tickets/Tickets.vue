@@ -1,59 +1,57 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useAction } from '../../api/action'
+import { computed } from 'vue'
 import { read } from '../../api/answers'
 import type { TicketCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { inOneLanguage } from '../../district/title'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { canDownload } from '../../lib/capabilities'
 import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { downloadResultsOf } from './sheet'
+import { downloadResultsForDay } from './importer'
 import SheetImport from './SheetImport.vue'
 
-/** The city's 12345 platform: its spreadsheet goes in and comes back, and what it still waits for. */
-const open = read(() => '/city-tickets', { isPrivate: true })
-const listed = computed(() =>
-  [...(open.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
+/** Tickets from the city's 12345 platform: import them, export results, and list those still open. */
+const openTickets = read(() => '/city-tickets', { isPrivate: true })
+const sortedTickets = computed(() =>
+  [...(openTickets.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
 )
-const stateOf = ({ state, lead, danger }: TicketCase): string =>
-  [danger && words.danger, words.states[state], lead && named(open.answer.value?.names, lead)]
+const describeState = ({ state, lead, danger }: TicketCase): string =>
+  [danger && words.danger, words.states[state], lead && named(openTickets.answer.value?.names, lead)]
     .filter(Boolean)
     .join(' · ')
-const day = ref(localDay())
-const downloading = useAction()
+const formatDeadline = (dueAt: string) => (isPast(dueAt) ? t.wasDue : t.dueBy)(formatDateTime(dueAt))
+const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: true })
 </script>
 
 <template>
   <Frame :title="t.title">
     <article class="page">
       <header><h2>{{ t.title }}</h2></header>
-      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="open.refresh" />
+      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTickets.refresh" />
       <details v-if="hasRole('hotline')" class="open fold">
         <summary>{{ t.withoutFile }}</summary>
-        <form class="wrap" @submit.prevent="downloading.run(() => downloadResultsOf(day))">
-          <div class="field">
-            <label for="imported-on">{{ t.importedOn }}</label>
-            <input id="imported-on" v-model="day" class="input" type="date" :max="localDay()" required>
-          </div>
-          <button class="button" :disabled="downloading.busy">{{ downloading.busy ? t.working : t.resultsOfDay }}</button>
-        </form>
-        <ErrorMessage :error="downloading.error" />
+        <AppForm v-if="canDownload" class="inline" :form="form" :action="() => downloadResultsForDay(form.values.day)" :submit-label="form.busy ? t.working : t.resultsOfDay" secondary>
+          <TextField id="imported-on" v-model="form.values.day" :label="t.importedOn" type="date" :max="localDay()" required />
+        </AppForm>
+        <p v-else class="soft">{{ t.downloadInBrowser }}</p>
       </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>
-        <Listing :reading="open" :empty="!open.answer.value?.items.length" :nothing="t.noneWaiting">
+        <Listing :reading="openTickets" :empty="!openTickets.answer.value?.items.length" :nothing="t.noneWaiting">
           <ul>
-            <li v-for="each in listed" :key="each.case_id">
-              <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
-              <span :class="{ late: isPast(each.due_at) }">{{ each.due_at ? (isPast(each.due_at) ? t.wasDue : t.dueBy)(formatDateTime(each.due_at)) : '' }}</span>
-              <span class="soft">{{ [each.ticket, each.urgency].filter(Boolean).join(' · ') }}</span>
-              <span :class="each.danger ? 'late' : 'soft'">{{ stateOf(each) }}</span>
+            <li v-for="ticket in sortedTickets" :key="ticket.case_id">
+              <a :href="`/cases/${ticket.case_id}`">{{ inOneLanguage(ticket.excerpt ?? '') || ticket.number }}</a>
+              <span :class="{ late: isPast(ticket.due_at) }">{{ ticket.due_at && formatDeadline(ticket.due_at) }}</span>
+              <span class="soft">{{ [ticket.ticket, ticket.urgency].filter(Boolean).join(' · ') }}</span>
+              <span :class="ticket.danger ? 'late' : 'soft'">{{ describeState(ticket) }}</span>
             </li>
           </ul>
         </Listing>
@@ -70,7 +68,7 @@ header {
   grid-column: 1 / -1;
 }
 form {
-  align-items: end;
+  max-width: 32rem;
 }
 li {
   display: grid;

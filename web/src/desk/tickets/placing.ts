@@ -1,9 +1,17 @@
-type Unplaced = { row: number; address?: string }
+type UnplacedRow = { row: number; address?: string }
 
-/** Return a row, and those with its address that have no grid yet: a later choice corrects one row alone. */
-export const placedWith = (one: Unplaced, all: Unplaced[], grids: Record<string, string>): Unplaced[] =>
-  all.filter(({ row, address }) => row === one.row || (address && address === one.address && !grids[row]))
+/** Return the target row, plus the rows with the same address that have no grid yet. */
+export const rowsToPlaceTogether = (
+  target: UnplacedRow,
+  rows: UnplacedRow[],
+  grids: Record<string, string>,
+): UnplacedRow[] =>
+  rows.filter(({ row, address }) => row === target.row || (address && address === target.address && !grids[row]))
 
-/** Return the rows that have the address of one, but another grid. */
-export const placedOtherwise = (one: Unplaced, all: Unplaced[], grids: Record<string, string>): Unplaced[] =>
-  all.filter(({ row, address }) => address && address === one.address && grids[row] !== grids[one.row])
+/** Return the rows that share the target's address but not its grid. */
+export const rowsWithDifferentGrid = (
+  target: UnplacedRow,
+  rows: UnplacedRow[],
+  grids: Record<string, string>,
+): UnplacedRow[] =>
+  rows.filter(({ row, address }) => address && address === target.address && grids[row] !== grids[target.row])

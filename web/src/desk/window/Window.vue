@@ -1,272 +1,255 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
-import { useAction, errorMessage } from '../../api/action'
+import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
-import { isFinal } from '../../api/call'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
 import type { PlaceView } from '../../api/types'
-import Person from '../../care/Person.vue'
-import { t as ofCalls } from '../../case/calls/words'
+import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
-import { draft } from '../../forms/legacyDraft'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { toOptionList } from '../../forms/field'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
 import { storedHomes } from '../../place/offlineLedger'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
-import { t as ofForms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
-import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
-import Questions from '../calls/Questions.vue'
+import { caller, findOrCreateCaller, clearCaller, findPhoneOwner, type PhoneOwner } from '../calls/caller'
 import Frame from '../Frame.vue'
-import Answers from './Answers.vue'
-import FromPaper from './FromPaper.vue'
-import {
-  blank,
-  canSettle,
-  FOR_HOUSEHOLDS,
-  forgetPending,
-  isSettled,
-  makesCase,
-  lastTaken as taken,
-  takeMatter,
-} from './matter'
+import { emptyMatter, canSettle, HOUSEHOLD_KINDS, isSettled, createsCase, lastReceipt, submitMatter } from './matter'
 import { t } from './words'
 
-/** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
-const isClerk = hasRole('clerk')
-const form = draft(isClerk ? 'window' : 'call', blank(), [])
-const { fields } = form
-const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
-const codes = read(() => '/sessions/code-delivery', { canWait: true })
-const holder = ref<Holder>(null)
-const sending = useAction()
-const questions = ref<InstanceType<typeof Questions>>()
-const faultLine = ref<HTMLElement>()
-const sendButton = ref<HTMLButtonElement>()
-
-const kinds = computed(() => Object.keys(t.kinds).filter(each => isClerk || !FOR_HOUSEHOLDS.includes(each)))
-const isCase = computed(() => makesCase(fields.value))
-const isReport = computed(() => isCase.value && fields.value.kind === 'report')
-const isAnonymous = computed(() => isCase.value && fields.value.anonymous)
-const home = computed(() => homes?.value?.items.find(({ code }) => code === fields.value.household))
-const asksPhone = computed(() => !fields.value.household && !isAnonymous.value)
-const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
-const onRecord = computed(() =>
-  codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
-)
-const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
-const Household = defineAsyncComponent(() => import('./Household.vue'))
+const ResidentPicker = defineAsyncComponent(() => import('../../care/ResidentPicker.vue'))
+const HouseholdCommitments = defineAsyncComponent(() => import('./HouseholdCommitments.vue'))
 const SimilarReports = defineAsyncComponent(() => import('../../case/SimilarReports.vue'))
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
-const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
+const CallResults = defineAsyncComponent(() => import('../calls/CallResults.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
-const named = shallowRef<readonly PlaceView[]>([])
-const namedGrids = computed(() => [...new Set(named.value.map(gridOf))])
-const callersGrid = computed(() =>
-  isAnonymous.value ? null : (home.value?.grid ?? (isResident.value ? resident.value!.grid : null) ?? null),
+const QuestionResults = defineAsyncComponent(() => import('../calls/QuestionResults.vue'))
+const SuggestedAnswers = defineAsyncComponent(() => import('./SuggestedAnswers.vue'))
+const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
+
+/** The service window (一口受理): one form for every visit or call. The caller's phone number is never stored. */
+const isClerk = hasRole('clerk')
+const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter() })
+const { values } = form
+const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
+const codeDelivery = read(() => '/sessions/code-delivery', { canWait: true })
+const phoneOwner = ref<PhoneOwner>(null)
+const questions = ref<InstanceType<typeof QuestionResults>>()
+const sendButton = ref<HTMLButtonElement>()
+
+const channelOptions = computed(() =>
+  ['counter', 'phone'].map(value => ({ value, label: stepWords.values.channel![value]! })),
 )
-/** The grid of the caller's home, while it stands in for a place that is neither chosen nor named. */
-const homeGrid = computed(() => {
-  const isElsewhere = named.value.length > 0 && !namedGrids.value.includes(callersGrid.value)
-  return gridIn(fields.value.place) || isElsewhere ? null : callersGrid.value
+const kindOptions = computed(() =>
+  toOptionList(t.kinds).filter(({ value }) => isClerk || !HOUSEHOLD_KINDS.includes(String(value))),
+)
+const isCase = computed(() => createsCase(values))
+const isReport = computed(() => isCase.value && values.kind === 'report')
+const submitLabel = computed(() => (isReport.value ? callWords.save : t.save))
+const isAnonymous = computed(() => isCase.value && values.anonymous)
+const home = computed(() => homes?.value?.items.find(({ code }) => code === values.household))
+const showsPhoneField = computed(() => !values.household && !isAnonymous.value)
+const resident = computed(() => (phoneOwner.value && phoneOwner.value !== 'several' ? phoneOwner.value : null))
+const describePhoneOwner = computed(() =>
+  codeDelivery.answer.value?.by_phone === false ? callWords.onRecordWithoutCodes : callWords.onRecord,
+)
+const isResident = computed(() => showsPhoneField.value && !!resident.value && !caller.value.isOther)
+const mentionedPlaces = shallowRef<readonly PlaceView[]>([])
+const mentionedGrids = computed(() => [...new Set(mentionedPlaces.value.map(gridOf))])
+const callersGrid = computed(() => {
+  if (isAnonymous.value) return null
+  const residentsGrid = isResident.value ? resident.value!.grid : null
+  return home.value?.grid ?? residentsGrid ?? null
+})
+/** The caller's home grid, used unless a place is selected or the text mentions another grid. */
+const fallbackGrid = computed(() => {
+  const isElsewhere = mentionedPlaces.value.length > 0 && !mentionedGrids.value.includes(callersGrid.value)
+  return gridIn(values.place) || isElsewhere ? null : callersGrid.value
 })
 const grid = computed(
-  () => gridIn(fields.value.place) ?? homeGrid.value ?? (namedGrids.value.length === 1 ? namedGrids.value[0]! : null),
+  () =>
+    gridIn(values.place) ?? fallbackGrid.value ?? (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
 )
-const offeredKinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
-const offered = computed(() =>
-  offeredKinds.value.map(each => ({
+const activeCategories = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
+const categoryOptions = computed(() =>
+  activeCategories.value.map(each => ({
     key: each.code,
     name: nameOf(each),
     hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
   })),
 )
 
-/** A matter is at the visitor's home, unless the clerk has said where it is. */
+/** Select a household. It also becomes the matter's place, unless the clerk has chosen another. */
 function chooseHome(code: string | null) {
-  const { place, household } = fields.value
+  const { place, household } = values
   const chosen = homes?.value?.items.find(each => each.code === code)
-  fields.value.household = code
+  values.household = code
   if (place.grid && place.home?.code !== household) return
-  const at = chosen?.building
+  const homePlace = chosen?.building
     ? { grid: chosen.building, home: { code: chosen.code, name_zh: chosen.name_zh, name_en: chosen.name_en } }
     : {}
-  fields.value.place = { ...nowhere(), address: place.address, ...at }
+  values.place = { ...nowhere(), address: place.address, ...homePlace }
 }
 
-let lookingUp = Promise.resolve()
 /** The phone whose earlier calls are shown. */
-const known = ref('')
-function lookUp() {
+const lookedUpPhone = ref('')
+async function lookUpPhone(): Promise<void> {
   const { phone } = caller.value
-  holder.value = null
-  known.value = sending.error = ''
+  phoneOwner.value = null
+  lookedUpPhone.value = form.error = ''
   if (!phone.trim()) return
-  lookingUp = holderOf(phone).then(
-    found => {
-      if (phone === caller.value.phone) [holder.value, known.value] = [found, phone]
-    },
-    error => {
-      if (phone === caller.value.phone) sending.error = errorMessage(error)
-    },
-  )
+  try {
+    const owner = await findPhoneOwner(phone)
+    if (phone !== caller.value.phone) return
+    phoneOwner.value = owner
+    lookedUpPhone.value = phone
+  } catch (error) {
+    if (phone === caller.value.phone) form.error = errorMessage(error)
+  }
 }
-lookUp()
+let pendingLookup = lookUpPhone()
 
-/** A mobile number is looked up at its last digit, any other when its field is left. */
-function changePhone({ type }: Event) {
+/** A mobile number is looked up as soon as it is complete; other numbers when the field loses focus. */
+function onPhoneChange({ type }: Event) {
   const { phone } = caller.value
-  if (phone && (type === 'input' ? !/^1\d{10}$/.test(phone.replace(/[\s-]/g, '')) : phone === known.value)) return
+  const isCompleteMobile = /^1\d{10}$/.test(phone.replace(/[\s-]/g, ''))
+  const needsLookup = type === 'input' ? isCompleteMobile : phone !== lookedUpPhone.value
+  if (phone && !needsLookup) return
   caller.value.isOther = false
-  lookUp()
+  pendingLookup = lookUpPhone()
 }
 
-const useAnswer = (answer: string) => Object.assign(fields.value, { kind: 'question', settled: true, answer })
+const applyAnswer = (answer: string) => Object.assign(values, { kind: 'question', settled: true, answer })
 
-async function idOf(key: string): Promise<string | null> {
+async function getCallerId(): Promise<string | null> {
   const { phone, name, isOther } = caller.value
-  if (fields.value.household) return fields.value.person
-  return phone.trim() ? callerOf(isOther ? null : holder.value, phone, name.trim(), key) : null
+  if (values.household) return values.person
+  return phone.trim() ? findOrCreateCaller(isOther ? null : phoneOwner.value, phone, name.trim(), form.post) : null
 }
 
-/** A quick clerk submits before the form has looked the words up. */
-async function findNamed() {
+/** A fast clerk may submit before `PlaceFromWords` has searched the text. */
+async function findMentionedPlaces() {
   const { placesNamed } = await import('../../place/named')
-  const { text, place } = fields.value
-  named.value = await placesNamed({ text, address: place.address, near: callersGrid.value })
+  const { text, place } = values
+  mentionedPlaces.value = await placesNamed({ text, address: place.address, near: callersGrid.value })
 }
 
-function lacking(): string {
-  const { household, person, kind } = fields.value
-  if (household ? !person : FOR_HOUSEHOLDS.includes(kind)) return t.needsWho
-  if (asksPhone.value && caller.value.name.trim() && !caller.value.phone.trim()) return t.nameWithoutPhone
+function findInputError(): string {
+  const { household, person, kind } = values
+  const lacksPerson = household ? !person : HOUSEHOLD_KINDS.includes(kind)
+  if (lacksPerson) return t.needsWho
+  if (showsPhoneField.value && caller.value.name.trim() && !caller.value.phone.trim()) return t.nameWithoutPhone
   return isCase.value && !grid.value ? t.needsPlace : ''
 }
 
-const submit = () =>
-  sending.run(
-    async () => {
-      taken.value = null
-      await lookingUp
-      if (isCase.value && !fields.value.place.grid) await findNamed()
-      sending.error = lacking()
-      if (sending.error) return void nextTick(() => faultLine.value?.scrollIntoView({ block: 'nearest' }))
-      const { channel } = fields.value
-      taken.value = await takeMatter(fields.value, { typed: caller.value, idOf }, grid.value)
-      form.clear()
-      hangUp()
-      fields.value.channel = channel
-      known.value = ''
-      holder.value = null
-      void nextTick(() => document.getElementById('phone')?.focus())
-    },
-    error => isFinal(error) && forgetPending(),
-  )
+function startNextMatter() {
+  const { channel } = values
+  form.reset()
+  clearCaller()
+  values.channel = channel
+  lookedUpPhone.value = ''
+  phoneOwner.value = null
+  void nextTick(() => document.getElementById('phone')?.focus())
+}
+
+async function submit() {
+  lastReceipt.value = null
+  await pendingLookup
+  if (isCase.value && !values.place.grid) await findMentionedPlaces()
+  form.error = findInputError()
+  if (form.error) {
+    void nextTick(() => document.querySelector('.form-error')?.scrollIntoView({ block: 'nearest' }))
+    return false
+  }
+  lastReceipt.value = await submitMatter(form, grid.value, getCallerId)
+  startNextMatter()
+  return true
+}
 </script>
 
 <template>
-  <Frame :title="t.title" class="unprinted">
+  <Frame :title="t.title">
     <article class="page">
       <header>
         <h2>{{ t.title }}</h2>
         <p class="soft">{{ t.how }}</p>
       </header>
-      <form @submit.prevent="submit">
-        <div v-if="taken" class="done wrap">
-          <p role="status"><strong v-if="fields.text || fields.household || caller.phone">{{ t.previous }}</strong>{{ taken.case ? ofCalls.done(taken.case.number) : t.taken }}{{ taken.isSecret ? t.keptSecret : '' }} <a v-if="taken.case" :href="`/cases/${taken.case.case_id}`">{{ ofCalls.see }}</a></p>
-          <Receipt :taken="taken" />
+      <AppForm :form="form" :action="submit">
+        <div v-if="lastReceipt" class="done wrap">
+          <p role="status"><strong v-if="values.text || values.household || caller.phone">{{ t.previous }}</strong>{{ lastReceipt.case ? callWords.done(lastReceipt.case.number) : t.taken }}{{ lastReceipt.isSecret ? t.keptSecret : '' }} <a v-if="lastReceipt.case" :href="`/cases/${lastReceipt.case.case_id}`">{{ callWords.see }}</a></p>
+          <Receipt :receipt="lastReceipt" />
         </div>
-        <DangerQuestion v-if="taken?.case?.certain === false" :key="taken.case.case_id" :of="taken.case.case_id" for-caller />
-        <p v-else-if="taken?.case?.danger" class="fault" role="alert">{{ ofCalls.dangerHeard }}</p>
+        <DangerQuestion v-if="lastReceipt?.case?.certain === false" :key="lastReceipt.case.case_id" :of="lastReceipt.case.case_id" for-caller />
+        <p v-else-if="lastReceipt?.case?.danger" class="fault" role="alert">{{ callWords.dangerHeard }}</p>
         <template v-if="isClerk">
-          <fieldset>
-            <legend class="label">{{ ofCalls.channel }}</legend>
-            <div class="choice">
-              <label v-for="each in ['counter', 'phone']" :key="each"><input v-model="fields.channel" class="unseen" type="radio" name="channel" :value="each"><span class="button">{{ ofForms.values.channel![each] }}</span></label>
-            </div>
-          </fieldset>
-          <Person v-model="fields.person" :household="fields.household" :label="t.who" @update:household="chooseHome" />
-          <div v-if="fields.household"><button type="button" class="button plain" @click="chooseHome(null)">{{ t.noHousehold }}</button></div>
+          <ChoiceField v-model="values.channel" :label="callWords.channel" :options="channelOptions" />
+          <div class="visitor"><ResidentPicker v-model="values.person" :household="values.household" :label="t.who" @update:household="chooseHome" /></div>
+          <div v-if="values.household"><button type="button" class="button plain" @click="chooseHome(null)">{{ t.noHousehold }}</button></div>
         </template>
-        <div v-if="asksPhone" class="pair">
-          <div class="field">
-            <label for="phone">{{ ofCalls.phone }} <small class="soft">{{ ofForms.optional }}</small></label>
-            <input id="phone" v-model="caller.phone" class="input" :readonly="sending.busy" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @input="changePhone" @change="changePhone">
-            <p id="phone-how" class="soft" role="status">{{ resident ? onRecord(resident.name) : ofCalls.phoneHow }}</p>
-          </div>
+        <div v-if="showsPhoneField" class="pair">
+          <TextField id="phone" v-model="caller.phone" name="phone" :label="callWords.phone" optional type="tel" v-bind="PhoneNumberLimits.phone" aria-describedby="phone-how" @input="onPhoneChange" @change="onPhoneChange">
+            <p id="phone-how" class="soft" role="status">{{ resident ? describePhoneOwner(resident.name) : callWords.phoneHow }}</p>
+          </TextField>
           <div>
-            <label v-if="resident" class="tick"><input v-model="caller.isOther" type="checkbox"><span>{{ ofCalls.isOther }}<small class="soft">{{ ofCalls.isOtherHow }}</small></span></label>
-            <div v-if="!isResident" class="field">
-              <label for="name">{{ ofCalls.name }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <input id="name" v-model="caller.name" class="input" :readonly="sending.busy" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
-              <p id="name-how" class="soft">{{ holder === 'several' ? ofCalls.nameOfSeveral : ofCalls.nameHow }}</p>
-            </div>
+            <CheckboxField v-if="resident" v-model="caller.isOther" :label="callWords.isOther" :hint="callWords.isOtherHow" />
+            <TextField v-if="!isResident" id="name" v-model="caller.name" name="name" :label="callWords.name" optional :hint="phoneOwner === 'several' ? callWords.nameOfSeveral : callWords.nameHow" v-bind="NoteCallerLimits.name" />
           </div>
         </div>
-        <fieldset class="field">
-          <legend>{{ t.kind }}</legend>
-          <div class="wrap">
-            <label v-for="code in kinds" :key="code"><input v-model="fields.kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ t.kinds[code] }}</span></label>
-          </div>
-          <p class="soft">{{ t.next[fields.kind] }}</p>
-        </fieldset>
-        <div class="field">
-          <label for="text">{{ fields.kind === 'report' ? ofCalls.text : t.text }}</label>
-          <textarea id="text" v-model="fields.text" class="input" :readonly="sending.busy" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && fields.danger)" aria-describedby="text-how" />
-          <p id="text-how" class="soft">{{ ofCalls.textHow }}</p>
-        </div>
-        <label v-if="canSettle(fields)" class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ fields.kind === 'question' ? t.answeredNow : t.settled }}</span></label>
-        <template v-if="isSettled(fields) && fields.kind === 'question'">
-          <div class="field">
-            <label for="answer">{{ t.answer }}</label>
-            <textarea id="answer" v-model="fields.answer" class="input" :readonly="sending.busy" rows="3" v-bind="RecordQuestionLimits.answer" :required="!fields.household" />
-          </div>
-          <label class="tick"><input v-model="fields.shared" type="checkbox"><span>{{ t.share }}<small class="soft">{{ t.shareHow }}</small></span></label>
+        <ChoiceField v-model="values.kind" :label="t.kind" :options="kindOptions" :hint="t.next[values.kind]" />
+        <TextField id="text" v-model="values.text" name="text" :label="values.kind === 'report' ? callWords.text : t.text" :hint="callWords.textHow" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && values.danger)" />
+        <CheckboxField v-if="canSettle(values)" v-model="values.settled" :label="values.kind === 'question' ? t.answeredNow : t.settled" />
+        <template v-if="isSettled(values) && values.kind === 'question'">
+          <TextField id="answer" v-model="values.answer" name="answer" :label="t.answer" rows="3" v-bind="RecordQuestionLimits.answer" :required="!values.household" />
+          <CheckboxField v-model="values.shared" :label="t.share" :hint="t.shareHow" />
         </template>
         <template v-if="isCase">
-          <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ ofCalls.danger }}<small class="soft">{{ ofCalls.dangerHow }}</small></span></label>
+          <CheckboxField v-model="values.danger" :label="callWords.danger" :hint="callWords.dangerHow" />
           <div class="pair">
-            <label class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ ofCalls.anonymous }}<small class="soft">{{ ofCalls.anonymousHow }}</small></span></label>
-            <ComplaintField v-model="fields.complaint" v-model:accused="fields.accused" :text="fields.text" />
-            <label v-if="!fields.anonymous && !fields.complaint" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ ofCalls.confidential }}<small class="soft">{{ ofCalls.confidentialHow }}</small></span></label>
+            <CheckboxField v-model="values.anonymous" :label="callWords.anonymous" :hint="callWords.anonymousHow" />
+            <ComplaintField v-model="values.complaint" v-model:accused="values.accused" :text="values.text" />
+            <CheckboxField v-if="!values.anonymous && !values.complaint" v-model="values.confidential" :label="callWords.confidential" :hint="callWords.confidentialHow" />
           </div>
           <div class="pair">
-            <PlaceField v-model="fields.place">
-              <p v-if="homeGrid" class="home" aria-live="polite"><strong>{{ ofCalls.homeUsed(nameOf(placeOf(homeGrid))) }}</strong> {{ ofCalls.homeUsedHow }}</p>
-              <PlaceFromWords v-model="fields.place" :text="fields.text" :near="callersGrid" @named="named = $event" />
+            <PlaceField v-model="values.place">
+              <p v-if="fallbackGrid" class="home" aria-live="polite"><strong>{{ callWords.homeUsed(nameOf(placeOf(fallbackGrid))) }}</strong> {{ callWords.homeUsedHow }}</p>
+              <PlaceFromWords v-model="values.place" :text="values.text" :near="callersGrid" @named="mentionedPlaces = $event" />
             </PlaceField>
-            <div v-if="isReport" class="field">
-              <label for="category">{{ ofCalls.category }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <PickField id="category" v-model="fields.category" :label="ofCalls.category" :items="offered" :likely="typed => likelyCategories(typed, offeredKinds)" />
-              <p class="soft">{{ ofCalls.categoryHow }}</p>
-            </div>
+            <FormField v-if="isReport" id="category" :label="callWords.category" optional :hint="callWords.categoryHow">
+              <PickField id="category" v-model="values.category" :label="callWords.category" :items="categoryOptions" :likely="typed => likelyCategories(typed, activeCategories)" />
+            </FormField>
           </div>
         </template>
         <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
-        <div><button ref="sendButton" class="button main" :disabled="sending.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
-        <p v-if="sending.error" ref="faultLine" class="fault" role="alert">{{ sending.error }}</p>
-      </form>
+        <div><button ref="sendButton" class="button main" :disabled="form.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ form.busy ? callWords.saving : submitLabel }}</button></div>
+      </AppForm>
       <aside class="beside">
-        <Answers :text="fields.text" @chosen="useAnswer" />
+        <SuggestedAnswers v-if="values.text" :text="values.text" @chosen="applyAnswer" />
         <template v-if="isReport">
-          <SimilarReports :category="fields.category[0] ?? null" :point="pointOf(fields.place)" :grid="grid" :text="fields.text" />
-          <p class="soft how">{{ ofCalls.nearbyHow }}</p>
+          <SimilarReports :category="values.category[0] ?? null" :point="pointOf(values.place)" :grid="grid" :text="values.text" />
+          <p class="soft how">{{ callWords.nearbyHow }}</p>
         </template>
-        <template v-if="known && asksPhone">
+        <template v-if="lookedUpPhone && showsPhoneField">
           <section>
-            <h3>{{ ofCalls.earlier }}</h3>
-            <Found :key="known" :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
+            <h3>{{ callWords.earlier }}</h3>
+            <CallResults :key="lookedUpPhone" :search="lookedUpPhone" :empty-text="questions?.hasResults ? '' : callWords.noneEarlier" />
           </section>
-          <Questions ref="questions" :search="known" />
-          <p class="soft">{{ isClerk ? ofCalls.askHotline : ofCalls.askCentre }} <DistrictPhones v-if="isClerk" /></p>
+          <QuestionResults ref="questions" :search="lookedUpPhone" />
+          <p class="soft">{{ isClerk ? callWords.askHotline : callWords.askCentre }} <DistrictPhones v-if="isClerk" /></p>
         </template>
-        <Household v-if="isClerk" :household="home?.code ?? null" />
+        <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
       </aside>
-      <FromPaper v-if="isClerk" />
+      <PaperActions v-if="isClerk" />
     </article>
   </Frame>
 </template>
@@ -280,7 +263,7 @@ const submit = () =>
 .beside :deep(h2) {
   font-size: var(--size-l);
 }
-/* The explanation makes room for what is found. */
+/* Hide the hint once there are similar reports. */
 .beside :deep(.card) + .how {
   display: none;
 }
@@ -288,6 +271,10 @@ const submit = () =>
   .page {
     padding-top: var(--gap-4);
   }
+}
+/* Reserves space for the lazily loaded picker. */
+.visitor {
+  min-height: calc(1.6em + var(--gap-2) + var(--touch));
 }
 .pair {
   display: grid;

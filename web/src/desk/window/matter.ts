@@ -1,15 +1,13 @@
 import { shallowRef, watch } from 'vue'
-import { api } from '../../api/client'
 import type { CaseReceipt, ReportCase } from '../../api/types'
-import { uuid } from '../../lib/uuid'
+import type { Form } from '../../forms/form'
 import { fieldsOf, nowhere, placeOf } from '../../place/place'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
-import { now } from '../../time/clock'
 import { nameOf } from '../../words/words'
 
-export const blank = () => ({
+export const emptyMatter = () => ({
   channel: (hasRole('clerk') ? 'counter' : 'hotline') as ReportCase['channel'],
   household: null as string | null,
   person: null as string | null,
@@ -26,16 +24,9 @@ export const blank = () => ({
   place: nowhere(),
   category: [] as string[],
 })
-export type Matter = ReturnType<typeof blank>
+export type Matter = ReturnType<typeof emptyMatter>
 
-/** Who has come or called. `idOf` finds or notes them under a key; null if they leave no number. */
-export interface Somebody {
-  typed: object
-  idOf: (key: string) => Promise<string | null>
-}
-
-/** A matter that was taken, as its receipt tells of it. */
-export interface Taken {
+export interface MatterReceipt {
   case?: CaseReceipt | undefined
   at: string
   kind: string
@@ -45,54 +36,53 @@ export interface Taken {
   isSecret: boolean
 }
 
-/** Without a category, the centre finds one. */
-const CATEGORIES: Record<string, string> = { question: '0706', complaint: '1106' }
-/** These are kept with a household. */
-export const FOR_HOUSEHOLDS = ['errand', 'help']
+/** Other kinds may have no category; the dispatch centre then assigns one. */
+const CATEGORY_BY_KIND: Record<string, string> = { question: '0706', complaint: '1106' }
+/** The kinds of matter that require a registered household. */
+export const HOUSEHOLD_KINDS = ['errand', 'help']
 
-/** Whoever is not in the register has no diary, so only their questions can be settled on the spot. */
+/** Settled matters go into the household's diary. Without a household, only questions can be settled. */
 export const canSettle = ({ kind, household }: Matter): boolean => kind === 'question' || !!household
 export const isSettled = (matter: Matter): boolean => matter.settled && canSettle(matter)
-export const makesCase = (matter: Matter): boolean => !isSettled(matter) && !FOR_HOUSEHOLDS.includes(matter.kind)
+export const createsCase = (matter: Matter): boolean => !isSettled(matter) && !HOUSEHOLD_KINDS.includes(matter.kind)
 
-/** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
-let pending: { content: string; key: string; note: string; question: string; count: string; at: string } | null = null
-export const forgetPending = (): void => void (pending = null)
-
-/** Pass a matter on to where it belongs, and count it if it came to the window. */
-export async function takeMatter(matter: Matter, who: Somebody, grid: string | null): Promise<Taken> {
-  const content = JSON.stringify([matter, who.typed])
-  if (pending?.content !== content) {
-    const at = new Date(now()).toISOString()
-    pending = { content, key: uuid(), note: uuid(), question: uuid(), count: uuid(), at }
-  }
-  const { key, note, question, count, at } = pending
+/**
+ * Record a matter as a case, volunteer task, diary entry or answered question; an errand opens its own form.
+ * Visits to the counter are also counted.
+ */
+export async function submitMatter(
+  form: Form<Matter>,
+  grid: string | null,
+  getCallerId: () => Promise<string | null>,
+): Promise<MatterReceipt> {
+  const matter = form.values
+  const at = form.submittedAt()
   const { household, person, kind } = matter
-  const [text, settled] = [matter.text.trim(), isSettled(matter)]
+  const text = matter.text.trim()
+  const settled = isSettled(matter)
   const answer = settled && kind === 'question' ? matter.answer.trim() : ''
-  const taken: Taken = { at, kind, text, answer, where: '', isSecret: false }
-  if (makesCase(matter)) {
-    const body = reportOf(matter, grid!, matter.anonymous ? null : await who.idOf(note), at)
-    taken.case = await api.post('/cases', body, { key })
-    taken.where = [nameOf(placeOf(grid)), body.address].filter(Boolean).join(' ')
-    taken.isSecret = !!body.confidential
+  const receipt: MatterReceipt = { at, kind, text, answer, where: '', isSecret: false }
+  if (createsCase(matter)) {
+    const body = buildReport(matter, grid!, matter.anonymous ? null : await getCallerId(), at)
+    receipt.case = await form.post('/cases', body)
+    receipt.where = [nameOf(placeOf(grid)), body.address].filter(Boolean).join(' ')
+    receipt.isSecret = !!body.confidential
   } else if (kind === 'help' && !settled)
-    await api.post('/volunteers/tasks', { place: household, about: text, on: localDay(3) }, { key })
-  if (settled && household) await api.post('/diary', { household, person_id: person, heard: text }, { key })
+    await form.post('/volunteers/tasks', { place: household, about: text, on: localDay(3) })
+  if (settled && household) await form.post('/diary', { household, person_id: person, heard: text })
   if (answer) {
     const place = { ...(grid && { grid }), ...(matter.place.address && { address: matter.place.address }) }
-    const body = { text, answer, shared: matter.shared, caller: await who.idOf(note), ...place }
-    taken.case = (await api.post('/questions', body, { key: question })).case
+    const body = { text, answer, shared: matter.shared, caller: await getCallerId(), ...place }
+    receipt.case = (await form.post('/questions', body)).case
   }
-  // The caller's words may have asked for it.
-  taken.isSecret ||= !!taken.case?.confidential
-  if (matter.channel === 'counter') await api.post('/window/contacts', { settled }, { key: count })
-  pending = null
+  // The server also makes a case confidential if its text asks for that.
+  receipt.isSecret ||= !!receipt.case?.confidential
+  if (matter.channel === 'counter') await form.post('/window/contacts', { settled })
   if (kind === 'errand' && !settled) navigateWithPrefill('/errands/new', { household, person, about: text })
-  return taken
+  return receipt
 }
 
-function reportOf(matter: Matter, grid: string, caller: string | null, at: string): ReportCase {
+function buildReport(matter: Matter, grid: string, caller: string | null, at: string): ReportCase {
   return {
     grid,
     ...fieldsOf(matter.place),
@@ -100,7 +90,7 @@ function reportOf(matter: Matter, grid: string, caller: string | null, at: strin
     ...(caller ? { caller } : { anonymous: true }),
     channel: matter.channel,
     text: matter.text.trim(),
-    category: (matter.kind === 'report' ? matter.category[0] : CATEGORIES[matter.kind]) ?? null,
+    category: (matter.kind === 'report' ? matter.category[0] : CATEGORY_BY_KIND[matter.kind]) ?? null,
     occurred_at: at,
     ...(matter.complaint && { complaint: true, accused_role: matter.accused ?? null }),
     ...((matter.confidential || matter.anonymous) && { confidential: true }),
@@ -108,27 +98,27 @@ function reportOf(matter: Matter, grid: string, caller: string | null, at: strin
   }
 }
 
-/** The last matter, whose receipt can be printed after a look at its case. */
-export const lastTaken = shallowRef<Taken | null>(null)
+/** Shared between pages, so that the receipt can still be printed after opening its case. */
+export const lastReceipt = shallowRef<MatterReceipt | null>(null)
 
-// Its number outlasts a reload of the tab; its words and its place are never stored. Written at once, since loading
-// the receipt's code is what reloads a page after an upgrade.
+// The case number survives a reload; the text and place are never stored. The write is synchronous because
+// lazily loading the receipt component reloads the page after an upgrade.
 watch(
-  lastTaken,
-  taken => {
-    if (!taken?.case) return sessionStorage.removeItem('receipt')
-    const { at, kind, isSecret } = taken
-    const kept: Taken = { case: taken.case, at, kind, isSecret, text: '', answer: '', where: '' }
+  lastReceipt,
+  receipt => {
+    if (!receipt?.case) return sessionStorage.removeItem('receipt')
+    const { at, kind, isSecret } = receipt
+    const kept: MatterReceipt = { case: receipt.case, at, kind, isSecret, text: '', answer: '', where: '' }
     sessionStorage.receipt = JSON.stringify({ by: account.value?.account_id, kept })
   },
   { flush: 'sync' },
 )
 watch(
   () => account.value?.account_id,
-  present => {
+  accountId => {
     const { by, kept = null } = JSON.parse(sessionStorage.receipt ?? '{}')
-    lastTaken.value = by === present ? kept : null
-    if (by !== present) sessionStorage.removeItem('receipt')
+    lastReceipt.value = by === accountId ? kept : null
+    if (by !== accountId) sessionStorage.removeItem('receipt')
   },
   { immediate: true },
 )

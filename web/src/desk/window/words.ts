@@ -121,5 +121,4 @@ const en: typeof zh = {
   byPhone: 'Neighbours without a smartphone tell the grid worker or the service centre by the agreed time.',
 }
 
-/** The texts of the one window and of its paper forms. */
 export const t = bilingual(zh, en)

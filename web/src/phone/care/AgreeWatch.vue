@@ -1,29 +1,34 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed } from 'vue'
 import { AgreeWatchLimits } from '../../api/lengths'
-import Person from '../../care/Person.vue'
-import { t as ofRound } from '../../care/round/words'
+import ResidentPicker from '../../care/ResidentPicker.vue'
+import { t as roundWords } from '../../care/round/words'
 import { t } from '../../care/words'
-import { draft } from '../../forms/legacyDraft'
-import { enqueue } from '../../outbox/outbox'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { navigate } from '../../router/router'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Frame from '../Frame.vue'
 
-/** 守望结对: somebody, two neighbours, the days and the hour. */
-const HOURS = Array.from({ length: 16 }, (_, at) => at + 6)
+/** Sets up a neighbour watch (守望结对): who is watched, by which two neighbours, and when. */
+const HOURS = Array.from({ length: 16 }, (_, index) => index + 6)
 const people = [0, 1, 2].map(() => ({ household: null as string | null, id: null as string | null }))
-const form = draft('watch', { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', signed: false }, [])
-const fields = form.fields
-const fault = ref('')
+const form = useForm({
+  draft: 'watch',
+  initial: { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', signed: false },
+})
+const { values } = form
+const weekdayOptions = computed(() => t.weekdays.map((label, index) => ({ value: index + 1, label })))
 const homes = readHomes().answer
 
-async function agree() {
-  const { people: chosen, kin, ...terms } = fields.value
+async function createWatch() {
+  const { people: chosen, kin, ...terms } = values
   const [elder, ...neighbours] = new Set(chosen.flatMap(({ id }) => id || []))
-  fault.value = neighbours.length === 2 && terms.weekdays.length ? '' : t.needsAll
-  if (fault.value) return
+  if (neighbours.length !== 2 || !terms.weekdays.length) throw new Error(t.needsAll)
   const body = {
     ...terms,
     weekdays: [...terms.weekdays],
@@ -31,7 +36,7 @@ async function agree() {
     neighbours,
     ...(kin.trim() && { kin_phone: kin }),
   }
-  await enqueue({ kind: 'watch', path: '/watches', title: t.agree, body, draft: form })
+  await form.enqueue({ kind: 'watch', path: '/watches', title: t.agree, body })
   navigate('/today')
 }
 </script>
@@ -40,33 +45,16 @@ async function agree() {
   <Frame back="/today">
     <div v-if="homes?.items.length === 0" class="stack">
       <h1>{{ t.agree }}</h1>
-      <p class="card" role="status">{{ ofRound.noHomes }}</p>
+      <p class="card" role="status">{{ roundWords.noHomes }}</p>
     </div>
-    <form v-else class="stack" @submit.prevent="agree">
+    <AppForm v-else :form="form" :action="createWatch" :submit-label="t.save">
       <h1>{{ t.agree }}</h1>
-      <Person v-for="(each, at) in fields.people" :key="at" v-model="each.id" v-model:household="each.household" :label="[t.elder, ...t.neighbours][at]!" />
-      <fieldset class="field">
-        <legend>{{ t.days }}</legend>
-        <div class="wrap">
-          <label v-for="(name, at) in t.weekdays" :key="at"><input v-model="fields.weekdays" class="unseen" type="checkbox" :value="at + 1"><span class="button">{{ name }}</span></label>
-        </div>
-      </fieldset>
-      <div class="field">
-        <label for="hour">{{ t.hour }}</label>
-        <select id="hour" v-model="fields.hour" class="input"><option v-for="hour in HOURS" :key="hour" :value="hour">{{ hour }}:00</option></select>
-      </div>
-      <div class="field">
-        <label for="about">{{ t.sign }}</label>
-        <input id="about" v-model="fields.about" class="input" v-bind="AgreeWatchLimits.about" required :placeholder="t.signHow">
-      </div>
-      <div class="field">
-        <label for="kin">{{ t.kin }}</label>
-        <input id="kin" v-model="fields.kin" class="input" type="tel" v-bind="AgreeWatchLimits.kin_phone" autocomplete="off">
-        <p class="soft">{{ t.kinHow }}</p>
-      </div>
-      <label class="tick"><input v-model="fields.signed" type="checkbox" required><span>{{ t.agreed }}<small class="soft">{{ t.rescue }}</small></span></label>
-      <ErrorMessage :error="fault" />
-      <button class="button main">{{ t.save }}</button>
-    </form>
+      <ResidentPicker v-for="(person, index) in values.people" :key="index" v-model="person.id" v-model:household="person.household" :label="[t.elder, ...t.neighbours][index]!" />
+      <ChoiceField v-model="values.weekdays" :label="t.days" :options="weekdayOptions" />
+      <SelectField id="hour" v-model="values.hour" :label="t.hour"><option v-for="hour in HOURS" :key="hour" :value="hour">{{ hour }}:00</option></SelectField>
+      <TextField id="about" v-model="values.about" name="about" :label="t.sign" v-bind="AgreeWatchLimits.about" required :placeholder="t.signHow" />
+      <TextField id="kin" v-model="values.kin" name="kin_phone" :label="t.kin" :hint="t.kinHow" type="tel" v-bind="AgreeWatchLimits.kin_phone" />
+      <CheckboxField v-model="values.signed" :label="t.agreed" :hint="t.rescue" required />
+    </AppForm>
   </Frame>
 </template>

@@ -13,12 +13,14 @@ import { localized, words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
 
-/** Where the code at a doorway leads, for anybody. */
+/** The public page that a doorway's QR code opens. */
 const code = id.value
 const reading = read(() => url('/cards/{code}', { code }))
 const card = reading.answer
-// Whoever is on no register most likely lives at the first doorway that they scan.
-watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.building))
+// An unregistered visitor most likely lives at the first doorway they scan.
+watch(card, () => {
+  if (card.value && !neighbourhood.value) chooseNeighbourhood(card.value.building)
+})
 sessionStorage.doorway = location.pathname
 const reportAt = (scanned: { grid: string; address: string }) => navigateWithPrefill('/report', { ...scanned, scanned })
 </script>

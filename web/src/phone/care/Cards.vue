@@ -3,7 +3,9 @@ import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
+import { canPrint } from '../../lib/capabilities'
 import { isAddress } from '../../place/address'
+import PrintButton from '../../print/PrintButton.vue'
 import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
@@ -11,15 +13,14 @@ import SearchField from '../../ui/SearchField.vue'
 import { localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
 
-/** 服务卡, to be printed and cut out. */
+/** Service cards (服务卡) with a QR code for each doorway, to print and cut out. */
 const reading = read(() => '/round/cards')
-const wanted = ref('')
+const search = ref('')
 const cards = computed(() =>
   (reading.answer.value?.items ?? []).filter(
-    ({ doorway }) => !wanted.value || isAddress(localized(doorway), wanted.value),
+    ({ doorway }) => !search.value || isAddress(localized(doorway), search.value),
   ),
 )
-const print = () => window.print()
 </script>
 
 <template>
@@ -27,14 +28,15 @@ const print = () => window.print()
     <header class="stack unprinted">
       <h1>{{ t.cards }}</h1>
       <p class="soft">{{ t.cardsHow }}</p>
-      <SearchField v-model="wanted" :label="t.cardsOf" is-local />
-      <button type="button" class="button main" @click="print">{{ t.print }}</button>
+      <SearchField v-model="search" :label="t.cardsOf" is-local />
+      <PrintButton class="main">{{ t.print }}</PrintButton>
+      <p v-if="!canPrint" class="soft">{{ t.printInBrowser }}</p>
     </header>
-    <Listing :reading="reading" :empty="!cards.length" :nothing="wanted ? words.nothingFound : t.noCards">
+    <Listing :reading="reading" :empty="!cards.length" :nothing="search ? words.nothingFound : t.noCards">
       <ul>
-        <li v-for="each in cards" :key="each.code" class="card">
-          <a class="label" :href="`/card/${each.code}`">{{ localized(each.doorway) }}</a>
-          <QrCode :to="`/card/${each.code}`" />
+        <li v-for="card in cards" :key="card.code" class="card">
+          <a class="label" :href="`/card/${card.code}`">{{ localized(card.doorway) }}</a>
+          <QrCode :to="`/card/${card.code}`" />
           <p>{{ t.scan }}</p>
           <Letterhead on-paper />
         </li>

@@ -1,25 +1,27 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Certificate } from '../../api/types'
 import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
+import { canPrint } from '../../lib/capabilities'
+import PrintButton from '../../print/PrintButton.vue'
 import { id } from '../../router/router'
 import { formatFullDate } from '../../time/format'
 import { localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
 
-/** A volunteer's certificate, for paper. It has a full name, so it is not kept on the device. */
-const found = shallowRef<Certificate>()
-const reading = useAction()
-void reading.run(
-  async () =>
-    (found.value = await api.get(url('/volunteers/certificate', { person_id: id.value === 'mine' ? null : id.value }))),
-)
-const hours = (minutes: number): string => String(Math.round(minutes / 0.6) / 100)
-const print = () => window.print()
+/** A volunteer's printable certificate. It contains a full name, so it is not cached. */
+const certificate = shallowRef<Certificate>()
+const loading = useAction()
+const personId = id.value === 'mine' ? null : id.value
+void loading.run(async () => {
+  certificate.value = await api.get(url('/volunteers/certificate', { person_id: personId }))
+})
+const formatHours = (minutes: number): string => String(Math.round((minutes / 60) * 100) / 100)
+const totalMinutes = computed(() => certificate.value?.lines.reduce((sum, { minutes }) => sum + minutes, 0) ?? 0)
 </script>
 
 <template>
@@ -27,16 +29,17 @@ const print = () => window.print()
     <article class="card">
       <Letterhead on-paper />
       <h1>{{ t.certificate }}</h1>
-      <p v-if="!found?.lines.length" role="status">{{ found ? t.noService : reading.error || words.loading }}</p>
+      <p v-if="!certificate?.lines.length" role="status">{{ certificate ? t.noService : loading.error || words.loading }}</p>
       <template v-else>
-        <p>{{ t.certifies(found.name, hours(found.lines.reduce((sum, { minutes }) => sum + minutes, 0))) }}</p>
+        <p>{{ t.certifies(certificate.name, formatHours(totalMinutes)) }}</p>
         <table>
-          <thead><tr><th v-for="each in t.columns" :key="each" scope="col">{{ each }}</th></tr></thead>
-          <tbody><tr v-for="(each, at) in found.lines" :key="at"><td>{{ each.on }}</td><td>{{ each.task }}</td><td>{{ hours(each.minutes) }}</td><td>{{ localized(each.issuer) }}</td></tr></tbody>
+          <thead><tr><th v-for="column in t.columns" :key="column" scope="col">{{ column }}</th></tr></thead>
+          <tbody><tr v-for="(line, index) in certificate.lines" :key="index"><td>{{ line.on }}</td><td>{{ line.task }}</td><td>{{ formatHours(line.minutes) }}</td><td>{{ localized(line.issuer) }}</td></tr></tbody>
         </table>
-        <p class="seal">{{ t.seal }} {{ localized(found.lines[found.lines.length - 1]!.issuer) }}</p>
-        <p class="soft">{{ t.issued(found.number, formatFullDate(found.issued_on)) }}</p>
-        <button type="button" class="button main unprinted" @click="print">{{ t.print }}</button>
+        <p class="seal">{{ t.seal }} {{ localized(certificate.lines[certificate.lines.length - 1]!.issuer) }}</p>
+        <p class="soft">{{ t.issued(certificate.number, formatFullDate(certificate.issued_on)) }}</p>
+        <PrintButton class="main">{{ t.print }}</PrintButton>
+        <p v-if="!canPrint" class="soft">{{ t.printInBrowser }}</p>
       </template>
     </article>
   </Frame>

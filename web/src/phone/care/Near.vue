@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import type { Listing as Entry, Point } from '../../api/types'
-import { described } from '../../care/listings'
+import { listingDetails } from '../../care/listings'
 import { t } from '../../care/words'
 import OnMap from '../../map/OnMap.vue'
 import { offset, wayTo, currentPosition } from '../../place/geolocation'
@@ -10,21 +10,21 @@ import { navigateWithPrefill } from '../../place/prefill'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
-/** 便民服务, for anybody. The nearest comes first; where the phone is never leaves it. */
-const HOUSEHOLD_SERVICES = '1106'
+/** The public directory of local services (便民服务), nearest first. The phone's position is never sent. */
+const HOUSEHOLD_SERVICES_CATEGORY = '1106'
 const reading = read(() => '/directory')
-const kind = ref('shop')
-const here = ref<Point | null>(null)
-void currentPosition({ roughly: true }).then(found => (here.value = found))
+const selectedKind = ref('shop')
+const position = ref<Point | null>(null)
+void currentPosition({ roughly: true }).then(point => (position.value = point))
 
-const kinds = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
-const kindOf = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
-const distance = ({ facility }: Entry) =>
-  here.value && facility ? Math.hypot(...offset(here.value, facility.point)) : 0
-const shown = computed(() =>
+const kindLabels = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
+const listingKind = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
+const distanceTo = ({ facility }: Entry) =>
+  position.value && facility ? Math.hypot(...offset(position.value, facility.point)) : 0
+const listings = computed(() =>
   (reading.answer.value?.items ?? [])
-    .filter(each => kindOf(each) === kind.value)
-    .sort((one, other) => distance(one) - distance(other)),
+    .filter(each => listingKind(each) === selectedKind.value)
+    .sort((one, other) => distanceTo(one) - distanceTo(other)),
 )
 </script>
 
@@ -33,21 +33,21 @@ const shown = computed(() =>
     <div class="stack">
       <h1>{{ t.near }}</h1>
       <div class="wrap" role="radiogroup" :aria-label="t.near">
-        <label v-for="(name, code) in kinds" :key="code"><input v-model="kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
+        <label v-for="(name, code) in kindLabels" :key="code"><input v-model="selectedKind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
       </div>
-      <p v-if="kind === 'provider'" class="soft">{{ t.providersHow }}</p>
-      <Listing :reading="reading" :empty="!shown.length" :nothing="t.nothingListed">
+      <p v-if="selectedKind === 'provider'" class="soft">{{ t.providersHow }}</p>
+      <Listing :reading="reading" :empty="!listings.length" :nothing="t.nothingListed">
         <ul class="stack">
-          <li v-for="each in shown" :key="each.listing_id" class="card">
+          <li v-for="listing in listings" :key="listing.listing_id" class="card">
             <div>
-              <h2>{{ each.name }}</h2>
-              <p v-if="here && each.facility">{{ wayTo(here, each.facility.point) }}</p>
-              <p class="soft">{{ described(each) }}</p>
-              <OnMap v-if="each.facility" :point="each.facility.point" />
+              <h2>{{ listing.name }}</h2>
+              <p v-if="position && listing.facility">{{ wayTo(position, listing.facility.point) }}</p>
+              <p class="soft">{{ listingDetails(listing) }}</p>
+              <OnMap v-if="listing.facility" :point="listing.facility.point" />
             </div>
-            <div v-if="each.provider" class="wrap">
-              <a class="button" :href="`tel:${each.provider.phone}`">{{ each.provider.phone }}</a>
-              <button type="button" class="button plain" @click="navigateWithPrefill('/report', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
+            <div v-if="listing.provider" class="wrap">
+              <a class="button" :href="`tel:${listing.provider.phone}`">{{ listing.provider.phone }}</a>
+              <button type="button" class="button plain" @click="navigateWithPrefill('/report', { category: HOUSEHOLD_SERVICES_CATEGORY, text: t.complaint(listing.name) })">{{ t.complain }}</button>
             </div>
           </li>
         </ul>

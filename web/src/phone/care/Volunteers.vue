@@ -1,84 +1,71 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
-import { api } from '../../api/client'
 import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
-import type { Body, Target } from '../../api/routes'
-import Person from '../../care/Person.vue'
+import ResidentPicker from '../../care/ResidentPicker.vue'
 import { t } from '../../care/words'
-import { draft } from '../../forms/legacyDraft'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import Task from './Task.vue'
-import Team from './Team.vue'
+import TaskCard from './TaskCard.vue'
+import TeamCard from './TeamCard.vue'
 
-/** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
-const isCarer = hasRole('grid_worker') || hasRole('clerk')
+/** Volunteering (志愿服务). Residents request help, join teams and sign up; staff can do so on their behalf. */
+const isCareStaff = hasRole('grid_worker') || hasRole('clerk')
 const reading = read(() => '/volunteers')
-const found = reading.answer
-const form = draft('help', { about: '', on: localDay(1) }, [])
-const wish = form.fields
+const overview = reading.answer
+const helpForm = useForm({ draft: 'help', initial: { about: '', on: localDay(1) } })
+const teamForm = useForm({ draft: 'new-team', initial: { name: '' } })
 const household = ref<string | null>(null)
 const person = ref<string | null>(null)
-const name = ref('')
-const told = ref('')
-const sending = useAction()
+const confirmation = ref('')
 
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, receipt: string, then: () => void) =>
-  sending.run(async () => {
-    told.value = ''
-    await api.post<T>(path, body)
-    then()
-    await reading.refresh()
-    told.value = receipt
-  })
-const ask = () =>
-  send(
-    '/volunteers/tasks',
-    { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid ?? null }) },
-    t.asked,
-    form.clear,
-  )
+async function requestHelp() {
+  confirmation.value = ''
+  const place = household.value ?? account.value?.grid ?? null
+  await helpForm.post('/volunteers/tasks', { ...helpForm.values, ...(isCareStaff && { place }) })
+  confirmation.value = t.asked
+  void reading.refresh()
+}
+
+async function createTeam() {
+  confirmation.value = ''
+  await teamForm.post('/volunteers/teams', teamForm.values)
+  confirmation.value = t.founded
+  void reading.refresh()
+}
 </script>
 
 <template>
-  <Frame :back="isCarer ? '/today' : '/'">
+  <Frame :back="isCareStaff ? '/today' : '/'">
     <div class="stack">
       <h1>{{ t.volunteers }}</h1>
-      <Person v-if="isCarer" v-model="person" v-model:household="household" :label="t.forWhom" />
+      <ResidentPicker v-if="isCareStaff" v-model="person" v-model:household="household" :label="t.forWhom" />
       <details v-if="!hasRole('clerk') || household" class="fold">
         <summary>{{ t.ask }}</summary>
-        <form class="card" @submit.prevent="ask">
-          <label class="field">{{ t.askWhat }}<textarea v-model="wish.about" class="input" v-bind="AskForHelpLimits.about" required /><span class="soft">{{ t.askHow }}</span></label>
-          <label class="field">{{ t.askOn }}<input v-model="wish.on" class="input" type="date" :min="localDay()" required></label>
-          <button class="button main">{{ t.save }}</button>
-        </form>
+        <AppForm class="card" :form="helpForm" :action="requestHelp" :submit-label="t.save">
+          <TextField v-model="helpForm.values.about" name="about" :label="t.askWhat" :hint="t.askHow" rows="3" v-bind="AskForHelpLimits.about" required />
+          <TextField v-model="helpForm.values.on" :label="t.askOn" type="date" :min="localDay()" required />
+        </AppForm>
       </details>
-      <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
-      <p v-else-if="told" role="status">{{ told }}</p>
+      <p v-if="confirmation" role="status">{{ confirmation }}</p>
       <h2>{{ t.tasks }}</h2>
-      <Listing :reading="reading" :empty="!found?.tasks.length" :nothing="t.noTasks">
-        <ul v-if="found?.tasks.length" class="stack"><Task v-for="each in found.tasks" :key="each.commitment_id" :shown="each" :teams="found.teams" :person="person" @changed="reading.refresh" /></ul>
+      <Listing :reading="reading" :empty="!overview?.tasks.length" :nothing="t.noTasks">
+        <ul v-if="overview?.tasks.length" class="stack"><TaskCard v-for="task in overview.tasks" :key="task.commitment_id" :task="task" :teams="overview.teams" :person="person" @changed="reading.refresh" /></ul>
       </Listing>
-      <template v-if="found?.teams.length">
+      <template v-if="overview?.teams.length">
         <h2>{{ t.teams }}</h2>
-        <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
+        <ul class="stack"><TeamCard v-for="team in overview.teams" :key="team.team_id" :team="team" :person="person" @changed="reading.refresh" /></ul>
       </template>
-      <form v-if="hasRole('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, t.founded, () => (name = ''))">
-        <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="t.newTeam" :placeholder="t.newTeam">
-        <button class="button">{{ t.found }}</button>
-      </form>
-      <a v-if="!isCarer || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
+      <AppForm v-if="hasRole('clerk')" class="inline" :form="teamForm" :action="createTeam" :submit-label="t.found" secondary>
+        <TextField v-model="teamForm.values.name" name="name" :label="t.newTeam" hide-label :placeholder="t.newTeam" v-bind="FoundTeamLimits.name" required />
+      </AppForm>
+      <a v-if="!isCareStaff || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
       <a v-if="hasRole('resident')" class="button" href="/party">{{ t.party }}</a>
     </div>
   </Frame>
 </template>
-
-<style scoped>
-.team {
-  flex: 1;
-}
-</style>

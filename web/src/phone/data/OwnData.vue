@@ -3,25 +3,26 @@ import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api, download } from '../../api/client'
 import type { OwnData } from '../../api/types'
+import { canDownload } from '../../lib/capabilities'
 import { formatFullDate, formatDateTime } from '../../time/format'
-import { inChinese, words } from '../../words/words'
+import { inChinese, localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import Requests from './Requests.vue'
+import DataRequests from './DataRequests.vue'
 import { t } from './words'
 
-/** What the system knows of me, and who has looked at it. It is never stored on the phone, which others may use. */
+/** The user's personal data and who has viewed it. Never cached, since the phone may be shared. */
 const data = ref<OwnData>()
-const sending = useAction({ concurrent: true })
-const state = ref<'' | 'saving' | 'saved'>('')
+const loading = useAction({ concurrent: true })
+const downloadState = ref<'' | 'saving' | 'saved'>('')
 
 const UNKNOWN_BIRTHDAY = '0001-01-01'
 const FIELDS = ['name', 'birthday', 'id_number', 'phone', 'address', 'died_on'] as const
-const known = computed(() =>
+const personalDetails = computed(() =>
   FIELDS.flatMap(field => {
     const value = data.value?.record.person?.[field]
-    return value && value !== UNKNOWN_BIRTHDAY
-      ? [{ field, value: field === 'birthday' || field === 'died_on' ? formatFullDate(value) : value }]
-      : []
+    if (!value || value === UNKNOWN_BIRTHDAY) return []
+    const isDate = field === 'birthday' || field === 'died_on'
+    return [{ field, value: isDate ? formatFullDate(value) : value }]
   }),
 )
 const places = computed(() =>
@@ -31,32 +32,33 @@ const places = computed(() =>
 )
 const answers = computed(() => data.value?.statements.filter(({ kind }) => kind.endsWith('answer')) ?? [])
 
-const period = ({ since, until }: { since: string; until: string | null }) =>
+const formatPeriod = ({ since, until }: { since: string; until: string | null }) =>
   until ? t.between(formatFullDate(since), formatFullDate(until)) : t.since(formatFullDate(since))
-const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
+const formatFieldNames = (fields: string[]) =>
+  fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
-const read = () => sending.run(async () => (data.value = await api.get('/me/data')))
+const loadData = () => loading.run(async () => (data.value = await api.get('/me/data')))
 
-const saveAll = () =>
-  sending.run(
+const downloadAll = () =>
+  loading.run(
     async () => {
-      state.value = 'saving'
+      downloadState.value = 'saving'
       await download('/me/data/file')
-      state.value = 'saved'
+      downloadState.value = 'saved'
     },
-    () => (state.value = ''),
+    () => (downloadState.value = ''),
   )
 
-void read()
+void loadData()
 </script>
 
 <template>
   <Frame back="/me">
     <h1>{{ words.ownData }}</h1>
-    <p v-if="!data && !sending.error" class="soft" role="status">{{ words.loading }}</p>
-    <div v-if="sending.error" class="refused" role="alert">
-      <p>{{ sending.error }}</p>
-      <button v-if="!data" type="button" class="button" @click="read">{{ words.tryAgain }}</button>
+    <p v-if="!data && !loading.error" class="soft" role="status">{{ words.loading }}</p>
+    <div v-if="loading.error" class="refused" role="alert">
+      <p>{{ loading.error }}</p>
+      <button v-if="!data" type="button" class="button" @click="loadData">{{ words.tryAgain }}</button>
     </div>
     <template v-if="data">
       <p>{{ t.how }}</p>
@@ -64,46 +66,46 @@ void read()
         <h2>{{ t.seen }}</h2>
         <p class="soft">{{ t.seenHow }}</p>
         <ul v-if="data.record.seen_by?.length">
-          <li v-for="each in data.record.seen_by" :key="each.at">
-            <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>
-            <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
+          <li v-for="access in data.record.seen_by" :key="access.at">
+            <p><b v-if="access.name">{{ access.name }}</b> {{ formatFieldNames(access.fields) }}</p>
+            <p class="soft">{{ formatDateTime(access.at) }} · {{ access.reason }}</p>
           </li>
         </ul>
         <p v-else class="nothing">{{ t.unseen }}</p>
       </section>
       <section>
         <h2>{{ t.register }}</h2>
-        <dl v-if="known.length">
-          <div v-for="{ field, value } in known" :key="field"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
+        <dl v-if="personalDetails.length">
+          <div v-for="{ field, value } in personalDetails" :key="field"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
         </dl>
         <p v-else class="nothing">{{ t.notRegistered }}</p>
       </section>
       <section v-for="{ kind, items } in places" :key="kind">
         <h2>{{ t[kind] }}</h2>
         <ul>
-          <li v-for="each in items" :key="each.since + each.address.zh"><p>{{ inChinese() ? each.address.zh : each.address.en }}</p><p class="soft">{{ period(each) }}</p></li>
+          <li v-for="place in items" :key="place.since + place.address.zh"><p>{{ localized(place.address) }}</p><p class="soft">{{ formatPeriod(place) }}</p></li>
         </ul>
       </section>
       <section v-if="data.record.notes?.length">
         <h2>{{ t.fields.home_notes }}</h2>
         <p class="soft">{{ t.notesHow }}</p>
         <ul>
-          <li v-for="(each, at) in data.record.notes" :key="at"><p>{{ each.text }}</p><p class="soft">{{ formatDateTime(each.at) }}</p></li>
+          <li v-for="(note, index) in data.record.notes" :key="index"><p>{{ note.text }}</p><p class="soft">{{ formatDateTime(note.at) }}</p></li>
         </ul>
       </section>
-      <Requests :requests="data.record.requests ?? []" @asked="read" />
+      <DataRequests :requests="data.record.requests ?? []" @sent="loadData" />
       <section>
         <h2>{{ t.votes }}</h2>
         <p class="soft">{{ t.votesHow }}</p>
         <ul v-if="data.votes.length">
-          <li v-for="each in data.votes" :key="each.entitlement_id"><a :href="`/votes/${each.vote_id}`">{{ each.title }}</a><p class="soft">{{ each.used ? t.used : t.unused }}</p></li>
+          <li v-for="vote in data.votes" :key="vote.entitlement_id"><a :href="`/votes/${vote.vote_id}`">{{ vote.title }}</a><p class="soft">{{ vote.used ? t.used : t.unused }}</p></li>
         </ul>
         <p v-else class="nothing">{{ t.noVotes }}</p>
       </section>
       <section v-if="answers.length">
         <h2>{{ t.answers }}</h2>
         <ul>
-          <li v-for="each in answers" :key="each.about + each.at"><a :href="`/courtyard/${each.about}`">{{ each.title }}</a><p>{{ each.text }}</p><p class="soft">{{ formatDateTime(each.at) }}<template v-if="each.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
+          <li v-for="answer in answers" :key="answer.about + answer.at"><a :href="`/courtyard/${answer.about}`">{{ answer.title }}</a><p>{{ answer.text }}</p><p class="soft">{{ formatDateTime(answer.at) }}<template v-if="answer.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
         </ul>
       </section>
       <section>
@@ -115,10 +117,11 @@ void read()
           <li><a href="/messages">{{ t.messages(data.messages.length) }}</a></li>
         </ul>
       </section>
-      <section class="save">
-        <button type="button" class="button main" :disabled="state === 'saving'" aria-describedby="save-how" @click="saveAll">{{ t.save }}</button>
+      <section v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</section>
+      <section v-else class="save">
+        <button type="button" class="button" :disabled="downloadState === 'saving'" aria-describedby="save-how" @click="downloadAll">{{ t.save }}</button>
         <p id="save-how" class="soft">{{ t.saveHow }}</p>
-        <p role="status">{{ state === 'saved' ? t.saved : '' }}</p>
+        <p role="status">{{ downloadState === 'saved' ? t.saved : '' }}</p>
       </section>
     </template>
   </Frame>
@@ -143,7 +146,7 @@ li + li,
 dl > div + div {
   border-top: 1px solid var(--line);
 }
-/* Large letters leave no room beside a name: an identity number then stands below it, in one line. */
+/* With large text, an identity number moves below its label instead of breaking. */
 dl > div {
   display: flex;
   flex-wrap: wrap;

@@ -47,8 +47,7 @@ const zh = {
   whatIsWrong: '哪里有误，应该是什么',
   remark: '补充说明（可不填）',
   send: { correction: '提交', deletion: '申请删除' },
-  cancel: '取消',
-  // The days of chassis/period_keys.py.
+  // The periods match chassis/period_keys.py.
   deletion: [
     '由两名社区工作人员核对后删除，不能恢复。',
     '姓名、身份证号、电话、住址和消息都会删除。此后您不能再登录，也不在投票名册上。',
@@ -64,6 +63,7 @@ const zh = {
   questions: (n: number): string => `向热线或窗口的咨询：${n}条，内容见保存的文件`,
   statements: (n: number): string => `议题、意见和异议：${n}条`,
   messages: (n: number): string => `消息：${n}条`,
+  downloadInBrowser: '要下载文件，请点右上角的“…”，选“在浏览器打开”。',
 }
 
 const en: typeof zh = {
@@ -114,7 +114,6 @@ const en: typeof zh = {
   whatIsWrong: 'What is wrong, and what is right',
   remark: 'Remarks (optional)',
   send: { correction: 'Send', deletion: 'Ask for deletion' },
-  cancel: 'Cancel',
   deletion: [
     'Two members of staff check it. It cannot be undone.',
     'Your name, identity number, phone, address and messages are deleted. You cannot sign in any more, and are on no roll for votes.',
@@ -130,7 +129,7 @@ const en: typeof zh = {
   questions: n => `Questions to the hotline or the window: ${n}, in the file that you can save`,
   statements: n => `Topics, opinions and objections: ${n}`,
   messages: n => `Messages: ${n}`,
+  downloadInBrowser: 'To download the file, tap “…” at the top right and choose “Open in Browser”.',
 }
 
-/** The texts of the page of one's own data. */
 export const t = bilingual(zh, en)

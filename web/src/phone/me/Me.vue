@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
+import { canStartOffline } from '../../lib/capabilities'
 import { waiting } from '../../outbox/outbox'
 import { account, hasRole, signOut } from '../../session/session'
 import { isElder, setElder } from '../../ui/elder'
@@ -14,14 +15,13 @@ const WindowLimits = defineAsyncComponent(() => import('../../signin/window/Wind
 const GuestDeletion = defineAsyncComponent(() => import('../../signin/guest/Deletion.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/Standing.vue'))
 
-const safe = ref(false)
+const isStoragePersistent = ref(false)
 const isStaff = !hasRole('resident')
-const isLimited = !!account.value?.by_window_code
-const startsOffline = 'serviceWorker' in navigator
-void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
+const isWindowSession = !!account.value?.by_window_code
+void navigator.storage?.persisted?.().then(isPersistent => (isStoragePersistent.value = isPersistent))
 
-/** Only the system can end a session. */
-function end() {
+/** Signing out needs the network: only the server can end a session. */
+function confirmSignOut() {
   if (account.value?.guest === 'lookup_code' && !confirm(t.codeIsNeeded)) return
   signOut().catch(() => alert(words.unreachable))
 }
@@ -30,7 +30,7 @@ function end() {
 <template>
   <Frame>
     <h1>{{ account?.display_name }}</h1>
-    <WindowLimits v-if="isLimited" />
+    <WindowLimits v-if="isWindowSession" />
     <GuestStanding v-if="account?.guest" />
     <GuestDeletion v-if="account?.guest" />
     <ul>
@@ -43,19 +43,19 @@ function end() {
         <button type="button" class="button" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
       </li>
       <li>
-        <div><p class="label">{{ t.storage }}</p><p class="soft">{{ safe ? t.storageSafe : t.storageAtRisk }}</p><p v-if="!startsOffline" class="soft">{{ t.noOfflineStart }}</p></div>
+        <div><p class="label">{{ t.storage }}</p><p class="soft">{{ isStoragePersistent ? t.storageSafe : t.storageAtRisk }}</p><p v-if="!canStartOffline" class="soft">{{ t.noOfflineStart }}</p></div>
       </li>
-      <li v-if="!isLimited && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ t.notificationsHow }}</p></div></li>
-      <li v-if="!isStaff && !isLimited && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ t.ownDataHow }}</p></div></li>
+      <li v-if="!isWindowSession && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ t.notificationsHow }}</p></div></li>
+      <li v-if="!isStaff && !isWindowSession && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ t.ownDataHow }}</p></div></li>
       <li v-if="isStaff"><a href="/security">{{ t.security }}</a></li>
       <li v-if="hasRole('operator')"><a href="/accounts">{{ t.staffAccounts }}</a></li>
       <li v-if="hasRole('operator')"><a href="/reference">{{ t.referenceData }}</a></li>
       <li v-if="hasRole('hotline') || hasRole('clerk')"><a href="/desk/window">{{ t.calls }}</a></li>
       <li v-if="hasRole('clerk') || hasRole('committee')"><a href="/people">{{ t.residents }}</a><a href="/people#file">{{ t.importFile }}</a></li>
     </ul>
-    <Sessions v-if="!isLimited" />
+    <Sessions v-if="!isWindowSession" />
     <p v-if="waiting.length" class="soft">{{ t.signOutWaits(waiting.length) }}</p>
-    <button type="button" class="button" @click="end">{{ words.signOut }}</button>
+    <button type="button" class="button" @click="confirmSignOut">{{ words.signOut }}</button>
   </Frame>
 </template>
 

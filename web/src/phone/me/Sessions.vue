@@ -6,10 +6,11 @@ import { formatRelative } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** Where I am signed in: a lost phone is signed out here. */
+/** Lists the user's sessions, so that a lost phone can be signed out. */
 const sessions = read(() => '/me/sessions')
 
-async function end(id = '') {
+/** Without an id, end all other sessions. */
+async function endSession(id = '') {
   await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions').catch(() => {})
   await sessions.refresh()
 }
@@ -21,10 +22,10 @@ async function end(id = '') {
     <ul>
       <li v-for="session in sessions.answer.value.items" :key="session.session_id">
         <div><p>{{ session.device ?? t.unnamedDevice }}</p><p class="soft">{{ session.current ? t.thisDevice : t.lastUsed(formatRelative(Date.parse(session.used_at))) }}</p></div>
-        <button v-if="!session.current" type="button" class="button" :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)" @click="end(session.session_id)">{{ words.signOut }}</button>
+        <button v-if="!session.current" type="button" class="button" :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)" @click="endSession(session.session_id)">{{ words.signOut }}</button>
       </li>
     </ul>
-    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="end()">{{ t.signOutOthers }}</button>
+    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="endSession()">{{ t.signOutOthers }}</button>
   </section>
 </template>
 

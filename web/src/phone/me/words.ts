@@ -50,5 +50,4 @@ const en: typeof zh = {
   signOutOthers: 'Sign out everywhere else',
 }
 
-/** The texts of one's own page, with its devices. */
 export const t = bilingual(zh, en)

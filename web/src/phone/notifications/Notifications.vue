@@ -16,50 +16,50 @@ import Frame from '../Frame.vue'
 
 type Channel = NotificationSettings['channels'][number]
 
-/** How I am told while I do not look. Every change is stored at once. */
+/** Notification settings. Every change is saved immediately. */
 const settings = read(() => '/me/notifications')
 const contacts = read(() => '/me/contacts')
-const now = computed(() => settings.answer.value)
+const preferences = computed(() => settings.answer.value)
 const sending = useAction({ concurrent: true })
 const problem = computed(() => settings.problem.value ?? contacts.problem.value)
 const isSaved = ref(false)
 const mustFollow = ref(false)
 
-/** Only their own browsers know who somebody is at WeChat and WeCom. */
-const browser: Channel | null = /wxwork/i.test(navigator.userAgent)
-  ? 'wecom'
-  : /micromessenger/i.test(navigator.userAgent)
-    ? 'wechat'
-    : null
+/** WeChat and WeCom can only be linked from their own browsers. WeCom's user agent names both. */
+function detectBrowserChannel(): Channel | null {
+  if (/wxwork/i.test(navigator.userAgent)) return 'wecom'
+  return /micromessenger/i.test(navigator.userAgent) ? 'wechat' : null
+}
+const browserChannel = detectBrowserChannel()
 
-/** The channels that reach me: first those in use, in their order. */
+/** The user's channels: enabled ones first, in order of preference. */
 const channels = computed(() => {
-  const reached = contacts.answer.value?.items ?? []
-  const used = now.value?.channels ?? []
-  const place = (channel: Channel) => (used.includes(channel) ? used.indexOf(channel) : used.length)
-  return reached
-    .map(each => ({ ...each, on: used.includes(each.channel) }))
-    .sort((a, b) => place(a.channel) - place(b.channel))
+  const available = contacts.answer.value?.items ?? []
+  const enabled = preferences.value?.channels ?? []
+  const rank = (channel: Channel) => (enabled.includes(channel) ? enabled.indexOf(channel) : enabled.length)
+  return available
+    .map(each => ({ ...each, on: enabled.includes(each.channel) }))
+    .sort((a, b) => rank(a.channel) - rank(b.channel))
 })
-const toLink = computed(
+const linkableChannels = computed(
   () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
 const advice = computed(() => contacts.answer.value && adviceFor(hasRole('resident'), contacts.answer.value))
-const own = computed(() => (hasRole('resident') ? t : t.staff))
+const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
-const update = (action: () => Promise<void>) =>
+const runUpdate = (action: () => Promise<void>) =>
   sending.run(async () => {
     isSaved.value = false
     await action()
     isSaved.value = true
   })
 
-async function change(changed: Partial<NotificationSettings>) {
-  const before = now.value!
+async function savePreferences(changed: Partial<NotificationSettings>) {
+  const before = preferences.value!
   const { channels, optional, daily } = { ...before, ...changed }
   settings.set({ ...before, ...changed })
-  await update(async () => {
+  await runUpdate(async () => {
     try {
       settings.set(await api.post('/me/notifications', { channels, optional, daily }))
     } catch (error) {
@@ -69,38 +69,38 @@ async function change(changed: Partial<NotificationSettings>) {
   })
 }
 
-const without = (channel: Channel) => now.value!.channels.filter(each => each !== channel)
-const toggle = (channel: Channel, on: boolean) =>
-  change({ channels: on ? without(channel) : [...without(channel), channel] })
-const toFront = (channel: Channel) => change({ channels: [channel, ...without(channel)] })
+const channelsExcept = (channel: Channel) => preferences.value!.channels.filter(each => each !== channel)
+const toggleChannel = (channel: Channel, on: boolean) =>
+  savePreferences({ channels: on ? channelsExcept(channel) : [...channelsExcept(channel), channel] })
+const moveToFront = (channel: Channel) => savePreferences({ channels: [channel, ...channelsExcept(channel)] })
 
 const link = (channel: Channel) =>
-  update(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
+  runUpdate(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
 const unlink = (channel: Channel) =>
-  update(async () => contacts.set(await api.delete(url('/me/contacts/{channel}', { channel }))))
+  runUpdate(async () => contacts.set(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
-/** WeChat has led back here with a code. */
-async function comeBack() {
+/** Handle the redirect back from WeChat's authorisation page. */
+async function finishLinking() {
   const query = new URLSearchParams(location.search)
   const authorization_code = query.get('code')
   if (!id.value || !authorization_code) return
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   history.replaceState(null, '', '/notifications')
-  await update(async () => {
+  await runUpdate(async () => {
     const linked = await api.post(path, { authorization_code, state: query.get('state') ?? '' })
     contacts.set(linked)
     mustFollow.value = !!linked.must_follow
   })
 }
 
-void comeBack()
+void finishLinking()
 </script>
 
 <template>
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
-    <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
+    <p v-if="!preferences || !contacts.answer.value" class="soft" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
     <template v-else>
       <p v-if="mustFollow" class="fault" role="alert">{{ t.mustFollow }}</p>
       <section>
@@ -111,14 +111,14 @@ void comeBack()
             <div>
               <p class="label">{{ t.names[channel] }}</p>
               <p v-if="address" class="soft">{{ address }}</p>
-              <button v-else type="button" class="link" @click="unlink(channel)">{{ t.unlink }}</button>
+              <button v-else type="button" class="button plain unlink" @click="unlink(channel)">{{ t.unlink }}</button>
             </div>
-            <button v-if="on && position" type="button" class="button plain" :aria-label="t.first(t.names[channel] ?? channel)" @click="toFront(channel)">{{ t.toFront }}</button>
-            <Switch :on="on" :label="t.names[channel] ?? channel" @toggle="toggle(channel, on)" />
+            <button v-if="on && position" type="button" class="button plain" :aria-label="t.first(t.names[channel] ?? channel)" @click="moveToFront(channel)">{{ t.toFront }}</button>
+            <Switch :on="on" :label="t.names[channel] ?? channel" @toggle="toggleChannel(channel, on)" />
           </li>
-          <li v-for="channel in toLink" :key="channel">
-            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p><p v-if="channel === 'wechat'" class="soft">{{ t.follow }}</p></div>
-            <button v-if="browser === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
+          <li v-for="channel in linkableChannels" :key="channel">
+            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browserChannel !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p><p v-if="channel === 'wechat'" class="soft">{{ t.follow }}</p></div>
+            <button v-if="browserChannel === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
           </li>
           <li v-if="advice"><p>{{ t.advice[advice] }}</p></li>
         </ul>
@@ -127,15 +127,15 @@ void comeBack()
         <h2>{{ t.what }}</h2>
         <ul>
           <li>
-            <div><p class="label">{{ own.optional }}</p><p class="soft">{{ own.optionalHow }}</p></div>
-            <Switch :on="now.optional" :label="own.optional" @toggle="change({ optional: !now.optional })" />
+            <div><p class="label">{{ roleWords.optional }}</p><p class="soft">{{ roleWords.optionalHow }}</p></div>
+            <Switch :on="preferences.optional" :label="roleWords.optional" @toggle="savePreferences({ optional: !preferences.optional })" />
           </li>
-          <li v-if="now.optional">
+          <li v-if="preferences.optional">
             <div><p class="label">{{ t.daily }}</p><p class="soft">{{ t.dailyHow }}</p></div>
-            <Switch :on="now.daily" :label="t.daily" @toggle="change({ daily: !now.daily })" />
+            <Switch :on="preferences.daily" :label="t.daily" @toggle="savePreferences({ daily: !preferences.daily })" />
           </li>
         </ul>
-        <p class="soft">{{ own.always }}</p>
+        <p class="soft">{{ roleWords.always }}</p>
         <p class="soft">{{ t.night }}</p>
       </section>
       <ErrorMessage :error="sending.error" />
@@ -172,14 +172,7 @@ li {
 li > :first-child {
   flex: 1;
 }
-.link {
-  min-height: 2rem;
+.unlink {
   padding: 0;
-  border: 0;
-  background: none;
-  color: var(--river);
-  font-size: var(--size-s);
-  text-decoration: underline;
-  cursor: pointer;
 }
 </style>

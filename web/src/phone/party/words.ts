@@ -32,5 +32,4 @@ const en: typeof zh = {
   minutes: count => `${count} min`,
 }
 
-/** The texts of a Party member's page. */
 export const t = bilingual(zh, en)

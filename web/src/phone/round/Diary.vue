@@ -6,8 +6,9 @@ import { Unreachable } from '../../api/call'
 import { download } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
-import Entries from '../../care/round/Entries.vue'
+import DiaryEntries from '../../care/round/DiaryEntries.vue'
 import { t } from '../../care/round/words'
+import { canDownload } from '../../lib/capabilities'
 import { entries } from '../../outbox/outbox'
 import { storedDiary, storedEntries } from '../../place/offlineLedger'
 import { localDay } from '../../time/calendar'
@@ -15,36 +16,37 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
-import Correction from './Correction.vue'
-import Withdrawal from './Withdrawal.vue'
+import CorrectionForm from './CorrectionForm.vue'
+import WithdrawalForm from './WithdrawalForm.vue'
 
 const diary = readList('/diary', undefined, { stored: storedDiary })
-const sending = useAction()
-/** What the device has, if the diary has not been read since the page was opened. */
-const atHand = shallowRef<DiaryEntryView[] | null>(null)
+const downloading = useAction()
+/** Shown if the server has been unreachable since the page opened. */
+const cachedEntries = shallowRef<DiaryEntryView[] | null>(null)
 const openedAt = Date.now()
-const isCutOff = () => diary.problem.value instanceof Unreachable && diary.at.value < openedAt
+const isUnreachable = () => diary.problem.value instanceof Unreachable && diary.at.value < openedAt
 watch(diary.problem, async () => {
-  const found = isCutOff() && (await storedEntries())
-  atHand.value = found && isCutOff() ? found : null
+  const stored = isUnreachable() && (await storedEntries())
+  cachedEntries.value = stored && isUnreachable() ? stored : null
 })
+const exportDiary = () => downloading.run(() => download(url('/diary/file', { since: localDay(-90) })))
 </script>
 
 <template>
   <Frame back="/today">
     <h1>{{ t.diary }}</h1>
-    <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
-    <ErrorMessage :error="sending.error" />
+    <button v-if="canDownload" type="button" class="button plain" @click="exportDiary">{{ t.export }}</button>
+    <ErrorMessage :error="downloading.error" />
     <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
-    <template v-if="atHand">
+    <template v-if="cachedEntries">
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>
-      <Entries :items="atHand" places />
+      <DiaryEntries :items="cachedEntries" show-addresses />
     </template>
     <Listing v-else :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
-      <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
-        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
-        <Withdrawal v-if="entry.withdrawable" :entry="entry" @withdrawn="diary.refresh" />
-      </Entries>
+      <DiaryEntries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" show-addresses>
+        <CorrectionForm v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
+        <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="diary.refresh" />
+      </DiaryEntries>
     </Listing>
   </Frame>
 </template>

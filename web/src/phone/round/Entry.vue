@@ -4,35 +4,37 @@ import { read } from '../../api/answers'
 import { WriteEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import type { DiaryEntryView, WriteEntry } from '../../api/types'
-import End from '../../care/round/End.vue'
-import Entries from '../../care/round/Entries.vue'
-import Household from '../../care/round/Household.vue'
-import { reportOf } from '../../care/round/report'
-import { MET, t } from '../../care/round/words'
+import DiaryEntries from '../../care/round/DiaryEntries.vue'
+import EndCommitment from '../../care/round/EndCommitment.vue'
+import HouseholdPicker from '../../care/round/HouseholdPicker.vue'
+import { buildDiaryReport } from '../../care/round/report'
+import { VISIT_OUTCOMES, t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
-import { draft } from '../../forms/legacyDraft'
-import { entries, enqueue, pendingCaseUrl, type Submission } from '../../outbox/outbox'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
+import { entries, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { lastEntries, readHomes, storedDiary } from '../../place/offlineLedger'
 import { navigate, id } from '../../router/router'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
-import Choices from './Choices.vue'
-import Correction from './Correction.vue'
-import Speaker from './Speaker.vue'
-import Withdrawal from './Withdrawal.vue'
+import ClearableChoice from './ClearableChoice.vue'
+import CorrectionForm from './CorrectionForm.vue'
+import SpeakerField from './SpeakerField.vue'
+import WithdrawalForm from './WithdrawalForm.vue'
 
-/** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
-const PERIODS = [7, 30, 90]
+/** Writes a diary entry: a household visit, or something heard on the round. */
+const VISIT_INTERVAL_DAYS = [7, 30, 90]
 
-const household = id.value === 'new' ? null : id.value
-/** The promise that the link was about. */
-const promised = location.hash.slice(1) || null
-const blank = {
-  household,
+const routeHousehold = id.value === 'new' ? null : id.value
+const promiseId = location.hash.slice(1) || null
+const initialValues = {
+  household: routeHousehold,
   met: null as Required<WriteEntry>['met'],
   heard: '',
   person: null as string | null,
@@ -44,78 +46,85 @@ const blank = {
   everyDays: null as number | null,
   why: '',
 }
-const form = draft(`diary ${id.value} ${promised ?? ''}`, blank, [])
-const { fields } = form
-/** What waits to be sent can be moved to another household, wherever it was begun. */
-const isCorrected = !!history.state?.draft
-const fault = ref('')
-// A household that was only chosen must not wait in the next entry, which is about another.
+const form = useForm({ draft: `diary ${id.value} ${promiseId ?? ''}`, initial: initialValues })
+const { values } = form
+/** An unsent entry can be moved to another household, whichever page it was written on. */
+const isOutboxCorrection = !!history.state?.draft
+// Discard a draft that holds only a household: the next entry is probably about a different one.
 onBeforeUnmount(() => {
-  const isOnlyChosen =
-    fields.value.household !== household && JSON.stringify({ ...fields.value, household }) === JSON.stringify(blank)
-  if (isOnlyChosen && !isCorrected) form.clear()
+  const hasOnlyHousehold =
+    values.household !== routeHousehold &&
+    JSON.stringify({ ...values, household: routeHousehold }) === JSON.stringify(initialValues)
+  if (hasOnlyHousehold && !isOutboxCorrection) form.reset()
 })
 
 const homes = readHomes()
 const round = read(() => '/round')
-const earlier = read(() => lastEntries(fields.value.household || null), { stored: storedDiary })
-const readAgain = () => [earlier, round, homes].forEach(each => void each.refresh())
-const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
-const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
-const unsent = computed(() =>
+const earlierEntries = read(() => lastEntries(values.household || null), { stored: storedDiary })
+const reload = () => [earlierEntries, round, homes].forEach(each => void each.refresh())
+const home = computed(() => homes.answer.value?.items.find(({ code }) => code === values.household))
+const linkedPromise = computed(() => round.answer.value?.items.find(item => item.commitment_id === promiseId))
+const unsentEntries = computed(() =>
   entries.value.filter(
-    ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === household,
+    ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === routeHousehold,
   ),
 )
-/** What this page can end: the promise, or the regular visits. */
-const ending = computed(() => promised ?? (household && home.value?.visits))
-const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
+/** The linked promise, or else the household's regular visits. */
+const endableCommitmentId = computed(() => promiseId ?? (routeHousehold && home.value?.visits))
+const isConfidential = computed(() => values.confidential || !!linkedPromise.value?.confidential)
 
-/** Where a correction has moved an entry. Its promise goes with it, and cannot be kept from this page. */
+/** The name of the household that a correction moved an entry to. */
 const movedTo = ref('')
-function corrected(to: string | null, entry: DiaryEntryView) {
-  readAgain()
-  if (to === entry.household) return
-  if (promised && entry.promise) navigate('/today')
-  else movedTo.value = nameOf(homes.answer.value?.items.find(({ code }) => code === to)) || t.noHome
+function onCorrected(newHousehold: string | null, entry: DiaryEntryView) {
+  reload()
+  if (newHousehold === entry.household) return
+  // The promise moves with its entry, so it can no longer be fulfilled from this page.
+  if (promiseId && entry.promise) navigate('/today')
+  else movedTo.value = nameOf(homes.answer.value?.items.find(({ code }) => code === newHousehold)) || t.noHome
 }
 
-function faultOf(reports: boolean): string {
-  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
-  if (reports && !heard.trim()) return t.needsReportWords
-  if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return t.needsPromise
-  if (everyDays && fields.value.household && isTooShort(why, WriteEntryLimits.visits_about)) return t.needsWhy
-  return (met && fields.value.household) || promises || isKept || heard.trim() ? '' : t.needsSomething
+/** Throws: Error, if the entry is incomplete. */
+function validate(): void {
+  const { household, met, heard, isKept, promises, promise, promiseBy, everyDays, why } = values
+  if (promises && (isTooShort(promise, WriteEntryLimits.promise) || !promiseBy)) throw new Error(t.needsPromise)
+  if (everyDays && household && isTooShort(why, WriteEntryLimits.visits_about)) throw new Error(t.needsWhy)
+  const hasContent = (met && household) || promises || isKept || heard.trim()
+  if (!hasContent) throw new Error(t.needsSomething)
 }
 
-async function submit(reports: boolean) {
-  fault.value = faultOf(reports)
-  if (fault.value) return
-  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
-  // Keeping the entry clears the form.
-  const [visited, address] = [fields.value.household, nameOf(home.value)]
+function buildEntry(): Omit<Submission<'/diary'>, 'path' | 'next'> {
+  const { household, person, met, heard, isKept, promises, promiseBy, everyDays, why } = values
   const confidential = isConfidential.value
-  const title = heard.trim() || promise.value?.about || t.metHow[met!] || owed.trim()
-  const entry: Omit<Submission<'/diary'>, 'path' | 'next'> = {
+  const summary = heard.trim() || linkedPromise.value?.about || t.metHow[met!] || values.promise.trim()
+  return {
     kind: 'diary',
-    title: confidential ? t.confidentialEntry : [address, title].filter(Boolean).join(' · '),
+    title: confidential ? t.confidentialEntry : [nameOf(home.value), summary].filter(Boolean).join(' · '),
     body: {
       heard: heard.trim() || (isKept ? t.isKept : ''),
-      ...(fields.value.household && { household: fields.value.household }),
-      ...(met && fields.value.household && { met }),
-      ...(fields.value.person && { person_id: fields.value.person }),
+      ...(household && { household }),
+      ...(met && household && { met }),
+      ...(person && { person_id: person }),
       ...(confidential && { confidential }),
-      ...(promises && { promise: owed.trim(), promise_by: promiseBy }),
-      ...(everyDays && visited && { every_days: everyDays, visits_about: why.trim() }),
-      ...(isKept && { keeps: promised }),
+      ...(promises && { promise: values.promise.trim(), promise_by: promiseBy }),
+      ...(everyDays && household && { every_days: everyDays, visits_about: why.trim() }),
+      ...(isKept && { keeps: promiseId }),
     },
     times: { done_at: Date.now() },
     isPrivate: confidential,
   }
-  if (reports) {
-    const next = [{ ...entry, path: pendingCaseUrl('diary') }]
-    await enqueue({ ...reportOf(heard.trim(), home.value, confidential), draft: form, next })
-  } else await enqueue({ ...entry, path: '/diary', draft: form })
+}
+
+async function save() {
+  validate()
+  await form.enqueue({ ...buildEntry(), path: '/diary' })
+  navigate('/today')
+}
+
+async function saveAndReport() {
+  if (!values.heard.trim()) throw new Error(t.needsReportWords)
+  validate()
+  const report = buildDiaryReport(values.heard.trim(), home.value, isConfidential.value)
+  await form.enqueue({ ...report, next: [{ ...buildEntry(), path: pendingCaseUrl('diary') }] })
   navigate('/today')
 }
 
@@ -124,67 +133,65 @@ usePageClass('has-sticky-buttons')
 
 <template>
   <Frame back="/today">
-    <form novalidate @submit.prevent="submit($event.submitter?.id === 'report')">
+    <AppForm :form="form" :action="save">
       <header>
         <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="home?.visits_about" class="soft">{{ home.visits_about }}</p>
         <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, formatFullDate(home.visits_due_on)) }}</p>
-        <p v-if="unsent.length"><a href="/diary">{{ t.unsentHere(unsent.length) }}</a></p>
+        <p v-if="unsentEntries.length"><a href="/diary">{{ t.unsentHere(unsentEntries.length) }}</a></p>
       </header>
-      <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" :none="t.noHome" @update:model-value="fields.person = null" />
-      <fieldset v-if="fields.household && !promised" class="field">
-        <legend>{{ t.met }}</legend>
-        <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
-      </fieldset>
+      <CheckboxField v-if="linkedPromise" class="card" v-model="values.isKept" :label="t.isKept" :hint="linkedPromise.about" />
+      <HouseholdPicker v-if="!routeHousehold || (isOutboxCorrection && !promiseId)" v-model="values.household" :none-label="t.noHome" @update:model-value="values.person = null" />
+      <FormField v-if="values.household && !promiseId" :label="t.met" group>
+        <ClearableChoice v-model="values.met" class="choice" :values="VISIT_OUTCOMES" :labels="t.metHow" />
+      </FormField>
       <div class="field">
         <div class="above">
           <label for="heard" class="label">{{ t.heard }}</label>
           <label class="tick">
-            <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" aria-describedby="confidential-how" @change="fields.confidential = !fields.confidential">
+            <input type="checkbox" :checked="isConfidential" :disabled="linkedPromise?.confidential" aria-describedby="confidential-how" @change="values.confidential = !values.confidential">
             <span>{{ t.confidential }}</span>
           </label>
         </div>
         <p v-show="isConfidential" id="confidential-how" class="soft">{{ t.confidentialHow }}</p>
-        <textarea id="heard" v-model="fields.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="t.heardHow" />
+        <TextField id="heard" v-model="values.heard" label="" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="t.heardHow" />
       </div>
-      <Speaker v-if="fields.household" v-model="fields.person" :household="fields.household" :confidential="isConfidential" />
+      <SpeakerField v-if="values.household" v-model="values.person" :household="values.household" :confidential="isConfidential" />
       <div class="field">
-        <label class="tick"><input v-model="fields.promises" type="checkbox"><span>{{ t.promise }}</span></label>
-        <div v-if="fields.promises" class="promise">
-          <input v-model="fields.promise" class="input" v-bind="WriteEntryLimits.promise" :aria-label="t.promise" :placeholder="t.promiseHow">
-          <input v-model="fields.promiseBy" class="input" type="date" :aria-label="t.promiseBy">
+        <CheckboxField v-model="values.promises" :label="t.promise" />
+        <div v-if="values.promises" class="promise">
+          <TextField v-model="values.promise" v-bind="WriteEntryLimits.promise" :label="t.promise" hide-label :placeholder="t.promiseHow" />
+          <TextField v-model="values.promiseBy" type="date" :label="t.promiseBy" hide-label />
         </div>
       </div>
-      <fieldset v-if="fields.household && !home?.visits && !promised" class="field">
-        <legend>{{ t.visitAgain }}</legend>
-        <Choices v-model="fields.everyDays" class="periods" :values="PERIODS" :names="t.everyDays" />
-        <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="WriteEntryLimits.visits_about" :aria-label="t.why" :placeholder="t.whyHow">
-        <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
-      </fieldset>
-      <p v-if="isConfidential && !promised" class="soft">{{ t.reportedInConfidence }}</p>
-      <ErrorMessage :error="fault" />
+      <FormField v-if="values.household && !home?.visits && !promiseId" :label="t.visitAgain" group>
+        <ClearableChoice v-model="values.everyDays" class="periods" :values="VISIT_INTERVAL_DAYS" :labels="t.everyDays" />
+        <TextField v-if="values.everyDays" v-model="values.why" v-bind="WriteEntryLimits.visits_about" :label="t.why" hide-label :placeholder="t.whyHow" />
+        <p v-if="values.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
+      </FormField>
+      <p v-if="isConfidential && !promiseId" class="soft">{{ t.reportedInConfidence }}</p>
       <div class="last">
         <button class="button main">{{ t.save }}</button>
-        <button v-if="!promised" id="report" class="button">{{ t.saveAndReport }}</button>
+        <button v-if="!promiseId" id="report" type="button" class="button" @click="form.submit(saveAndReport)">{{ t.saveAndReport }}</button>
       </div>
-      <Watches v-if="fields.household" :of="{ household: fields.household }" />
-      <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" :label="promised ? t.noLonger : t.noMoreVisits" />
-    </form>
+    </AppForm>
+    <div class="stack">
+      <Watches v-if="values.household" :filter="{ household: values.household }" />
+      <EndCommitment v-if="endableCommitmentId" :id="endableCommitmentId" :title="linkedPromise?.about ?? nameOf(home)" :label="promiseId ? t.noLonger : t.noMoreVisits" />
+    </div>
     <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
-    <section v-if="fields.household && earlier.answer.value?.items.length">
+    <section v-if="values.household && earlierEntries.answer.value?.items.length">
       <h2>{{ t.earlier }}</h2>
-      <Entries v-slot="{ entry }" :items="earlier.answer.value.items">
-        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="to => corrected(to, entry)" />
-        <Withdrawal v-if="entry.withdrawable" :entry="entry" @withdrawn="readAgain" />
-      </Entries>
+      <DiaryEntries v-slot="{ entry }" :items="earlierEntries.answer.value.items">
+        <CorrectionForm v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="onCorrected($event, entry)" />
+        <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="reload" />
+      </DiaryEntries>
     </section>
   </Frame>
 </template>
 
 <style scoped>
 form {
-  display: grid;
   gap: var(--gap-6);
 }
 section {
@@ -213,6 +220,7 @@ section {
 }
 .last {
   position: sticky;
+  order: 1;
   bottom: calc(3.75rem + env(safe-area-inset-bottom));
   display: grid;
   gap: var(--gap-2);

@@ -1,121 +1,104 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
+import { computed, watchEffect } from 'vue'
 import { TakeErrandLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErrandView } from '../../api/types'
-import Person from '../../care/Person.vue'
+import ResidentPicker from '../../care/ResidentPicker.vue'
 import { t } from '../../care/round/words'
-import { draft } from '../../forms/legacyDraft'
-import { enqueue } from '../../outbox/outbox'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { prefilled } from '../../place/prefill'
 import { navigate, id } from '../../router/router'
 import { account } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { localized, nameOf } from '../../words/words'
-import Authorisation from './Authorisation.vue'
-import { bodyOf, faultsIn, termsOf, type Terms } from './errand'
+import { toRequestBody, validateDocuments, toTerms } from './errand'
+import PrintAuthorisation from './PrintAuthorisation.vue'
 
-/** The authorisation of a new errand, or the correction of one that is `taken`. */
-const { taken } = defineProps<{ taken?: ErrandView }>()
+/** Creates an errand, or corrects an `existing` one. */
+const { existing } = defineProps<{ existing?: ErrandView }>()
 const emit = defineEmits<{ closed: [] }>()
 
-const DAYS = 30
-const before: Terms = taken
-  ? termsOf(taken)
-  : { household: null, about: '', scope: '', deputy: '', until: localDay(DAYS), originals: '', copies: '' }
-const begun = prefilled()
-const form = draft(
-  taken ? `errand-correction ${taken.commitment_id} ${taken.earlier.length}` : `errand ${id.value}`,
-  { ...before, person: taken?.principal?.person_id ?? null, signed: false },
-  [],
-  // What was left unfinished for somebody else does not belong into this authorisation.
-  'person' in begun,
+const DEFAULT_DAYS = 30
+const MAX_DAYS = 366
+const BLANK_TERMS = { household: null, about: '', scope: '', deputy: '', until: null, originals: '', copies: '' }
+const form = useForm({
+  draft: existing ? `errand-correction ${existing.commitment_id} ${existing.earlier.length}` : `errand ${id.value}`,
+  initial: {
+    ...(existing ? toTerms(existing) : BLANK_TERMS),
+    person: existing?.principal?.person_id ?? null,
+    signed: false,
+  },
+})
+const { values } = form
+const prefill = prefilled()
+// An unfinished draft for someone else must not leak into this authorisation.
+if ('person' in prefill) form.reset()
+Object.assign(values, prefill)
+
+const terms = computed(() => ({ ...values, until: values.until ?? localDay(DEFAULT_DAYS) }))
+// Store the default date in the draft: days later, it must still match the printed authorisation.
+watchEffect(() => {
+  if (values.about) values.until = terms.value.until
+})
+/** A correction may keep a date that has passed. */
+const dateLimits = computed(() =>
+  values.until === existing?.due_on ? {} : { min: localDay(), max: localDay(MAX_DAYS) },
 )
-const { fields } = form
-Object.assign(fields.value, begun)
-const faults = ref<string[]>([])
-const sending = useAction()
 
 const homes = readHomes()
 const address = computed(
-  () =>
-    nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household)) || localized(taken?.address),
+  () => nameOf(homes.answer.value?.items.find(({ code }) => code === values.household)) || localized(existing?.address),
 )
-/** Naming who has signed changes nothing on the paper. */
-const needsSignature = computed(() => !taken || JSON.stringify(bodyOf(fields.value)) !== JSON.stringify(bodyOf(before)))
-
-const faultsOf = (): string[] =>
-  [
-    !fields.value.household && homes.answer.value?.items.length === 0 && t.errandNeedsHome,
-    ...faultsIn(fields.value, taken?.due_on),
-    needsSignature.value && !fields.value.signed && t.needsSignature,
-  ].flatMap(fault => fault || [])
+/** Only changes to the printed terms need a new signature; identifying the signer does not. */
+const needsSignature = computed(
+  () => !existing || JSON.stringify(toRequestBody(terms.value)) !== JSON.stringify(toRequestBody(toTerms(existing))),
+)
 
 function close() {
-  form.clear()
+  form.reset()
   emit('closed')
 }
 
 async function save() {
-  faults.value = faultsOf()
-  if (faults.value.length) return
-  const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
-  if (taken)
-    return sending.run(() => api.post(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
+  const hasNoHomes = homes.answer.value?.items.length === 0
+  if (!values.household) throw new Error(hasNoHomes ? t.errandNeedsHome : t.missing([t.home]))
+  validateDocuments(terms.value)
+  const body = { ...toRequestBody(terms.value), person_id: values.person, signed: values.signed }
+  if (existing) {
+    await form.post(url('/round/errands/{commitment_id}/corrections', existing), body)
+    return close()
+  }
   const title = [address.value, body.about].join(' · ')
-  await enqueue({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() }, draft: form })
+  await form.enqueue({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() } })
   navigate('/today')
 }
-const print = () => window.print()
 </script>
 
 <template>
-  <form class="unprinted" novalidate @submit.prevent="save">
-    <h1>{{ taken ? t.correctErrand : t.takeErrand }}</h1>
-    <Person v-model="fields.person" v-model:household="fields.household" :label="t.home" :unavailable="t.principalLater">
-      <p v-if="fields.household" class="soft">{{ fields.person ? t.principalReads : t.choosePrincipal }}</p>
-    </Person>
-    <div class="field">
-      <label for="about">{{ t.matter }}</label>
-      <input id="about" v-model="fields.about" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.about" :placeholder="t.matterHow">
-    </div>
-    <div class="field">
-      <label for="scope">{{ t.scope }}</label>
-      <input id="scope" v-model="fields.scope" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.scope" :placeholder="t.scopeHow">
-    </div>
-    <div class="field">
-      <label for="deputy">{{ t.deputy }}</label>
-      <input id="deputy" v-model="fields.deputy" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.deputy">
-    </div>
-    <div class="field">
-      <label for="until">{{ t.until }}</label>
-      <input id="until" v-model="fields.until" class="input" type="date">
-    </div>
-    <div class="field">
-      <label for="originals">{{ t.originals }}</label>
-      <textarea id="originals" v-model="fields.originals" class="input" :readonly="sending.busy" rows="2" :placeholder="t.originalsHow" />
-    </div>
-    <div class="field">
-      <label for="copies">{{ t.copies }}</label>
-      <textarea id="copies" v-model="fields.copies" class="input" :readonly="sending.busy" rows="2" :placeholder="t.copiesHow" />
-    </div>
-    <button type="button" class="button" @click="print">{{ t.printIt }}</button>
-    <label v-if="needsSignature" class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ taken ? t.isSignedAgain : t.isSigned }}</span></label>
-    <p v-if="taken" class="soft">{{ t.earlierStays }}</p>
-    <div v-if="faults.length" class="fault" role="alert"><p v-for="each in faults" :key="each">{{ each }}</p></div>
-    <p v-else-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
-    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
-    <button v-if="taken" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
-  </form>
-  <Authorisation :terms="fields" :agent="taken?.agent ?? account?.display_name ?? ''" :address="address" />
+  <AppForm :form="form" :action="save" :submit-label="t.save">
+    <h1>{{ existing ? t.correctErrand : t.takeErrand }}</h1>
+    <ResidentPicker v-model="values.person" v-model:household="values.household" :label="t.home" :error-text="t.principalLater">
+      <p v-if="values.household" class="soft">{{ values.person ? t.principalReads : t.choosePrincipal }}</p>
+    </ResidentPicker>
+    <TextField id="about" v-model="values.about" name="about" :label="t.matter" v-bind="TakeErrandLimits.about" required :placeholder="t.matterHow" />
+    <TextField id="scope" v-model="values.scope" name="scope" :label="t.scope" v-bind="TakeErrandLimits.scope" required :placeholder="t.scopeHow" />
+    <TextField id="deputy" v-model="values.deputy" name="deputy" :label="t.deputy" v-bind="TakeErrandLimits.deputy" required />
+    <TextField id="until" :model-value="terms.until" name="until" :label="t.until" type="date" v-bind="dateLimits" required @update:model-value="values.until = $event" />
+    <TextField id="originals" v-model="values.originals" name="originals" :label="t.originals" rows="2" :placeholder="t.originalsHow" />
+    <TextField id="copies" v-model="values.copies" name="copies" :label="t.copies" rows="2" :placeholder="t.copiesHow" />
+    <PrintAuthorisation :terms="terms" :agent="existing?.agent ?? account?.display_name ?? ''" :address="address" />
+    <CheckboxField v-if="needsSignature" v-model="values.signed" :label="existing ? t.isSignedAgain : t.isSigned" required />
+    <p v-if="existing" class="soft">{{ t.earlierStays }}</p>
+    <template #buttons><button v-if="existing" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button></template>
+  </AppForm>
 </template>
 
 <style scoped>
 form {
-  display: grid;
   gap: var(--gap-6);
 }
 </style>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import Household from '../../care/round/Household.vue'
+import HouseholdPicker from '../../care/round/HouseholdPicker.vue'
 import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
 import LinkCard from '../../ui/LinkCard.vue'
@@ -10,9 +10,9 @@ import Listing from '../../ui/Listing.vue'
 import { localized } from '../../words/words'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
-import { stateOf } from './errand'
+import { describeErrandState } from './errand'
 
-/** All errands of the last year, with the finished ones; they do not stay on the device. */
+/** The last year's errands, including finished ones. They are not cached. */
 const household = ref<string | null>(null)
 const errands = readList(() => url('/round/errands', { household: household.value }), undefined, { isPrivate: true })
 </script>
@@ -22,17 +22,17 @@ const errands = readList(() => url('/round/errands', { household: household.valu
     <h1>{{ t.allErrands }}</h1>
     <Kept :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
     <p v-if="errands.problem.value" class="soft"><a href="/today">{{ t.errandsAtHand }}</a></p>
-    <Household v-model="household" :none="t.allHomes" />
+    <HouseholdPicker v-model="household" :none-label="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
       <ul>
         <LinkCard
-          v-for="each in errands.answer.value?.items"
-          :key="each.commitment_id"
-          :href="`/errands/${each.commitment_id}`"
-          :title="each.about"
-          :note="localized(each.address)"
-          :state="stateOf(each)"
-          :waits="!each.ended_at"
+          v-for="errand in errands.answer.value?.items"
+          :key="errand.commitment_id"
+          :href="`/errands/${errand.commitment_id}`"
+          :title="errand.about"
+          :note="localized(errand.address)"
+          :state="describeErrandState(errand)"
+          :waits="!errand.ended_at"
         />
       </ul>
     </Listing>

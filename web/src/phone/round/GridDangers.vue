@@ -4,7 +4,7 @@ import { url } from '../../api/routes'
 import { t } from '../../care/round/words'
 import DangerBar from '../../ui/DangerBar.vue'
 
-/** Leads from a grid worker's first page to the dangers in the grid. */
+/** A banner on a grid worker's home page that links to the grid's active dangers. */
 const dangers = readList(url('/cases', { live_danger: true })).answer
 </script>
 

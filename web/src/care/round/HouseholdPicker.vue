@@ -7,14 +7,14 @@ import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import { t } from './words'
 
-/** One of the households that somebody looks after; all are at hand without a network. `none` names the choice of none. */
-const props = defineProps<{ none?: string; label?: string }>()
+/** Picks one of the user's households, also offline. `noneLabel` adds an option for no household. */
+const props = defineProps<{ noneLabel?: string; label?: string }>()
 const household = defineModel<string | null>({ required: true })
 
 const homes = readHomes()
 const isChoosing = ref(false)
-const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
-const items = computed(() => [
+const selectedHome = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
+const options = computed(() => [
   ...(props.none ? [{ key: '', name: props.none, hint: '' }] : []),
   ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 ])
@@ -28,8 +28,8 @@ function choose({ key }: { key: string }) {
 <template>
   <div v-if="homes.answer.value?.items.length" class="field">
     <p class="label">{{ label ?? t.home }}</p>
-    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(home) || t.chooseHome }}</button>
-    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
+    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(selectedHome) || t.chooseHome }}</button>
+    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="options" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
   </div>
   <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">{{ homes.answer.value ? t.noHomes : t.homesLater }}</p>
   <div v-else class="field">

@@ -4,11 +4,11 @@ import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { DiaryPage } from '../api/types'
 import { hasRole } from '../session/session'
-import Entries from './round/Entries.vue'
+import DiaryEntries from './round/DiaryEntries.vue'
 import Watches from './Watches.vue'
 import { t } from './words'
 
-/** What a case was made of, for those who may see it: a watch with its address, or an entry of the diary. */
+/** Shows the neighbour watch or diary entry that a case came from, if the user may see it. */
 const { caseId } = defineProps<{ caseId: string; urgent: boolean }>()
 const diary = shallowRef<DiaryPage | null>(null)
 if (hasRole('grid_worker') || hasRole('clerk'))
@@ -16,9 +16,9 @@ if (hasRole('grid_worker') || hasRole('clerk'))
 </script>
 
 <template>
-  <Watches v-if="urgent" :of="{ case_id: caseId }" />
+  <Watches v-if="urgent" :filter="{ case_id: caseId }" />
   <details v-if="diary?.items.length" class="fold">
     <summary>{{ t.fromDiary }}</summary>
-    <Entries :items="diary.items" places />
+    <DiaryEntries :items="diary.items" show-addresses />
   </details>
 </template>

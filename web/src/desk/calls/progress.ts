@@ -5,16 +5,16 @@ import { formatDateTime } from '../../time/format'
 import { named, words } from '../../words/words'
 
 /** Return what a caller is told: the step, the department and the due time. */
-export function standingOf(
-  each: Pick<CaseSummary, 'state' | 'waits_for' | 'lead' | 'due_at'>,
+export function describeProgress(
+  summary: Pick<CaseSummary, 'state' | 'waits_for' | 'lead' | 'due_at'>,
   names: CasePage['names'],
 ): string {
-  const lead = each.lead && !awaitsRedirect(each) && named(names, each.lead)
+  const lead = summary.lead && !awaitsRedirect(summary) && named(names, summary.lead)
   return [
-    stateInList(each),
+    stateInList(summary),
     lead,
-    each.due_at && words.dueBy(formatDateTime(each.due_at)),
-    isPast(each.due_at) && words.late,
+    summary.due_at && words.dueBy(formatDateTime(summary.due_at)),
+    isPast(summary.due_at) && words.late,
   ]
     .filter(Boolean)
     .join(' · ')

@@ -5,25 +5,25 @@ import { useSearch } from '../../api/search'
 import { formatFullDate } from '../../time/format'
 import { t } from './words'
 
-/** The district's answers that fit what is being typed. */
+/** Suggests earlier answers that match the text being typed. */
 const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [answer: string] }>()
-const PAUSE_MS = 400
-const { answer: found } = useSearch(
+const DEBOUNCE_MS = 400
+const { answer: suggestions } = useSearch(
   () => props.text.trim().slice(0, FindAnswersLimits.text.maxlength),
   text => api.post('/answers/search', { text }),
-  PAUSE_MS,
+  DEBOUNCE_MS,
 )
 </script>
 
 <template>
-  <section v-if="found?.items.length" aria-live="polite">
+  <section v-if="suggestions?.items.length" aria-live="polite">
     <h3>{{ t.answers }}</h3>
     <ul>
-      <li v-for="each in found.items" :key="each.answer">
-        <p class="soft">{{ each.at ? [each.question, formatFullDate(each.at)].join(' · ') : t.readyText }}</p>
-        <p>{{ each.answer }}</p>
-        <button type="button" class="button" @click="emit('chosen', each.answer)">{{ t.useAnswer }}</button>
+      <li v-for="suggestion in suggestions.items" :key="suggestion.answer">
+        <p class="soft">{{ suggestion.at ? [suggestion.question, formatFullDate(suggestion.at)].join(' · ') : t.readyText }}</p>
+        <p>{{ suggestion.answer }}</p>
+        <button type="button" class="button" @click="emit('chosen', suggestion.answer)">{{ t.useAnswer }}</button>
       </li>
     </ul>
   </section>

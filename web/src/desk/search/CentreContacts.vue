@@ -6,7 +6,7 @@ import { isOffered } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** Whom to ring about a report that the hotline may not search for: a service centre finds its community's. */
+/** Shows how to reach a community's service centre, which can find reports that the hotline may not search. */
 void readNames()
 const community = ref('')
 </script>

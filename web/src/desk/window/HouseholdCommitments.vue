@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { t as ofRound } from '../../care/round/words'
+import { commitmentLink } from '../../care/round/link'
+import { t as roundWords } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
 import { formatFullDate } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import { t } from './words'
 
-/** What is open for the household of whoever stands at the window. */
+/** The open watches, visits, promises and errands of the visitor's household. */
 const props = defineProps<{ household: string | null }>()
 const round = read(() => '/round').answer
-const open = computed(
+const commitments = computed(
   () => round.value?.items.filter(each => props.household && each.household === props.household) ?? [],
 )
 </script>
@@ -18,16 +19,16 @@ const open = computed(
 <template>
   <section>
     <h3>{{ t.now }}</h3>
-    <Watches :of="household ? { household } : {}" />
+    <Watches :filter="household ? { household } : {}" />
     <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
     <ul class="stack">
       <LinkCard
-        v-for="each in open"
-        :key="each.commitment_id"
-        :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"
-        :title="each.confidential ? ofRound.confidential : each.about"
+        v-for="commitment in commitments"
+        :key="commitment.commitment_id"
+        :href="commitmentLink(commitment)"
+        :title="commitment.confidential ? roundWords.confidential : commitment.about"
         note=""
-        :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : formatFullDate(each.due_on)"
+        :state="commitment.errand?.office ? roundWords.withOffice(commitment.errand.office) : formatFullDate(commitment.due_on)"
       />
     </ul>
   </section>

@@ -2,11 +2,11 @@
 import { api } from '../../api/client'
 import { useSearch } from '../../api/search'
 import { t } from '../../case/calls/words'
-import { standingOf } from './standing'
+import { describeProgress } from './progress'
 
-/** How a case stands that the hotline has not taken. */
+/** Shows only the progress of a case that did not come through the hotline. */
 const props = defineProps<{ number: string }>()
-const { answer, fault } = useSearch(
+const { answer, error } = useSearch(
   () => props.number,
   number => api.post('/calls/progress', { number }),
 )
@@ -15,8 +15,8 @@ const { answer, fault } = useSearch(
 <template>
   <div v-if="answer?.case" class="card" role="status">
     <h3>{{ answer.case.number }}</h3>
-    <p>{{ standingOf(answer.case, answer.names) }}</p>
+    <p>{{ describeProgress(answer.case, answer.names) }}</p>
     <p class="soft">{{ t.progressOnly }}</p>
   </div>
-  <p v-else-if="answer || fault" role="status">{{ fault || t.noProgress }}</p>
+  <p v-else-if="answer || error" role="status">{{ error || t.noProgress }}</p>
 </template>

@@ -8,13 +8,16 @@ import { storedLedger } from '../place/offlineLedger'
 import { hasRole } from '../session/session'
 import { t } from './words'
 
-/** Read who lives in a household: from the grid's ledger, or for a clerk from the system. */
-export function readDwellers(household: () => string | null): { people: ComputedRef<Dweller[]>; fault: Ref<string> } {
+/** Load a household's members: from the offline ledger for grid workers, otherwise from the server. */
+export function useHouseholdMembers(household: () => string | null): {
+  people: ComputedRef<Dweller[]>
+  error: Ref<string>
+} {
   if (hasRole('grid_worker') && !hasRole('clerk')) {
     const { answer, problem } = read(() => '/round/people', { isPushed: true, stored: storedLedger })
     const people = computed(() => answer.value?.households[household() ?? ''] ?? [])
     const isMissing = () => household() && !people.value.length && problem.value
-    return { people, fault: computed(() => (isMissing() ? errorMessage(problem.value) : '')) }
+    return { people, error: computed(() => (isMissing() ? errorMessage(problem.value) : '')) }
   }
   const people = shallowRef<Dweller[]>([])
   const loading = useAction({ concurrent: true })
@@ -23,14 +26,14 @@ export function readDwellers(household: () => string | null): { people: Computed
     code =>
       loading.run(async () => {
         people.value = []
-        const found = code && (await api.get(url('/round/homes/{household}', { household: code })))
-        if (found && code === household()) people.value = found.items
+        const members = code && (await api.get(url('/round/homes/{household}', { household: code })))
+        if (members && code === household()) people.value = members.items
       }),
     { immediate: true },
   )
-  return { people: computed(() => people.value), fault: computed(() => loading.error) }
+  return { people: computed(() => people.value), error: computed(() => loading.error) }
 }
 
-/** Name somebody so that they can be told from the others at home. */
-export const nameOfDweller = ({ name, age, relation }: Dweller): string =>
+/** Return name, age and relation, which distinguish the members of a household. */
+export const describeResident = ({ name, age, relation }: Dweller): string =>
   [t.person(name, age), relation && t.relations[relation]].filter(Boolean).join(' · ')

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
+import { read } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { CaseSummary } from '../../api/types'
+import { t } from '../../case/calls/words'
+import { caseTitle } from '../../district/title'
+import { isPast } from '../../time/clock'
+import { formatDateTime } from '../../time/format'
+import Listing from '../../ui/Listing.vue'
+import ListRow from '../../ui/ListRow.vue'
+import { named } from '../../words/words'
+import { describeProgress } from './progress'
+
+/** Calls that match a search, or else the latest. The search text is never stored or sent in a URL. */
+const props = defineProps<{ search: string; emptyText: string }>()
+const Match = defineAsyncComponent(() => import('../cases/Match.vue'))
+const LATEST_COUNT = 20
+const MAX_RESULTS = 50
+const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST_COUNT }), {
+  ask: latest => (props.search ? api.post('/calls/search', { q: props.search, related: true }) : api.get(latest)),
+  isPrivate: true,
+})
+
+const describeCall = ({ number, reported_at: at, address, grid }: CaseSummary) =>
+  [number, formatDateTime(at), address || named(calls.answer.value?.names, grid)].join(' · ')
+</script>
+
+<template>
+  <Listing :reading="calls" :empty="!!emptyText && !calls.answer.value?.items.length" :nothing="emptyText">
+    <ul class="stack">
+      <ListRow
+        v-for="call in calls.answer.value?.items"
+        :key="call.case_id"
+        :href="`/cases/${call.case_id}`"
+        :title="caseTitle(call.excerpt, call.category)"
+        :note="describeCall(call)"
+        :state="describeProgress(call, calls.answer.value?.names)"
+        :tone="isPast(call.due_at) ? 'late' : 'done'"
+      >
+        <template v-if="search" #title><Match :found="call" /></template>
+      </ListRow>
+    </ul>
+    <p v-if="calls.answer.value?.items.length === MAX_RESULTS" class="soft">{{ t.onlySome(MAX_RESULTS) }}</p>
+    <slot v-if="calls.answer.value?.items.length === 0" name="empty" />
+  </Listing>
+</template>

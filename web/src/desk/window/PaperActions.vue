@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { shallowRef, type Component } from 'vue'
+import { t as roundWords } from '../../care/round/words'
+import { t as care } from '../../care/words'
+import { canPrint } from '../../lib/capabilities'
+import PrintOut from '../../print/PrintOut.vue'
+import ActionMenu from '../../ui/ActionMenu.vue'
+import { t } from './words'
+
+/** Links for entering paper forms, and a button that prints blank ones. */
+const BlankForms = shallowRef<Component>()
+
+async function loadBlankForms() {
+  BlankForms.value = (await import('./BlankForms.vue')).default
+}
+</script>
+
+<template>
+  <section class="history">
+    <div class="wrap">
+      <ActionMenu :label="t.fromPaper" align-start>
+        <a class="button" href="/diary/new">{{ t.visit }}</a>
+        <a class="button" href="/errands/new">{{ roundWords.authorisation }}</a>
+        <a class="button" href="/watches/new">{{ care.agree }}</a>
+        <a class="button" href="/volunteers">{{ care.volunteers }}</a>
+      </ActionMenu>
+      <a class="button plain" href="/desk/hearings">{{ t.hearings }}</a>
+      <a class="button plain" href="/desk/questions">{{ t.answeredQuestions }}</a>
+      <PrintOut class="plain" :label="t.printForms" :prepare="loadBlankForms"><component :is="BlankForms" /></PrintOut>
+      <a v-if="canPrint" class="button plain" href="/cards">{{ t.printCards }}</a>
+    </div>
+  </section>
+</template>

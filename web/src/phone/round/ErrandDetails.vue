@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { errorMessage } from '../../api/action'
+import { read } from '../../api/answers'
+import { HandInErrandLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import EndCommitment from '../../care/round/EndCommitment.vue'
+import { t } from '../../care/round/words'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { waiting } from '../../outbox/outbox'
+import { navigate } from '../../router/router'
+import { formatDateTime } from '../../time/format'
+import { localized, words } from '../../words/words'
+import { describeErrandState, toTerms, lastUnsentStep, type PartialErrand } from './errand'
+import ErrandForm from './ErrandForm.vue'
+import ErrandTerms from './ErrandTerms.vue'
+import PrintAuthorisation from './PrintAuthorisation.vue'
+
+/** An errand and its next steps. Offline, it falls back on the cached list of today's work. */
+const { id } = defineProps<{ id: string }>()
+const handInForm = useForm({ draft: `errand ${id}`, initial: { office: '' } })
+const finishForm = useForm({ draft: false, initial: { signed: false } })
+const isCorrecting = ref(false)
+
+const details = read(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
+const round = read(() => '/round')
+const errand = computed((): PartialErrand | undefined => {
+  const listed = round.answer.value?.items.find(item => item.commitment_id === id)
+  return details.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
+})
+const pendingStep = computed(() => lastUnsentStep(id, waiting.value))
+
+async function handIn() {
+  const path = url('/round/{commitment_id}/submission', { commitment_id: id })
+  const office = handInForm.values.office.trim()
+  await handInForm.enqueue({
+    kind: 'errand',
+    path,
+    title: `${t.withOffice(office)} · ${errand.value!.about}`,
+    body: { office },
+  })
+  navigate('/today')
+}
+
+async function finish() {
+  const path = url('/round/{commitment_id}/completion', { commitment_id: id })
+  const times = { done_at: Date.now() }
+  await finishForm.enqueue({
+    kind: 'errand',
+    path,
+    title: `${t.errandFinished} · ${errand.value!.about}`,
+    body: { signed: true },
+    times,
+  })
+  navigate('/today')
+}
+
+async function closeCorrection() {
+  await details.refresh()
+  isCorrecting.value = false
+  scrollTo(0, 0)
+}
+</script>
+
+<template>
+  <ErrandForm v-if="isCorrecting && details.answer.value" :existing="details.answer.value" @closed="closeCorrection" />
+  <article v-else-if="errand">
+    <header>
+      <h1>{{ errand.about }}</h1>
+      <p class="soft">{{ localized(errand.address) }}</p>
+      <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, formatDateTime(errand.taken_at)) }}</p>
+      <p class="label">{{ [pendingStep?.state ?? describeErrandState(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
+    </header>
+    <ErrandTerms :version="errand" />
+    <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
+    <div class="choice">
+      <button v-if="details.answer.value" type="button" class="button" @click="isCorrecting = true">{{ errand.principal ? t.correct : t.namePrincipal }}</button>
+      <PrintAuthorisation :terms="toTerms(errand)" :agent="errand.agent ?? ''" :address="localized(errand.address)" />
+    </div>
+    <p v-if="!details.answer.value && details.problem.value" class="soft">{{ t.correctLater }}</p>
+    <template v-if="!errand.ended_at && !pendingStep?.isFinal">
+      <AppForm v-if="errand.state === 'open' && !errand.lapsed && !pendingStep" class="card" :form="handInForm" :action="handIn" :submit-label="t.handIn" secondary>
+        <TextField id="office" v-model="handInForm.values.office" :label="t.office" v-bind="HandInErrandLimits.office" required />
+      </AppForm>
+      <AppForm class="card" :form="finishForm" :action="finish" :submit-label="t.finish" :disabled="!finishForm.values.signed">
+        <CheckboxField v-model="finishForm.values.signed" :label="t.returned" />
+      </AppForm>
+      <EndCommitment v-if="!errand.errand.originals.length" :id="id" :title="errand.about" />
+      <p v-else class="soft">{{ t.originalsFirst }}</p>
+    </template>
+    <details v-if="errand.earlier?.length" class="fold">
+      <summary>{{ t.versions(errand.earlier.length) }}</summary>
+      <div v-for="(version, index) in errand.earlier" :key="index" class="stack">
+        <p>{{ version.about }} · {{ localized(version.address) }}</p>
+        <ErrandTerms :version="version" />
+        <p class="soft">{{ t.correctedBy(version.corrected_by, formatDateTime(version.corrected_at)) }}</p>
+      </div>
+    </details>
+  </article>
+  <p v-else role="status">{{ details.problem.value ? errorMessage(details.problem.value) : words.loading }}</p>
+</template>
+
+<style scoped>
+article {
+  display: grid;
+  gap: var(--gap-6);
+}
+</style>
