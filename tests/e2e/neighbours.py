@@ -75,7 +75,7 @@ def sign_in_by_code(phone: Handset, district: Any, number: str) -> None:
     page = phone.open()
     page.fill("#phone", number)
     with page.expect_response("**/sessions/codes") as asked:
-        page.locator("button.main").click()
+        page.press("#phone", "Enter")
     page.fill("#code", code_of(district, asked.value.json()["request_id"]))
     page.locator("button.main").click()
     page.get_by_role("navigation").wait_for()

@@ -226,7 +226,7 @@ def write(page: Page, text: str, *photos: Path) -> None:
 
 def choose(page: Page, category: str) -> None:
     """Choose a category by its code."""
-    page.get_by_role("button", name="更多类别").click()
+    page.get_by_role("button", name="类别：").click()
     page.get_by_role("combobox").fill(category)
     page.get_by_role("option").first.click()
 

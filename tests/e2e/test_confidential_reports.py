@@ -95,15 +95,7 @@ def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_repo
     reporter.case_when(case_id, "closed")
 
 
-def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(district, phone, sit_down):
-    page = phone.sign_in("resident", "/report")
-    page.set_viewport_size({"width": 375, "height": 667})
-    tick, button = (
-        page.get_by_label("投诉工作人员").bounding_box(),
-        page.locator("form button.main").bounding_box(),
-    )
-    assert tick["y"] + tick["height"] < button["y"] < 667
-
+def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(district, sit_down):
     trail = Trail(district)
     case_id = trail.report(category=None, text="小王要了两条鱼才肯盖章。")
     desk = sit_down("dispatcher", "/desk/triage")

@@ -96,8 +96,8 @@ def test_categories_follow_everyday_words_without_a_network(district: District, 
         page.get_by_role("button", name="请人代办").click()
         page.get_by_role("heading", name="需要代办什么事").wait_for()
         page.fill("#text", "家里暖气一点都不热")
-        page.get_by_role("radio", name="供暖不热").wait_for()
-        page.get_by_role("button", name="更多类别").click()
+        page.get_by_role("button", name="选“供暖不热”").click()
+        page.get_by_role("button", name="类别：供暖不热").click()
         page.get_by_role("combobox").fill("下水道")
         expect(page.get_by_role("option").first).to_contain_text("排水堵塞外溢")
 

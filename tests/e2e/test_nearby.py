@@ -41,6 +41,7 @@ def test_a_passer_by_finds_a_matter_signs_in_to_join_it_and_urges_it(district, r
     row = page.locator(f"a[href='/nearby/{case}']")
     expect(row).to_contain_text(re.compile("公共健身设施.*本楼.*已超期"))
     has_no_barriers(page)
+    page.get_by_role("button", name="筛选").click()
     page.get_by_label("进度").select_option("done")
     expect(row).to_have_count(0)
     page.get_by_label("进度").select_option("overdue")

@@ -12,7 +12,7 @@ from services.distance import distance_m
 from services.registry.places.outlines.gcj02 import to_wgs84
 from tests.e2e.conftest import District
 from tests.e2e.district import GRID, WORKER, eventually
-from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, found, handset, report
+from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, choose, found, handset, report
 
 pytestmark = pytest.mark.slow
 
@@ -67,9 +67,7 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
     phones["resident"].enter(phones["resident"].open("/"), "resident")
     resident = phones["resident"].open("/report")
 
-    resident.get_by_role("button", name="更多类别").click()
-    resident.get_by_role("combobox").fill("0202")
-    resident.get_by_role("option").first.click()
+    choose(resident, "0202")
     tile = mark_place(resident)
     report(resident, TEXT, district.photo)
     [case_id] = eventually(lambda: found(district.person("resident"), TEXT), bool)

@@ -18,6 +18,7 @@ from tests.e2e.phone import (
     Handset,
     KillablePhone,
     add_photos,
+    choose,
     found,
     handset,
     open_form,
@@ -239,9 +240,7 @@ def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
 def settle(page: Page, text: str, photo: Path) -> None:
     """Report what has been settled on the spot."""
     write(page, text)
-    page.get_by_role("button", name="更多类别").click()
-    page.get_by_role("combobox").fill("0101")
-    page.get_by_role("option").first.click()
+    choose(page, "0101")
     page.get_by_text("已当场解决").click()
     add_photos(page, photo)
     add_photos(page, photo, at=1)
@@ -376,7 +375,7 @@ def test_signing_in_without_a_network_says_so(phone: Handset) -> None:
     page.fill("#password", "any")
     with phone.offline():
         page.get_by_role("button", name="登录").click()
-        page.get_by_role("alert").filter(has_text="现在连不上").wait_for()
+        page.get_by_role("alert").filter(has_text="要联网").wait_for()
 
 
 @pytest.mark.parametrize("script", [WITHOUT_TLS, WITHOUT_TLS + WITHOUT_STORAGE], ids=["no TLS", "private"])

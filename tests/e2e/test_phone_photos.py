@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, eventually
-from tests.e2e.phone import WAIT_MS, Handset, found, report
+from tests.e2e.phone import WAIT_MS, Handset, choose, found, report
 
 pytestmark = pytest.mark.extended
 
@@ -46,9 +46,7 @@ def test_a_file_that_is_no_photo_is_refused_when_it_is_chosen(page: Page, tmp_pa
 def test_noise_is_settled_on_the_spot_without_photos(district: District, page: Page) -> None:
     text = "楼上深夜放音乐，已当面劝止，住户同意。"
     page.locator("nav a").first.click()
-    page.get_by_role("button", name="更多类别").click()
-    page.get_by_role("combobox").fill("0502")
-    page.get_by_role("option").first.click()
+    choose(page, "0502")
     page.get_by_text("当场解决").click()
     page.get_by_text("居民确认").click()
     page.fill("#text", text)

@@ -143,13 +143,13 @@ def test_signing_in_has_no_barriers(phone: Handset, language: str) -> None:
 
     phone.context.add_init_script(f"localStorage.language = '{language}'")
     page = phone.open()
-    resident, staff = (page.locator(".choice label").nth(number) for number in range(2))
-    for who in (staff, resident):
-        who.click()
+    for field in ("#login", "#phone"):
+        page.locator("#other-role").click()
+        page.locator(field).wait_for()
         check_in_both_sizes()
     # Whoever has no phone with this number is told the same: nobody learns who is registered.
     page.fill("#phone", "12000000000")
-    page.locator("button.main").click()
+    page.press("#phone", "Enter")
     page.locator("#code").fill("000000")
     page.locator("button.main").click()
     page.get_by_role("alert").wait_for()

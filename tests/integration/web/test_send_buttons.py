@@ -56,7 +56,7 @@ def test_a_tap_brings_the_text_box_out_from_under_the_report_button(browser: Bro
         top = page.locator("#text").evaluate("each => Math.round(each.getBoundingClientRect().top)")
         page.set_viewport_size({"width": 360, "height": top + 170})
         page.mouse.click(180, top + 10)
-        box, button = page.locator("#text").bounding_box(), page.locator(".last button").bounding_box()
+        box, button = page.locator("#text").bounding_box(), page.locator("form .main").bounding_box()
         assert box is not None
         assert button is not None
         assert box["y"] + box["height"] <= button["y"]

@@ -121,7 +121,7 @@ def test_the_advice_about_gas_stays_while_the_report_is_on_its_way(page: Page) -
     page.goto("/report")
     page.locator("#text").fill("天然气跑气了")
     with page.expect_request("**/api/v1/cases"):
-        page.locator(".last button").click()
+        page.locator("form .main").click()
     page.get_by_role("heading", name="我的上报").wait_for()
     expect(page.locator(".emergency .advice")).to_be_visible()
 

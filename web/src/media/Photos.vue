@@ -5,7 +5,13 @@ import { words } from '../words/words'
 import { prepare } from './photo'
 
 /** The camera, and what has been taken with it. */
-const props = defineProps<{ label?: string; video?: boolean; compact?: boolean }>()
+const props = defineProps<{
+  label?: string
+  video?: boolean
+  compact?: boolean
+  /** The button is a cell of the parent's grid, and the thumbnails take a full row. */
+  inline?: boolean
+}>()
 const shots = defineModel<MediaFile[]>({ required: true })
 
 const MOST = 6
@@ -38,18 +44,20 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
 </script>
 
 <template>
-  <div class="shots">
-    <label v-if="shots.length < MOST" class="camera" :class="{ wide: !shots.length, compact: compact && !shots.length }">
+  <div class="shots" :class="{ inline }">
+    <label v-if="shots.length < MOST" class="camera" :class="{ wide: !inline && !shots.length, compact: inline || (compact && !shots.length) }">
       <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
         <path d="M4 8h3l2-3h6l2 3h3v11H4Z" /><circle cx="12" cy="13" r="3.5" />
       </svg>
       {{ preparing ? words.preparing : (label ?? words.takePhoto) }}
       <input class="unseen" type="file" :accept="kinds" multiple :disabled="preparing" @change="add">
     </label>
+    <div v-if="shots.length" class="thumbnails">
     <div v-for="(shot, index) in shots" :key="shot.key" class="shot">
       <img v-if="shot.preview" :src="shot.preview" :alt="words.photoOf(index + 1)">
       <span v-else class="none">{{ words.photoOf(index + 1) }}</span>
       <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
+    </div>
     </div>
     <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
   </div>
@@ -60,6 +68,19 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
   display: grid;
   gap: var(--gap-2);
   grid-template-columns: repeat(3, 1fr);
+}
+.inline,
+.thumbnails {
+  display: contents;
+}
+.inline .thumbnails {
+  display: grid;
+  gap: inherit;
+  grid-column: 1 / -1;
+  grid-template-columns: repeat(3, 1fr);
+}
+.inline .shot > :first-child {
+  height: 4rem;
 }
 .fault {
   grid-column: 1 / -1;
@@ -88,6 +109,7 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
   justify-content: center;
   gap: var(--gap-2);
   min-height: var(--touch);
+  padding: 0 var(--gap-2);
   border-radius: var(--round);
 }
 .camera:focus-within {
@@ -95,6 +117,7 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
   outline-offset: 2px;
 }
 .camera svg {
+  flex: none;
   fill: none;
   stroke: currentColor;
   stroke-linejoin: round;

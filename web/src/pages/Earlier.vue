@@ -1,6 +1,7 @@
 <script setup lang="ts">
+import AppForm from '../forms/AppForm.vue'
+import { useForm } from '../forms/form'
 import { ref } from 'vue'
-import { useAction } from '../api/action'
 import DistrictPhones from '../district/DistrictPhones.vue'
 import Frame from '../phone/Frame.vue'
 import { navigate } from '../router/router'
@@ -8,27 +9,29 @@ import { account } from '../session/session'
 import { enterByPhone } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
 import PhoneSignIn from '../signin/PhoneSignIn.vue'
-import ErrorMessage from '../ui/ErrorMessage.vue'
 import { words } from '../words/words'
 
-/** Opens what a phone number reported while it was not on the register. */
-const phoneForm = ref<{ proceed(): Promise<boolean> }>()
-const isSent = ref(false)
-const sending = useAction()
-const open = () => sending.run(async () => (await phoneForm.value!.proceed()) && navigate('/records', 'replaceState'))
+/** Opens the reports that a phone number made before it was registered. */
+const form = useForm({ draft: false, keepValues: true, initial: {} })
+const phoneFields = ref<InstanceType<typeof PhoneSignIn>>()
+const isCodeSent = ref(false)
+
+async function openReports() {
+  if (await phoneFields.value!.submit()) navigate('/records', 'replaceState')
+}
 </script>
 
 <template>
   <Frame back="/">
-    <form class="stack" @submit.prevent="open">
+    <div class="stack">
       <h1>{{ words.earlierReports }}</h1>
       <p>{{ t.keptApart }}</p>
-      <PhoneSignIn ref="phoneForm" v-model:sent="isSent" :sign-in="enterByPhone" />
-      <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ isSent ? t.open : words.sendCode }}</button>
+      <AppForm :form="form" :action="openReports" :submit-label="isCodeSent ? t.open : words.sendCode">
+        <PhoneSignIn ref="phoneFields" v-model:sent="isCodeSent" :sign-in="enterByPhone" />
+        <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
+      </AppForm>
       <a href="/follow">{{ words.byLookupCode }}</a>
       <p class="soft">{{ t.byCall }} <DistrictPhones /></p>
-    </form>
+    </div>
   </Frame>
 </template>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { isInsideWechat } from '../lib/capabilities'
 import { computed, defineAsyncComponent } from 'vue'
 import { connection, entries, refused, release, flushOutbox, waiting } from '../outbox/outbox'
 import { path } from '../router/router'
@@ -23,6 +24,10 @@ const keepOriginal = () => release(changed.value!).then(() => history.back())
 const place = computed(() => {
   const code = account.value?.grid ?? account.value?.community
   return nameOf(places.value.find(each => each.code === code)) || account.value?.display_name
+})
+const offlineAdvice = computed(() => {
+  if (waiting.value.length) return words.offlineKept(waiting.value.length)
+  return isInsideWechat ? words.keepOpen : words.keptAll
 })
 const ICONS = {
   home: 'M4 11l8-7 8 7v9h-5v-6H9v6H4Z',
@@ -59,7 +64,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
     </header>
     <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice unprinted" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
-      <p v-else><strong>{{ words.offline }}</strong>{{ waiting.length ? words.offlineKept(waiting.length) : words.keptAll }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
+      <p v-else><strong>{{ words.offline }}</strong>{{ offlineAdvice }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
       <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
       <button v-else-if="waiting.length" class="button" type="button" @click="flushOutbox">{{ words.sendNow }}</button>
     </div>

@@ -21,7 +21,7 @@ function choose({ key }: { key: string }) {
 </script>
 
 <template>
-  <div class="named">
+  <div class="wrap named">
     <p aria-live="polite">{{ t.named }}</p>
     <template v-if="among.length > MOST_BUTTONS">
       <button type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.which }}</button>
@@ -32,12 +32,3 @@ function choose({ key }: { key: string }) {
     </template>
   </div>
 </template>
-
-<style scoped>
-.named {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2);
-}
-</style>

@@ -7,9 +7,10 @@ import type { Home } from './place'
 import { t } from './words'
 
 /** Fills in the reporter's own flat, and says so. Without a network the place stays empty. */
-const { draft, named } = defineProps<{ draft: HomeDraft; named: readonly Home[] }>()
+const { draft, placesInText } = defineProps<{ draft: HomeDraft; placesInText: readonly Home[] }>()
 const emit = defineEmits<{ changed: [changes: Partial<HomeDraft>] }>()
 
+/** The reporter's building, followed by their household. */
 const own = shallowRef<Home[]>([])
 // Fetched before anything is typed, so that a quick report on a slow line has it too.
 void api.get('/me/home').then(
@@ -18,7 +19,7 @@ void api.get('/me/home').then(
 )
 watchEffect(
   () => {
-    const changes = homeChanges(draft, own.value, named)
+    const changes = homeChanges(draft, own.value, placesInText)
     if (changes) emit('changed', changes)
   },
   { flush: 'post' },
@@ -27,5 +28,5 @@ watchEffect(
 
 <template>
   <p v-if="isFilled(draft)" role="status">{{ t.homeFilled }}</p>
-  <button v-else-if="own[1] && !draft.grid" type="button" class="button" @click="emit('changed', { grid: own[0]!.code, home: own[1], filledHome: null })">{{ words.atHome }}</button>
+  <button v-else-if="own[1] && !draft.grid" type="button" class="button plain" @click="emit('changed', { grid: own[0]!.code, home: own[1], filledHome: null })">{{ words.atHome }}</button>
 </template>

@@ -1,16 +1,21 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import TextField from '../forms/TextField.vue'
+import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
 import { preloadComponent } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
-import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
+import { fits, offeredPlaces, ownGrids, placeOf, type Home, type Place } from './place'
 
-/**
- * Where something is: a building or a grid, a household, a pin on the map, and words. `hint` says what counts if nothing
- * is chosen; `simple` asks only for the building.
- */
-defineProps<{ hint?: string; simple?: boolean }>()
+/** Selects a place: a building or grid, a household, a pin on the map, and a typed address. */
+const props = defineProps<{
+  /** Says what applies while nothing is selected. */
+  hint?: string
+  /** Asks only for the building. */
+  simple?: boolean
+  /** Hides the label, and asks for the address only once a place is known. */
+  compact?: boolean
+}>()
 const place = defineModel<Place>({ required: true })
 const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
@@ -25,13 +30,18 @@ const titles = computed(() => ({
 const chosen = computed(() => placeOf(place.value.grid))
 const isMarked = computed(() => !!place.value.point && !place.value.locatedAt)
 const address = computed({ get: () => place.value.address, set: typed => change({ address: typed }) })
+/** Once shown, the field stays, even if it is emptied. */
+const showsAddress = ref(!props.compact || ownGrids().length > 0)
+watchEffect(() => {
+  if (chosen.value || isMarked.value || address.value) showsAddress.value = true
+})
 
 function change(changes: Partial<Place>) {
   place.value = { ...place.value, ...changes }
   choosing.value = null
 }
 
-/** The later choice counts: a pin somewhere else is taken away. */
+/** Choosing a building or grid removes a pin that lies elsewhere. */
 function choose({ key }: { key: string }) {
   const isElsewhere = isMarked.value && !fits(place.value.point!, placeOf(key)!)
   change({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
@@ -42,20 +52,21 @@ const chooseHome = (home: Home | null) => change({ home })
 </script>
 
 <template>
-  <div class="field" role="group" :aria-label="words.whereIsIt">
-    <p class="label">{{ words.whereIsIt }}</p>
-    <slot />
-    <p v-if="hint && !chosen && !isMarked" class="soft">{{ hint }}</p>
-    <div class="line">
+  <div class="field" :class="{ compact }" role="group" :aria-label="words.whereIsIt">
+    <p v-if="!compact" class="label">{{ words.whereIsIt }}</p>
+    <div class="wrap">
       <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="choosing = 'building'">{{ nameOf(chosen) || words.chooseBuilding }}</button>
       <button v-if="chosen || isMarked" type="button" class="button plain" @click="clear">{{ words.clearPlace }}</button>
+      <button v-if="!simple" type="button" class="button" aria-haspopup="dialog" :aria-label="isMarked ? words.placeMarked : words.markPlace" @click="choosing = 'point'">{{ isMarked ? words.marked : words.map }}</button>
     </div>
+    <div class="wrap place-notes">
+      <p v-if="hint && !chosen && !isMarked" class="soft">{{ hint }}</p>
+      <slot />
+    </div>
+    <div class="wrap">
     <button v-if="chosen?.tier === 'building' && (!simple || place.home)" type="button" class="button opens" aria-haspopup="dialog" @click="choosing = 'household'">{{ place.home ? nameOf(place.home) : words.whichHousehold }}</button>
-    <template v-if="!simple">
-      <button type="button" class="button opens" aria-haspopup="dialog" @click="choosing = 'point'">{{ isMarked ? words.placeMarked : words.markPlace }}</button>
-      <label for="address">{{ words.where }}</label>
-      <input id="address" v-model="address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow" autocomplete="off">
-    </template>
+    <TextField v-if="showsAddress && !simple" id="address" v-model="address" :label="words.where" hide-label v-bind="ReportCaseLimits.address" :placeholder="words.where" />
+    </div>
     <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'building']" @update:model-value="choosing = null">
       <MarkPlace v-if="choosing === 'point'" :place="place" @marked="change" />
       <Households v-else-if="choosing === 'household'" :building="chosen!.code" @chosen="chooseHome" />
@@ -65,23 +76,29 @@ const chooseHome = (home: Home | null) => change({ home })
 </template>
 
 <style scoped>
-.line {
-  display: flex;
-  gap: var(--gap-2);
+.place-notes {
+  gap: 0 var(--gap-2);
 }
-.line .plain {
-  flex: none;
+.compact .place-notes {
+  font-size: var(--size-s);
+}
+.wrap:empty {
+  display: none;
+}
+.compact .place-notes :deep(.button) {
+  min-height: 2.75rem;
+  padding: 0 var(--gap-2);
+}
+.wrap > .field {
+  flex: 1 1 9.5rem;
 }
 .opens {
+  flex: 1 1 9.5rem;
   justify-content: space-between;
-  width: 100%;
   font-weight: 400;
   text-align: left;
 }
 .opens::after {
   content: '›';
-}
-label {
-  margin-top: var(--gap-2);
 }
 </style>

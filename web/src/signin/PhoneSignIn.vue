@@ -1,5 +1,7 @@
 <script setup lang="ts">
-import { defineAsyncComponent, nextTick, ref, watch } from 'vue'
+import TextField from '../forms/TextField.vue'
+import ChoiceField from '../forms/ChoiceField.vue'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
@@ -30,6 +32,17 @@ const idNumberEnd = ref('')
 const again = useAction()
 watch(requested, id => (isSent.value = !!id), { immediate: true })
 
+const holderOptions = computed(() =>
+  holders.value.map(({ person_id: value, name, born_in: year }) => ({
+    value,
+    label: year > 1 ? `${name} ${t.bornIn(year)}` : name,
+  })),
+)
+const codeStatus = computed(() => {
+  if (isRegisteredOnly.value) return t.codeForRegistered
+  return isRepeated.value ? t.codeSentAgain : t.codeSent
+})
+
 const focus = (id: string) => nextTick(() => document.getElementById(id)?.focus())
 if (props.focused) void focus(requested.value ? 'code' : 'phone')
 
@@ -43,7 +56,9 @@ function startAgain() {
 async function send() {
   const sent = await api.post('/sessions/codes', { phone: phone.value.trim() })
   isRepeated.value = !!requested.value
-  ;[requested.value, isRegisteredOnly.value, code.value] = [sent.request_id, !!sent.registered_only, '']
+  requested.value = sent.request_id
+  isRegisteredOnly.value = !!sent.registered_only
+  code.value = ''
   demoCode.value = sent.demo_code ?? ''
   const step = {
     phone: phone.value,
@@ -56,7 +71,7 @@ async function send() {
 }
 
 /** Take the next step, and return whether somebody is signed in now. */
-async function proceed(): Promise<boolean> {
+async function submit(): Promise<boolean> {
   if (!requested.value) return send().then(() => false)
   const sent = { request_id: requested.value, code: code.value.normalize('NFKC').trim() }
   try {
@@ -70,38 +85,20 @@ async function proceed(): Promise<boolean> {
     return false
   }
 }
-defineExpose({ proceed })
+defineExpose({ submit })
 </script>
 
 <template>
-  <div class="field">
-    <label for="phone">{{ t.phone }}</label>
-    <input id="phone" v-model="phone" class="input" type="tel" inputmode="tel" autocomplete="tel" required @input="startAgain">
-  </div>
+  <TextField id="phone" v-model="phone" :label="t.phone" type="tel" autocomplete="tel" required @input="startAgain" />
   <div v-if="requested" class="field">
     <SignInCode v-if="isDemo && (demoCode || !isRegisteredOnly)" :code="demoCode" />
-    <p v-else class="soft" role="status">{{ isRegisteredOnly ? t.codeForRegistered : isRepeated ? t.codeSentAgain : t.codeSent }}</p>
-    <label for="code">{{ t.code }}</label>
-    <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
+    <p v-else class="soft" role="status">{{ codeStatus }}</p>
+    <TextField id="code" v-model="code" :label="t.code" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required />
     <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ t.sendCodeAgain }}</button>
     <ErrorMessage :error="again.error" />
   </div>
-  <fieldset v-if="holders.length" class="field">
-    <legend>{{ t.whichOfYou }}</legend>
-    <label v-for="each in holders" :key="each.person_id" class="holder">
-      <input v-model="who" type="radio" name="holder" :value="each.person_id" required>
-      {{ each.name }} <span v-if="each.born_in > 1" class="soft">{{ t.bornIn(each.born_in) }}</span>
-    </label>
-    <label for="id-number-end">{{ t.idNumberEnd }}</label>
-    <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">
-  </fieldset>
+  <template v-if="holders.length">
+    <ChoiceField id="holder" v-model="who" :label="t.whichOfYou" :options="holderOptions" list required />
+    <TextField id="id-number-end" v-model="idNumberEnd" :label="t.idNumberEnd" v-bind="CodeSignInLimits.id_number_end" />
+  </template>
 </template>
-
-<style scoped>
-.holder {
-  display: flex;
-  align-items: center;
-  gap: var(--gap-2);
-  min-height: 2.75rem;
-}
-</style>

@@ -1,6 +1,10 @@
 <script setup lang="ts">
+import AppForm from '../forms/AppForm.vue'
+import { useForm } from '../forms/form'
+import TextField from '../forms/TextField.vue'
+import { sleep } from '../lib/async'
+import { path } from '../router/router'
 import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 'vue'
-import { useAction } from '../api/action'
 import { Problem, isFinal } from '../api/call'
 import { api } from '../api/client'
 import { CredentialsLimits } from '../api/lengths'
@@ -9,146 +13,131 @@ import { Letterhead } from '../district/lazyLetterhead'
 import { isInsideWechat } from '../lib/capabilities'
 import { account, signIn, TRIED_AGAIN_AFTER_MS, type SignOutNotice } from '../session/session'
 import DisplayOptions from '../ui/DisplayOptions.vue'
-import ErrorMessage from '../ui/ErrorMessage.vue'
 import { inChinese, words } from '../words/words'
 import PhoneSignIn from './PhoneSignIn.vue'
 import { t } from './words'
 
-let isOpen = true
-onScopeDispose(() => (isOpen = false))
-const asStaff = ref(localStorage.signedInAs === 'staff')
-const login = ref(account.value ? '' : (localStorage.login ?? ''))
-const farewell: SignOutNotice | null = JSON.parse(sessionStorage.farewell ?? 'null')
-const password = ref('')
-const phoneForm = ref<{ proceed(): Promise<boolean> }>()
-const requested = ref(false)
-const sending = useAction()
-const factor = ref('')
-const needsFactor = ref(false)
+const MAX_ATTEMPTS = 4
 const TryIt = defineAsyncComponent(() => import('../demo/TryIt.vue'))
-/** Whom a demo offers; a real district offers nobody. */
-const people = shallowRef<DemoLogin[]>([])
-ask(
-  () => api.get('/sessions/demo'),
-  ({ items }) => (people.value = items),
-)
-/** The district's own identity provider, where there is one. */
-const provider = ref<string | null>(null)
-ask(
-  () => api.get('/sessions/provider'),
-  ({ name }) => (provider.value = name),
-)
 const Resume = defineAsyncComponent(() => import('./guest/Resume.vue'))
 const WindowSignIn = defineAsyncComponent(() => import('./window/WindowSignIn.vue'))
-const windowForm = ref<{ signIn(): Promise<void> }>()
-const atWindow = ref(false)
-const byPhone = ref(true)
-ask(
-  () => api.get('/sessions/code-delivery'),
-  answer => {
-    byPhone.value = answer.by_phone
-    atWindow.value ||= !answer.by_phone
-    const app = answer.wechat_app_id
-    // Whoever has not linked WeChat signs in as usual.
-    if (app && isInsideWechat && !/wxwork/i.test(navigator.userAgent) && !asStaff.value && !account.value)
-      import('./wechat').then(({ signInByWechat }) => signInByWechat(app)).catch(() => {})
-  },
-)
-const action = computed(() => (asStaff.value || atWindow.value || requested.value ? words.signIn : words.sendCode))
 
-/** Ask until the system answers. */
-function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => void) {
-  request().then(use, error => isFinal(error) || setTimeout(() => isOpen && ask(request, use), TRIED_AGAIN_AFTER_MS))
+const lastLogin: string = account.value ? '' : (localStorage.login ?? '')
+const signOutNotice: SignOutNotice | null = JSON.parse(sessionStorage.farewell ?? 'null')
+const form = useForm({ draft: false, keepValues: true, initial: { login: lastLogin, password: '', secondFactor: '' } })
+const { values } = form
+const method = ref<'phone' | 'window' | 'staff'>(localStorage.signedInAs === 'staff' ? 'staff' : 'phone')
+const isStaff = computed(() => method.value === 'staff')
+const residentFields = ref<{ submit(): Promise<unknown> }>()
+const isCodeSent = ref(false)
+const needsSecondFactor = ref(false)
+const canSendCodes = ref(true)
+const demoLogins = shallowRef<DemoLogin[]>([])
+const identityProvider = ref<string | null>(null)
+const submitLabel = computed(() => (method.value === 'phone' && !isCodeSent.value ? words.sendCode : words.signIn))
+/** Reporting is the primary action, unless the visitor came for another page or has started to sign in. */
+const isReportPrimary = computed(() => !account.value && path.value === '/' && !isStaff.value && !isCodeSent.value)
+
+function switchRole(): void {
+  const residentMethod = canSendCodes.value ? 'phone' : 'window'
+  method.value = isStaff.value ? residentMethod : 'staff'
+  form.error = ''
 }
 
-/** Go to the district's identity provider, which sends the browser back to `/signed-in`. */
-async function leaveForProvider(): Promise<void> {
+let isMounted = true
+onScopeDispose(() => (isMounted = false))
+
+async function loadWithRetries(load: () => Promise<unknown>): Promise<void> {
+  try {
+    if (isMounted) await load()
+  } catch (error) {
+    if (!isFinal(error)) setTimeout(() => loadWithRetries(load), TRIED_AGAIN_AFTER_MS)
+  }
+}
+
+async function loadResidentMethods(): Promise<void> {
+  const { by_phone: byPhone, wechat_app_id: appId } = await api.get('/sessions/code-delivery')
+  canSendCodes.value = byPhone
+  if (isStaff.value) return
+  if (!byPhone) method.value = 'window'
+  // If WeChat is not linked to an account, this fails and the form stays.
+  if (appId && isInsideWechat && !/wxwork/i.test(navigator.userAgent) && !account.value)
+    import('./wechat').then(({ signInByWechat }) => signInByWechat(appId)).catch(() => {})
+}
+
+void loadWithRetries(async () => (demoLogins.value = (await api.get('/sessions/demo')).items))
+void loadWithRetries(async () => (identityProvider.value = (await api.get('/sessions/provider')).name))
+void loadWithRetries(loadResidentMethods)
+
+/** A 503 means that the server has done nothing yet, so the step is safe to repeat. */
+async function runSignInStep(step: () => Promise<unknown>, attempt = 1): Promise<void> {
+  try {
+    await step()
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error
+    if (error.code === 'code_needed') needsSecondFactor.value = true
+    if (error.status !== 503 || attempt === MAX_ATTEMPTS || !isMounted) throw error
+    await sleep(TRIED_AGAIN_AFTER_MS)
+    await runSignInStep(step, attempt + 1)
+  }
+}
+
+async function submit(): Promise<void> {
+  if (isStaff.value) {
+    await signIn(values.login.trim(), values.password, values.secondFactor)
+    localStorage.login = values.login.trim()
+  } else await residentFields.value?.submit()
+  localStorage.signedInAs = isStaff.value ? 'staff' : 'resident'
+}
+
+/** The provider sends the browser back to `/signed-in`. */
+async function redirectToProvider(): Promise<void> {
   localStorage.signedInAs = 'staff'
   location.assign((await api.post('/sessions/provider')).url)
 }
 
-const enterAs = (person: DemoLogin) => run(() => signIn(person.login, person.password))
-
-const submit = () =>
-  run(async () => {
-    if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
-    else if (atWindow.value) await windowForm.value?.signIn()
-    else await phoneForm.value?.proceed()
-    localStorage.signedInAs = asStaff.value ? 'staff' : 'resident'
-    if (asStaff.value) localStorage.login = login.value.trim()
-  })
-
-const MOST_TRIES = 4
-
-/** Try again while the system is away: it has done nothing yet. */
-async function insist(enter: () => Promise<void>, tries = 1): Promise<void> {
-  try {
-    await enter()
-  } catch (error) {
-    if (!(error instanceof Problem && error.status === 503 && tries < MOST_TRIES && isOpen)) throw error
-    await new Promise(done => setTimeout(done, TRIED_AGAIN_AFTER_MS))
-    await insist(enter, tries + 1)
-  }
-}
-
-function run(enter: () => Promise<void>) {
-  return sending.run(
-    () => insist(enter),
-    error => {
-      needsFactor.value ||= error instanceof Problem && error.code === 'code_needed'
-    },
-  )
-}
+const signInWithProvider = () => form.submit(() => runSignInStep(redirectToProvider))
+const signInToDemo = ({ login, password }: DemoLogin) => form.submit(() => runSignInStep(() => signIn(login, password)))
 </script>
 
 <template>
   <main>
-    <form @submit.prevent="submit">
-      <DisplayOptions />
+    <div class="stack entrance">
       <header>
+        <div class="wrap"><h1>{{ words.qiaotou }}</h1><DisplayOptions /></div>
         <div><Letterhead icon="/icon.svg" /></div>
-        <h1>{{ words.qiaotou }}</h1>
-        <p v-if="account" class="soft">{{ words.signedOut }}</p>
       </header>
+      <p v-if="account" class="soft">{{ words.signedOut }}</p>
+      <a v-else class="button" :class="{ main: isReportPrimary }" href="/report">{{ t.reportAsGuest }}</a>
       <Resume v-if="account?.guest === 'lookup_code'" />
-      <div v-if="farewell" class="farewell" role="status">
-        <p>{{ farewell.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
-        <p v-if="farewell.lost">{{ t.unsentDeleted(farewell.lost) }}</p>
+      <div v-if="signOutNotice" class="farewell" role="status">
+        <p>{{ signOutNotice.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
+        <p v-if="signOutNotice.lost">{{ t.unsentDeleted(signOutNotice.lost) }}</p>
       </div>
-      <div class="choice" role="radiogroup" :aria-label="words.signIn">
-        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="false"><span class="button">{{ t.asResident }}</span></label>
-        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="true"><span class="button">{{ t.asStaff }}</span></label>
-      </div>
-      <template v-if="asStaff">
-        <div class="field">
-          <label for="login">{{ t.login }}</label>
-          <input id="login" v-model="login" class="input" autocomplete="username" autocapitalize="off" required>
+      <AppForm :form="form" :action="() => runSignInStep(submit)" :submit-label="submitLabel" :secondary="isReportPrimary || account?.guest === 'lookup_code'" class="card">
+        <div class="wrap">
+          <h2>{{ isStaff ? t.asStaff : t.residentSignIn }}</h2>
+          <button id="other-role" type="button" class="button plain" @click="switchRole">{{ isStaff ? t.asResident : t.asStaff }}</button>
         </div>
-        <div class="field">
-          <label for="password">{{ t.password }}</label>
-          <input id="password" v-model="password" class="input" type="password" autocomplete="current-password" required>
-        </div>
-        <div v-if="needsFactor" class="field">
-          <label for="factor">{{ t.code }}</label>
-          <input id="factor" v-model="factor" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required>
-        </div>
-      </template>
-      <WindowSignIn v-else-if="atWindow" ref="windowForm" :by-phone="byPhone" @leave="atWindow = false" />
-      <PhoneSignIn v-else ref="phoneForm" v-model:sent="requested" />
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ action }}</button>
-      <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
-        {{ t.signInWith(provider) }}
-      </button>
-      <button v-if="!asStaff && !atWindow" type="button" class="button plain" @click="atWindow = true">{{ t.windowCode }}</button>
-      <a v-if="!asStaff && !account" class="button" href="/report">{{ t.reportAsGuest }}</a>
-      <p class="public">
-        <a v-if="!asStaff" href="/follow">{{ words.byLookupCode }}</a>
+        <template v-if="isStaff">
+          <TextField id="login" v-model="values.login" :label="t.login" autocomplete="username" autocapitalize="off" required />
+          <TextField id="password" v-model="values.password" :label="t.password" type="password" autocomplete="current-password" required />
+          <TextField v-if="needsSecondFactor" id="factor" v-model="values.secondFactor" :label="t.code" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required />
+        </template>
+        <WindowSignIn v-else-if="method === 'window'" ref="residentFields" :can-send-codes="canSendCodes" @use-phone="method = 'phone'" />
+        <PhoneSignIn v-else ref="residentFields" v-model:sent="isCodeSent" />
+        <template #buttons="{ disabled }">
+          <button v-if="isStaff && identityProvider" type="button" class="button" :disabled="disabled" @click="signInWithProvider">{{ t.signInWith(identityProvider) }}</button>
+          <button v-if="method === 'phone'" type="button" class="button plain" @click="method = 'window'">{{ t.windowCode }}</button>
+        </template>
+      </AppForm>
+      <p class="public soft">
+        <a v-if="!isStaff" href="/follow">{{ words.byLookupCode }}</a>
         <a v-if="!account" href="/public/">{{ t.publicSite }}</a>
         <a :href="`/public/manual/?lang=${inChinese() ? 'zh' : 'en'}`" target="_blank">{{ words.manual }}</a>
       </p>
-    </form>
-    <TryIt v-if="people.length && !account" :people="people" :busy="sending.busy" @chosen="enterAs" />
+    </div>
+    <TryIt v-if="demoLogins.length && !account" :people="demoLogins" :busy="form.busy" @chosen="signInToDemo" />
   </main>
 </template>
 
@@ -162,9 +151,14 @@ main {
   padding: var(--gap-6) var(--gap-4);
   place-content: center;
 }
-form {
-  display: grid;
-  gap: var(--gap-4);
+.wrap {
+  justify-content: space-between;
+}
+a.main {
+  min-height: 4rem;
+  font-size: var(--size-l);
+}
+.entrance {
   width: min(100%, 22rem);
 }
 .farewell {
@@ -177,15 +171,14 @@ form {
 }
 header {
   display: grid;
-  grid-template-rows: minmax(56px, auto);
+  grid-template-rows: auto minmax(56px, auto);
   gap: var(--gap-2);
-  margin-bottom: var(--gap-2);
 }
 .public {
   display: flex;
   flex-wrap: wrap;
   justify-content: center;
-  gap: 0 var(--gap-6);
+  gap: 0 var(--gap-4);
 }
 .public a {
   min-height: var(--touch);

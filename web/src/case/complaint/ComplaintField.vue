@@ -1,30 +1,31 @@
 <script setup lang="ts">
+import CheckboxField from '../../forms/CheckboxField.vue'
+import SelectField from '../../forms/SelectField.vue'
 import { watch } from 'vue'
 import { after, before, staff } from '../../../../services/intake/suggestion/accusations.json'
 import type { ReportCase } from '../../api/types'
 import { t } from './words'
 
-/** Whether a report is a complaint about staff. Words that read like one tick the box, which can be unticked again. */
+/** Whether a report is a complaint about staff. An accusation in the text ticks the box, which can be unticked. */
 const props = defineProps<{ text: string }>()
-const isComplaint = defineModel<boolean>()
+const isComplaint = defineModel<boolean>({ default: false })
 const accused = defineModel<ReportCase['accused_role']>('accused', { default: null })
 
 const ACCUSATION = new RegExp(`${before}(?:${staff})|(?:${staff})${after}`, 'i')
 watch(
   () => ACCUSATION.test(props.text),
-  accuses => accuses && (isComplaint.value = true),
+  isAccusation => {
+    if (isAccusation) isComplaint.value = true
+  },
 )
 </script>
 
 <template>
   <div class="field">
-    <label class="tick"><input v-model="isComplaint" type="checkbox"><span>{{ t.complaint }}<small v-if="isComplaint" class="soft" role="status">{{ t.how }}</small></span></label>
+    <CheckboxField v-model="isComplaint" :label="t.complaint" />
     <template v-if="isComplaint">
-      <label for="accused">{{ t.who }}</label>
-      <select id="accused" v-model="accused" class="input">
-        <option :value="null">{{ t.local }}</option>
-        <option v-for="(name, role) in t.roles" :key="role" :value="role">{{ name }}</option>
-      </select>
+      <p class="soft" role="status">{{ t.how }}</p>
+      <SelectField id="accused" v-model="accused" :label="t.who" :options="t.roles"><option :value="null">{{ t.local }}</option></SelectField>
     </template>
   </div>
 </template>

@@ -2,7 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '身边事',
-  how: '路灯、下水道、垃圾等公共问题办到哪一步了。这里不显示上报人和他写的话。',
+  how: '这里只列公共问题，不显示上报人和他写的话。',
   community: '社区',
   district: '全区',
   wholeCommunity: (name: string): string => `看整个${name}`,
@@ -11,7 +11,8 @@ const zh = {
   progress: '进度',
   all: '全部',
   progresses: { waiting: '等待处理', working: '正在处理', overdue: '已超期', done: '已办好' },
-  shownAs: '显示方式',
+  filter: (active: number): string => (active ? `筛选（${active}）` : '筛选'),
+  showAll: '显示全部',
   list: '列表',
   map: '地图',
   mapHow: '数字是这栋楼或这个网格的件数，点一下就能看到。',
@@ -64,7 +65,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Nearby',
-  how: 'How lamps, drains, rubbish and other public matters are coming along. Reporters and their words are not shown.',
+  how: 'Only public matters are listed. Reporters and their words are not shown.',
   community: 'Community',
   district: 'The whole district',
   wholeCommunity: name => `See all of ${name}`,
@@ -73,7 +74,8 @@ const en: typeof zh = {
   progress: 'Progress',
   all: 'All',
   progresses: { waiting: 'Waiting', working: 'Under way', overdue: 'Overdue', done: 'Done' },
-  shownAs: 'Show as',
+  filter: active => (active ? `Filter (${active})` : 'Filter'),
+  showAll: 'Show all',
   list: 'List',
   map: 'Map',
   mapHow: 'A number counts the matters of a building or a grid. Tap it to see them.',

@@ -7,20 +7,25 @@ import { canRecord, prepareSound, useMicrophone } from './recording'
 import { t } from './words'
 
 /** Speaking instead of typing: hold the button, or tap it to begin and again to finish. */
+const props = defineProps<{
+  /** The button is a cell of the parent's grid, and the rest appears in full rows when it is needed. */
+  inline?: boolean
+}>()
 const sounds = defineModel<MediaFile[]>({ required: true })
 
 const MOST = 3
 const TAP_MS = 600
 const isPossible = canRecord()
 const whole = ref<HTMLElement>()
-const add = (shot: MediaFile) => (sounds.value = [...sounds.value, shot])
+const add = (sound: MediaFile) => (sounds.value = [...sounds.value, sound])
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
-const { state, leftS, fault, start, stop } = useMicrophone(add)
+const { state, secondsLeft, error, start, stop } = useMicrophone(add)
 
-// A new recording would appear behind the button that sticks to the bottom.
-watch(state, now => now === 'idle' && whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' }), {
-  flush: 'post',
-})
+/** A new recording would otherwise appear behind the form's sticky button. */
+function scrollToRecording() {
+  if (state.value === 'idle') whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' })
+}
+watch(state, scrollToRecording, { flush: 'post' })
 
 const isHeld = ref(false)
 let recordsSince = 0
@@ -47,12 +52,15 @@ function click({ detail }: MouseEvent) {
   else stop()
 }
 
-const label = computed(() => (state.value !== 'recording' ? t.hold : isHeld.value ? t.release : t.tap))
+const label = computed(() => {
+  if (state.value !== 'recording') return t.hold
+  return isHeld.value ? t.release : t.tap
+})
 const hint = computed(() => {
   if (sounds.value.length >= MOST) return t.full(MOST)
   if (!isPossible) return t.cannotRecord
   if (!sounds.value.length) return t.how
-  return leftS.value ? t.recorded : t.timeIsUp
+  return secondsLeft.value ? t.recorded : t.timeIsUp
 })
 
 const isPicking = ref(false)
@@ -68,10 +76,15 @@ async function attach() {
   const file = picker.value!.files?.[0]
   isPicking.value = false
   if (!file) return
-  const shot = await prepareSound(file)
-  fault.value = typeof shot === 'string' ? shot : ''
-  if (typeof shot !== 'string') add(shot)
+  const sound = await prepareSound(file)
+  error.value = typeof sound === 'string' ? sound : ''
+  if (typeof sound !== 'string') add(sound)
 }
+
+const canAttach = computed(() => state.value !== 'recording' && sounds.value.length < MOST)
+const isCollapsed = computed(() => props.inline && isPossible && !sounds.value.length && !error.value)
+// While it is collapsed, the parent shows the button for attaching a file.
+defineExpose({ pickFile: pick, attachLabel: computed(() => (isCollapsed.value && canAttach.value ? t.attach : '')) })
 
 const addresses = shallowReactive(new Map<string, string>())
 watch(
@@ -90,7 +103,7 @@ onScopeDispose(() => {
 </script>
 
 <template>
-  <div ref="whole" class="recorder">
+  <div ref="whole" class="recorder" :class="{ inline }">
     <button
       v-if="isPossible && sounds.length < MOST"
       type="button"
@@ -107,13 +120,13 @@ onScopeDispose(() => {
       </svg>
       {{ label }}
     </button>
-    <p class="below">
-      <strong v-if="state === 'recording'" role="timer">{{ t.listening(leftS) }}</strong>
+    <p v-if="!isCollapsed || state === 'recording'" class="below">
+      <strong v-if="state === 'recording'" role="timer">{{ t.listening(secondsLeft) }}</strong>
       <span v-else class="soft" aria-live="polite"><b v-if="sounds.length">{{ t.ringFirst }}</b>{{ hint }}</span>
-      <button v-if="state !== 'recording' && sounds.length < MOST" type="button" class="button plain" @click="pick">{{ t.attach }}</button>
+      <button v-if="canAttach" type="button" class="button plain" @click="pick">{{ t.attach }}</button>
     </p>
     <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attach">
-    <ErrorMessage :error="fault" />
+    <ErrorMessage :error="error" />
     <div v-for="({ key }, index) in sounds" :key="key" class="sound">
       <audio :src="addresses.get(key)" :aria-label="t.recording(index + 1)" controls />
       <button type="button" class="button plain" :aria-label="t.removeRecording(index + 1)" @click="remove(key)">{{ t.remove }}</button>
@@ -127,11 +140,14 @@ onScopeDispose(() => {
   gap: var(--gap-1);
   grid-template-columns: minmax(0, 1fr);
 }
+.inline {
+  display: contents;
+}
+.inline > :not(.speak) {
+  grid-column: 1 / -1;
+}
 .speak {
-  gap: var(--gap-2);
-  min-height: 4rem;
   border: 0;
-  border-radius: var(--rounder);
   background: var(--river-pale);
   color: var(--river-deep);
   /* stylelint-disable-next-line plugin/no-unsupported-browser-features -- only Safari without a touch screen lacks it */

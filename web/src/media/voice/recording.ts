@@ -10,7 +10,8 @@ const SHORTEST_MS = 700
 const BITS_PER_S = 32_000
 /** What the system takes: `gateway/media/inspection.py` and `sound.py` have the last word. */
 const TAKEN = /^(.{4}ftyp|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]|RIFF.{4}WAVE|OggS|#!AMR|fLaC|.E\xdf\xa3)/s
-const [LARGEST_FILE, LONGEST_FILE_S] = [60 * 1024 * 1024, 301]
+const LARGEST_FILE = 60 * 1024 * 1024
+const LONGEST_FILE_S = 301
 const PATIENCE_MS = 3000
 
 /** A browser records only over TLS, or on the machine itself. */
@@ -52,29 +53,32 @@ async function secondsOf(file: File): Promise<number> {
 export interface Microphone {
   /** While it is `opening`, the browser may be asking for permission. */
   state: Ref<'idle' | 'opening' | 'recording'>
-  leftS: Ref<number>
-  fault: Ref<string>
+  secondsLeft: Ref<number>
+  error: Ref<string>
   start: () => Promise<void>
   stop: () => void
 }
 
 /** Record up to a minute at a time. The microphone is open only meanwhile, and the form is not sent meanwhile. */
-export function useMicrophone(onRecorded: (shot: MediaFile) => void): Microphone {
+export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphone {
   const state: Microphone['state'] = ref('idle')
-  const [leftS, fault] = [ref(LONGEST_S), ref('')]
+  const secondsLeft = ref(LONGEST_S)
+  const error = ref('')
   let recorder: MediaRecorder | undefined
-  let isGone = false
+  let isDisposed = false
 
   async function start(): Promise<void> {
     if (state.value !== 'idle') return
-    ;[state.value, fault.value, leftS.value] = ['opening', '', LONGEST_S]
+    state.value = 'opening'
+    error.value = ''
+    secondsLeft.value = LONGEST_S
     let stream: MediaStream | undefined
     try {
       // A complaint about noise needs the noise.
       stream = await navigator.mediaDevices.getUserMedia({ audio: { noiseSuppression: false } })
-      if (!isGone) await record(stream)
+      if (!isDisposed) await record(stream)
     } catch {
-      fault.value = t.noMicrophone
+      error.value = t.noMicrophone
     } finally {
       for (const track of stream?.getTracks() ?? []) track.stop()
       state.value = 'idle'
@@ -83,22 +87,22 @@ export function useMicrophone(onRecorded: (shot: MediaFile) => void): Microphone
 
   async function record(stream: MediaStream): Promise<void> {
     const running = (recorder = new MediaRecorder(stream, { audioBitsPerSecond: BITS_PER_S }))
-    const pieces: Blob[] = []
-    running.ondataavailable = ({ data }) => pieces.push(data)
+    const chunks: Blob[] = []
+    running.ondataavailable = ({ data }) => chunks.push(data)
     running.start()
     state.value = 'recording'
-    const began = performance.now()
-    const ticking = setInterval(() => {
-      leftS.value = Math.max(0, Math.ceil(LONGEST_S - (performance.now() - began) / 1000))
+    const startedAt = performance.now()
+    const countdown = setInterval(() => {
+      secondsLeft.value = Math.max(0, Math.ceil(LONGEST_S - (performance.now() - startedAt) / 1000))
     }, 200)
     filesInProgress.value++
     try {
       await new Promise(resolve => (running.onstop = resolve))
-      const sound = new Blob(pieces, { type: pieces[0]?.type ?? '' })
-      if (!sound.size || performance.now() - began < SHORTEST_MS) fault.value = t.tooShort
+      const sound = new Blob(chunks, { type: chunks[0]?.type ?? '' })
+      if (!sound.size || performance.now() - startedAt < SHORTEST_MS) error.value = t.tooShort
       else onRecorded(await shotOf(sound))
     } finally {
-      clearInterval(ticking)
+      clearInterval(countdown)
       filesInProgress.value--
     }
   }
@@ -107,13 +111,15 @@ export function useMicrophone(onRecorded: (shot: MediaFile) => void): Microphone
     if (recorder?.state === 'recording') recorder.stop()
   }
 
-  watch(leftS, left => left || stop())
+  watch(secondsLeft, seconds => {
+    if (!seconds) stop()
+  })
   // A call comes in, or the screen is locked: what has been said is kept.
   document.addEventListener('visibilitychange', stop)
   onScopeDispose(() => {
-    isGone = true
+    isDisposed = true
     document.removeEventListener('visibilitychange', stop)
     stop()
   })
-  return { state, leftS, fault, start, stop }
+  return { state, secondsLeft, error, start, stop }
 }

@@ -88,9 +88,6 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
   flex: 1 1 9rem;
   padding: var(--gap-2);
 }
-a.button:not(.main) {
-  color: inherit;
-}
 .stack > ul {
   margin-block: 0;
 }

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import SelectField from '../../forms/SelectField.vue'
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
@@ -13,15 +14,17 @@ import Listing from '../../ui/Listing.vue'
 import { named, nameOf, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import MatterMap from './MatterMap.vue'
-import { choice, listAddress, progressOf, spotName, spotOf } from './matters'
+import { choice, listAddress, NO_FILTERS, progressOf, spotName, spotOf } from './matters'
 import Standing from './Standing.vue'
 
 /** The public matters of a place, as a list and a map. One answer has them all, so choosing among them asks nothing. */
 const STEP = 30
 const length = ref(STEP)
+const showsFilters = ref(false)
+const filterCount = computed(() => [choice.spot, choice.category, choice.progress].filter(Boolean).length)
 
 function show(place: string) {
-  if (place !== choice.place) Object.assign(choice, { place, category: '', spot: '', progress: '' })
+  if (place !== choice.place) Object.assign(choice, { place, ...NO_FILTERS })
   history.replaceState(history.state, '', listAddress(place))
 }
 show(
@@ -48,52 +51,48 @@ const mapped = computed(() =>
 )
 const shown = computed(() => mapped.value.filter(each => ['', spotOf(each), each.grid].includes(choice.spot)))
 
-const options = (pairs: [string, string][]) =>
-  [...new Map(pairs)].sort(([, one], [, other]) => one.localeCompare(other, 'zh', { numeric: true }))
-const categories = computed(() => options(all.value.map(({ category }) => [category, named(names.value, category)])))
-const spots = computed(() =>
-  options(
-    all.value.flatMap((each): [string, string][] => [
-      [spotOf(each), spotName(each, names.value)],
-      [each.grid, named(names.value, each.grid)],
+/** Turn pairs of code and name into distinct, sorted options that start with "All". */
+function toOptions(pairs: [code: string, name: string][]) {
+  const options = [...new Map(pairs)].map(([value, label]) => ({ value, label }))
+  options.sort((one, other) => one.label.localeCompare(other.label, 'zh', { numeric: true }))
+  return [{ value: '', label: t.all }, ...options]
+}
+const categoryOptions = computed(() =>
+  toOptions(all.value.map(({ category }) => [category, named(names.value, category)])),
+)
+const locationOptions = computed(() =>
+  toOptions(
+    all.value.flatMap((matter): [string, string][] => [
+      [spotOf(matter), spotName(matter, names.value)],
+      [matter.grid, named(names.value, matter.grid)],
     ]),
   ),
 )
+const selectedCommunity = computed({ get: () => (found.value ? found.value.community : choice.place) ?? '', set: show })
+
+function formatDetails(matter: PublicMatter): string {
+  const age = formatRelative(Date.parse(matter.reported_at))
+  const parts = [isHere(matter) && t.here, spotName(matter, names.value), age, words.supporters(matter.reports)]
+  return parts.filter(Boolean).join(' · ')
+}
 </script>
 
 <template>
   <Frame back="/">
     <div class="stack">
       <h1>{{ t.title }}<template v-if="found?.grid"> · {{ named(names, found.grid) }}</template></h1>
-      <p class="soft">{{ t.how }}</p>
-      <div class="filters">
-        <label class="field"><span class="label">{{ t.community }}</span>
-          <select class="input" :value="found ? (found.community ?? '') : choice.place" @change="show(($event.target as HTMLSelectElement).value)">
-            <option value="">{{ t.district }}</option>
-            <option v-for="each in communities?.items.filter(one => !one.street_office)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-          </select>
-        </label>
-        <label class="field"><span class="label">{{ t.place }}</span>
-          <select v-model="choice.spot" class="input">
-            <option value="">{{ t.all }}</option>
-            <option v-for="[code, name] in spots" :key="code" :value="code">{{ name }}</option>
-          </select>
-        </label>
-        <label class="field"><span class="label">{{ t.category }}</span>
-          <select v-model="choice.category" class="input">
-            <option value="">{{ t.all }}</option>
-            <option v-for="[code, name] in categories" :key="code" :value="code">{{ name }}</option>
-          </select>
-        </label>
-        <label class="field"><span class="label">{{ t.progress }}</span>
-          <select v-model="choice.progress" class="input">
-            <option value="">{{ t.all }}</option>
-            <option v-for="(name, code) in t.progresses" :key="code" :value="code">{{ name }}</option>
-          </select>
-        </label>
+      <div class="wrap filters">
+        <SelectField v-model="selectedCommunity" :label="t.community" hide-label>
+          <option value="">{{ t.district }}</option>
+          <option v-for="each in communities?.items.filter(place => !place.street_office)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        </SelectField>
+        <button type="button" class="button" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">{{ t.filter(filterCount) }}</button>
+        <button type="button" class="button" @click="choice.asMap = !choice.asMap">{{ choice.asMap ? t.list : t.map }}</button>
       </div>
-      <div class="choice" role="radiogroup" :aria-label="t.shownAs">
-        <label v-for="asMap in [false, true]" :key="`${asMap}`"><input v-model="choice.asMap" class="unseen" type="radio" name="as" :value="asMap"><span class="button">{{ asMap ? t.map : t.list }}</span></label>
+      <div v-if="showsFilters" class="wrap filters">
+        <SelectField v-model="choice.spot" :label="t.place" :options="locationOptions" />
+        <SelectField v-model="choice.category" :label="t.category" :options="categoryOptions" />
+        <SelectField v-model="choice.progress" :label="t.progress" :options="{ '': t.all, ...t.progresses }" />
       </div>
       <template v-if="choice.asMap && found">
         <MatterMap :key="found.grid ?? found.community ?? ''" :matters="mapped" :names="names" :grid="found.grid ?? found.community" @chosen="choice.spot = $event" />
@@ -107,7 +106,7 @@ const spots = computed(() =>
             <a :href="`/nearby/${each.case_id}`" class="card">
               <div>
                 <h2>{{ named(names, each.category) }}</h2>
-                <p class="soft">{{ [isHere(each) && t.here, spotName(each, names), formatRelative(Date.parse(each.reported_at)), words.supporters(each.reports)].filter(Boolean).join(' · ') }}</p>
+                <p class="soft">{{ formatDetails(each) }}</p>
                 <Standing :matter="each" />
               </div>
               <img v-if="each.preview" :src="each.preview" alt="" width="64" height="64">
@@ -117,20 +116,17 @@ const spots = computed(() =>
         <button v-if="shown.length > length" type="button" class="button" @click="length += STEP">{{ words.showMore }}</button>
         <p v-else-if="found?.more" class="soft">{{ t.more }}</p>
       </Listing>
+      <button v-if="filterCount" type="button" class="button" @click="Object.assign(choice, NO_FILTERS)">{{ t.showAll }}</button>
       <button v-if="found?.grid && found.community" type="button" class="button" @click="show(found.community)">{{ t.wholeCommunity(named(names, found.community)) }}</button>
-      <a v-if="!hasDesk" href="/report" class="button">{{ t.report }}</a>
+      <a v-if="!hasDesk" href="/report" class="button main">{{ t.report }}</a>
+      <p class="soft">{{ t.how }}</p>
     </div>
   </Frame>
 </template>
 
 <style scoped>
-.filters {
-  display: grid;
-  gap: var(--gap-2) var(--gap-3);
-  grid-template-columns: repeat(auto-fit, minmax(min(100%, 8.5rem), 1fr));
-}
-.filters select {
-  min-width: 0;
+.filters > .field {
+  flex: 1 1 6rem;
 }
 .matters {
   display: grid;

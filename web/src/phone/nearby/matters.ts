@@ -4,8 +4,10 @@ import { localized, named } from '../../words/words'
 
 export type Progress = 'waiting' | 'working' | 'overdue' | 'done'
 
+export const NO_FILTERS = { category: '', spot: '', progress: '' }
+
 /** What the reader has chosen; it stays while they look at one matter. `place` is null until there is a choice. */
-export const choice = reactive({ place: null as string | null, category: '', spot: '', progress: '', asMap: false })
+export const choice = reactive({ place: null as string | null, ...NO_FILTERS, asMap: false })
 
 const DONE = ['checked', 'closed', 'archived']
 

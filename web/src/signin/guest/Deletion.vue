@@ -1,34 +1,28 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { DeleteGuestLimits } from '../../api/lengths'
 import { signOut } from '../../session/session'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** A guest deletes their own data. */
-const name = ref('')
-const sending = useAction()
+const form = useForm({ draft: false, initial: { name: '' } })
+const { values } = form
 
-const remove = () =>
-  sending.run(async () => {
-    await api.post('/me/deletion', { name: name.value })
-    await signOut({ ask: false })
-  })
+async function deleteData() {
+  await form.post('/me/deletion', { name: values.name })
+  await signOut({ ask: false })
+}
 </script>
 
 <template>
   <details class="fold">
     <summary>{{ t.deletion }}</summary>
-    <div class="stack">
+    <AppForm :form="form" :action="deleteData" :submit-label="t.deleteForGood" secondary>
       <p>{{ t.deletionHow }}</p>
-      <div class="field">
-        <label for="deleted-name">{{ t.deletedName }}</label>
-        <input id="deleted-name" v-model="name" class="input" v-bind="DeleteGuestLimits.name" autocomplete="off">
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.deleteForGood }}</button>
-    </div>
+      <!-- This cannot be undone, so Enter does not submit it. -->
+      <TextField id="deleted-name" v-model="values.name" name="name" :label="t.deletedName" v-bind="DeleteGuestLimits.name" @keydown.enter.prevent />
+    </AppForm>
   </details>
 </template>

@@ -1,48 +1,47 @@
 <script setup lang="ts">
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
 import { ref } from 'vue'
-import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import Emergency from '../../ui/Emergency.vue'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import PhoneSignIn from '../PhoneSignIn.vue'
 import { enterAsGuest } from './session'
 import { t } from './words'
 
-/**
- * Asks somebody who has written a report for their phone, unless it is `anonymous` or no code can be sent. `send` is
- * no event, because signing in replaces the page before it is called.
- */
-const props = defineProps<{ anonymous: boolean; send: () => Promise<void> }>()
-const phoneForm = ref<{ proceed(): Promise<boolean> }>()
-const isSent = ref(false)
+/** The last step of a signed-out report: asks for a phone number, unless it is anonymous or no code can be sent. */
+const props = defineProps<{
+  anonymous: boolean
+  /** Not an event, because signing in unmounts the page before this is called. */
+  send: () => Promise<void>
+}>()
+const form = useForm({ draft: false, keepValues: true, initial: {} })
+const phoneFields = ref<InstanceType<typeof PhoneSignIn>>()
+const isCodeSent = ref(false)
 const asksForPhone = ref(false)
-const sending = useAction()
 
-const asGuest = () => enterAsGuest().then(props.send)
-const withoutPhone = () => sending.run(asGuest)
-const withPhone = () => sending.run(async () => (await phoneForm.value!.proceed()) && props.send())
+const sendAsGuest = () => enterAsGuest().then(props.send)
 
-const begin = () =>
-  sending.run(async () => {
-    // Whoever cannot be asked for a phone is not kept from reporting.
-    const codes = props.anonymous ? null : await api.get('/sessions/code-delivery', { timeoutS: 5 }).catch(() => null)
-    asksForPhone.value = !!codes?.by_phone
-    if (!asksForPhone.value) await asGuest()
-  })
-void begin()
+async function sendWithPhone() {
+  if (await phoneFields.value!.submit()) await props.send()
+}
+
+async function start() {
+  // A failure here must not hold up the report.
+  const delivery = props.anonymous ? null : await api.get('/sessions/code-delivery', { timeoutS: 5 }).catch(() => null)
+  asksForPhone.value = !!delivery?.by_phone
+  if (!asksForPhone.value) await sendAsGuest()
+}
+void form.submit(start)
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="withPhone">
-    <template v-if="asksForPhone">
-      <p>{{ t.whyPhone }}</p>
-      <PhoneSignIn ref="phoneForm" v-model:sent="isSent" focused />
-    </template>
-    <p v-else-if="!sending.error" role="status">{{ words.sending }}</p>
-    <ErrorMessage :error="sending.error" />
-    <button v-if="asksForPhone" class="button main" :disabled="sending.busy">{{ isSent ? t.confirm : words.sendCode }}</button>
-    <button v-if="asksForPhone || sending.error" type="button" class="button" :disabled="sending.busy" @click="asksForPhone ? withoutPhone() : begin()">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
-    <Emergency v-if="sending.error" calm :reason="words.dangerUnsent" />
-  </form>
+  <AppForm v-if="asksForPhone" :form="form" :action="sendWithPhone" :submit-label="isCodeSent ? t.confirm : words.sendCode">
+    <p>{{ t.whyPhone }}</p>
+    <PhoneSignIn ref="phoneFields" v-model:sent="isCodeSent" focused />
+    <template #buttons="{ disabled }"><button type="button" class="button" :disabled="disabled" @click="form.submit(sendAsGuest)">{{ t.withoutPhone }}</button></template>
+  </AppForm>
+  <AppForm v-else-if="form.error" :form="form" :action="start" :submit-label="t.again" />
+  <p v-else role="status">{{ words.sending }}</p>
+  <Emergency v-if="form.error" calm :reason="words.dangerUnsent" />
 </template>
