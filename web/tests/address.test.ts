@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isAddress, isBuilding } from '../src/place/address'
+import { isAddress, matchesBuilding } from '../src/place/address'
 
 const HOMES = ['四矿小区2号楼3单元301', '四矿小区12号楼3单元301', '四矿小区3号楼2单元301', '四矿小区2号楼3单元302']
 
@@ -46,6 +46,6 @@ test.each(['一号楼', '四矿1号', '1-1-102', '1 2 301', '四矿1栋2单元',
   '%s finds one building',
   typed => {
     const buildings = ['四矿小区1号楼', '四矿小区2号楼', '四矿小区11号楼', '四矿第一网格']
-    expect(buildings.filter(name => isBuilding(name, typed))).toEqual([buildings[0]])
+    expect(buildings.filter(name => matchesBuilding(name, typed))).toEqual([buildings[0]])
   },
 )

@@ -7,7 +7,7 @@ import { fakeServer, json, offline, refusal, type Received } from './server'
 const HOUR_MS = 3_600_000
 const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
 
-vi.mock('../src/media/photo', () => ({ reduce: async (address: string) => `reduced ${address}` }))
+vi.mock('../src/media/photo', () => ({ fetchResized: async (address: string) => `reduced ${address}` }))
 
 /** A grid with a check, a danger, and two households of which one is due. */
 function district() {

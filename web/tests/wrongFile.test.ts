@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusalOf } from '../src/media/wrongFile/wrongFile'
+import { checkFileType } from '../src/media/wrongFile/wrongFile'
 
 const file = (head: string) =>
   new File([Uint8Array.from(head, each => each.charCodeAt(0))], 'a.jpg', { type: 'image/jpeg' })
@@ -15,7 +15,7 @@ test.each([
   ['II*\0', '图片格式'],
   ['some words', '不是照片'],
 ])('a file that begins with %j is refused with its name and the cause', async (head, cause) => {
-  expect(await refusalOf(file(head), false)).toMatch(new RegExp(`a.jpg.*${cause}`))
+  expect(await checkFileType(file(head), false)).toMatch(new RegExp(`a.jpg.*${cause}`))
 })
 
 test.each([
@@ -26,9 +26,9 @@ test.each([
   '\0\0\0\x14ftypqt  ',
   '\x1aE\xdf\xa3\x9f\nwebm',
 ])('a photo or video that begins with %j is kept, although this device cannot show it', async head =>
-  expect(await refusalOf(file(head), false)).toBe(''),
+  expect(await checkFileType(file(head), false)).toBe(''),
 )
 
 test('a PDF file is kept where documents are taken', async () => {
-  expect(await refusalOf(file('%PDF-1.4'), true)).toBe('')
+  expect(await checkFileType(file('%PDF-1.4'), true)).toBe('')
 })

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
 import { api } from '../api/client'
 import { NearbyCasesQueryLimits } from '../api/lengths'
 import { url } from '../api/routes'
+import { useSearch } from '../api/search'
 import type { NearbyCase, Point } from '../api/types'
 import { caseTitle } from '../district/title'
 import { enqueue } from '../outbox/outbox'
@@ -11,41 +11,35 @@ import { hasRole, places } from '../session/session'
 import { formatRelative } from '../time/format'
 import { nameOf, words } from '../words/words'
 
-/** What others have reported near by: joining it is quicker, and shows how many it concerns. */
+/** Lists similar reports nearby, which the user can join instead of reporting again. */
 const props = defineProps<{ category: string | null; point: Point | null; grid: string | null; text: string }>()
 const emit = defineEmits<{ joined: [] }>()
-const PAUSE_MS = 800
-const MOST = 3
-const found = ref<NearbyCase[]>([])
-/** Whoever reports for a caller has nothing to follow. */
+const DEBOUNCE_MS = 800
+const MAX_RESULTS = 3
+/** Staff who report for a caller cannot follow a case. */
 const canJoin = hasRole('resident') || hasRole('grid_worker')
 
-let timer = 0
-watch(
-  () => [props.category, props.point, props.grid, props.text] as const,
-  () => {
-    clearTimeout(timer)
-    timer = setTimeout(look, PAUSE_MS)
-  },
-  { immediate: true },
-)
+const serializeQuery = () => JSON.stringify(props)
+// Errors are not shown: the report can be sent regardless.
+const { answer: similarCases } = useSearch(serializeQuery, findSimilar, DEBOUNCE_MS)
 
-async function look(): Promise<void> {
+async function findSimilar(): Promise<NearbyCase[]> {
   const { category, point, grid, text } = props
-  if (!category && !text.trim()) return void (found.value = [])
+  if (!category && !text.trim()) return []
   const body = {
     ...(category && { category }),
     ...(grid && { grid }),
     ...(text.trim() && { text: text.trim().slice(0, NearbyCasesQueryLimits.text.maxlength) }),
     ...(point && { longitude_deg: point.longitude_deg, latitude_deg: point.latitude_deg }),
   }
-  // Without a network nothing is offered, and the report is made as usual.
-  const answer = await api.post('/cases/nearby', body).catch(() => null)
-  found.value = (answer?.items ?? []).filter(({ mine }) => !mine).slice(0, MOST)
+  const { items } = await api.post('/cases/nearby', body)
+  return items.filter(({ mine }) => !mine).slice(0, MAX_RESULTS)
 }
 
-const whereOf = ({ grid, distance_m: metres }: NearbyCase): string =>
-  metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
+function formatDetails({ grid, distance_m: metres, reported_at: reportedAt, supporters }: NearbyCase): string {
+  const where = metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
+  return [where, formatRelative(Date.parse(reportedAt)), words.supporters(supporters + 1)].filter(Boolean).join(' · ')
+}
 
 async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
   await enqueue({
@@ -61,14 +55,14 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
 </script>
 
 <template>
-  <section v-if="found.length" class="card" aria-live="polite">
+  <section v-if="similarCases?.length" class="card" aria-live="polite">
     <h2>{{ words.nearby }}</h2>
-    <ul>
-      <li v-for="each in found" :key="each.case_id">
+    <ul class="stack">
+      <li v-for="each in similarCases" :key="each.case_id">
         <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48">
         <div>
           <p>{{ caseTitle(each.excerpt, each.category) }}</p>
-          <p class="soft">{{ [whereOf(each), formatRelative(Date.parse(each.reported_at)), words.supporters(each.supporters + 1)].filter(Boolean).join(' · ') }}</p>
+          <p class="soft">{{ formatDetails(each) }}</p>
           <p class="soft">{{ words.states[each.state ?? ''] }}</p>
         </div>
         <button v-if="canJoin" type="button" class="button" @click="join(each)">{{ words.join }}</button>
@@ -78,10 +72,6 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
 </template>
 
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-}
 li {
   display: flex;
   align-items: center;

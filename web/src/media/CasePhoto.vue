@@ -3,20 +3,20 @@ import { ref, watch } from 'vue'
 import type { EvidenceFile } from '../api/types'
 import { t } from './words'
 
-/** A photo of a case. Without a network it is the reduced one that this device has kept, which a tap enlarges. */
+/** A case's photo. Offline it falls back on the cached copy, which a tap enlarges. */
 const props = defineProps<{ file: EvidenceFile; label: string }>()
 const hasFailed = ref(false)
 const isLarge = ref(false)
-const kept = ref<string | undefined>()
+const cachedUrl = ref<string | undefined>()
 
 watch(
   () => props.file,
   () => (hasFailed.value = false),
 )
 
-async function fallBack() {
-  kept.value = await import('./keptPictures').then(
-    ({ keptPicture }) => keptPicture(props.file),
+async function showCachedPicture() {
+  cachedUrl.value = await import('./pictureCache').then(
+    ({ loadCachedPicture }) => loadCachedPicture(props.file),
     () => undefined,
   )
   hasFailed.value = true
@@ -24,8 +24,8 @@ async function fallBack() {
 </script>
 
 <template>
-  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="label" loading="lazy" @error="fallBack"></a>
-  <button v-else-if="kept" type="button" :class="{ large: isLarge }" :aria-pressed="isLarge" @click="isLarge = !isLarge"><img :src="kept" :alt="label"></button>
+  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="label" loading="lazy" @error="showCachedPicture"></a>
+  <button v-else-if="cachedUrl" type="button" :class="{ large: isLarge }" :aria-pressed="isLarge" @click="isLarge = !isLarge"><img :src="cachedUrl" :alt="label"></button>
   <p v-else class="soft">{{ t.pictureMissing }}</p>
 </template>
 

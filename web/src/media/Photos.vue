@@ -4,7 +4,7 @@ import { type MediaFile } from '../storage/store'
 import { words } from '../words/words'
 import { prepare } from './photo'
 
-/** The camera, and what has been taken with it. */
+/** A camera button, with thumbnails of the added photos and videos. */
 const props = defineProps<{
   label?: string
   video?: boolean
@@ -14,28 +14,31 @@ const props = defineProps<{
 }>()
 const shots = defineModel<MediaFile[]>({ required: true })
 
-const MOST = 6
-const preparing = ref(false)
-const refusals = ref<string[]>([])
-const kinds = computed(() => (props.video ? 'image/*,video/*' : 'image/*'))
+const MAX_FILES = 6
+const isPreparing = ref(false)
+const errors = ref<string[]>([])
+const acceptedTypes = computed(() => (props.video ? 'image/*,video/*' : 'image/*'))
 
-async function add(event: Event) {
+async function addFiles(event: Event) {
   const input = event.target as HTMLInputElement
   const files = [...(input.files ?? [])]
-  preparing.value = true
-  refusals.value = []
+  isPreparing.value = true
+  errors.value = []
   try {
     // One after the other: two photos of 50 megapixels at once are too much for a cheap phone.
     for (const [index, file] of files.entries()) {
-      if (shots.value.length >= MOST) return void refusals.value.push(words.tooManyFiles(MOST, files.length - index))
+      if (shots.value.length >= MAX_FILES) {
+        errors.value.push(words.tooManyFiles(MAX_FILES, files.length - index))
+        break
+      }
       const shot = await prepare(file)
-      if (typeof shot === 'string') refusals.value.push(shot)
+      if (typeof shot === 'string') errors.value.push(shot)
       else shots.value = [...shots.value, shot]
-      // The model has the shot once the form has been drawn again.
+      // The model updates only when the parent renders.
       await nextTick()
     }
   } finally {
-    preparing.value = false
+    isPreparing.value = false
     input.value = ''
   }
 }
@@ -45,12 +48,12 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
 
 <template>
   <div class="shots" :class="{ inline }">
-    <label v-if="shots.length < MOST" class="camera" :class="{ wide: !inline && !shots.length, compact: inline || (compact && !shots.length) }">
+    <label v-if="shots.length < MAX_FILES" class="camera" :class="{ wide: !inline && !shots.length, compact: inline || (compact && !shots.length) }">
       <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
         <path d="M4 8h3l2-3h6l2 3h3v11H4Z" /><circle cx="12" cy="13" r="3.5" />
       </svg>
-      {{ preparing ? words.preparing : (label ?? words.takePhoto) }}
-      <input class="unseen" type="file" :accept="kinds" multiple :disabled="preparing" @change="add">
+      {{ isPreparing ? words.preparing : (label ?? words.takePhoto) }}
+      <input class="unseen" type="file" :accept="acceptedTypes" multiple :disabled="isPreparing" @change="addFiles">
     </label>
     <div v-if="shots.length" class="thumbnails">
     <div v-for="(shot, index) in shots" :key="shot.key" class="shot">
@@ -59,7 +62,7 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
       <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
     </div>
     </div>
-    <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
+    <p v-for="each in errors" :key="each" class="fault" role="alert">{{ each }}</p>
   </div>
 </template>
 

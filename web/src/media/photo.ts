@@ -2,45 +2,43 @@ import { uuid } from '../lib/uuid'
 import type { MediaFile } from '../storage/store'
 import { filesInProgress } from './progress'
 
-/** Others are shown nothing larger, so nothing larger need cross a weak network. */
+/** The server shows nothing larger, so a larger upload would waste bandwidth. */
 const LONGER_SIDE = 1600
-/** The width of a long screenshot whose text can be read. */
+/** Long screenshots keep this width, so that their text stays legible. */
 const SHORTER_SIDE = 800
 const LONGEST_SIDE = 16_000
 const PREVIEW_SIDE = 160
-const PATIENCE_MS = 30_000
+const TIMEOUT_MS = 30_000
 
-/** Make a file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
+/** Prepare a file for upload, or return why the server would refuse it. */
 export async function prepare(file: File, takesPdf = false): Promise<MediaFile | string> {
   filesInProgress.value++
   try {
-    const shot = await (file.type.startsWith('video/') ? film(file) : shrink(file))
-    if (shot.preview) return shot
-    // If the check cannot be fetched, the file is kept, and the system decides.
+    const media = await (file.type.startsWith('video/') ? prepareVideo(file) : preparePhoto(file))
+    if (media.preview) return media
+    // If the check cannot be fetched, the file is kept, and the server decides.
     const check = await import('./wrongFile/wrongFile').catch(() => null)
-    return (await check?.refusalOf(file, takesPdf)) || shot
+    return (await check?.checkFileType(file, takesPdf)) || media
   } finally {
     filesInProgress.value--
   }
 }
 
-/** Make a photo small, and leave in it where and when it was taken. */
-async function shrink(file: File): Promise<MediaFile> {
-  const address = URL.createObjectURL(file)
+/** Downscale a photo, keeping its EXIF position and time. */
+async function preparePhoto(file: File): Promise<MediaFile> {
+  const url = URL.createObjectURL(file)
   try {
     const picture = new Image()
-    picture.src = address
+    picture.src = url
     await picture.decode()
     const size = [picture.naturalWidth, picture.naturalHeight] as const
-    const [small, preview] = [
-      await paint(picture, size, longerSideOf(...size)),
-      await paint(picture, size, PREVIEW_SIDE),
-    ]
-    const exif = exifOf(await file.slice(0, 128 * 1024).arrayBuffer())
+    const small = await toJpeg(picture, size, targetLongerSide(...size))
+    const preview = await toJpeg(picture, size, PREVIEW_SIDE)
+    const exif = extractExif(await file.slice(0, 128 * 1024).arrayBuffer())
     const bytes = await (exif ? withExif(small, exif) : small).arrayBuffer()
-    return { key: uuid(), type: 'image/jpeg', size: bytes.byteLength, bytes, preview: await addressOf(preview) }
+    return { key: uuid(), type: 'image/jpeg', size: bytes.byteLength, bytes, preview: await toDataUrl(preview) }
   } catch {
-    // An iPhone's HEIC is shown by no other browser: the system converts it.
+    // An iPhone's HEIC is shown by no other browser: the server converts it.
     return {
       key: uuid(),
       type: file.type || 'image/heic',
@@ -49,27 +47,33 @@ async function shrink(file: File): Promise<MediaFile> {
       preview: '',
     }
   } finally {
-    URL.revokeObjectURL(address)
+    URL.revokeObjectURL(url)
   }
 }
 
-/** Fetch a picture and return it reduced, as a data address. Throws if it does not come. */
-export async function reduce(address: string, longerSide: number): Promise<string> {
+/** Download a picture and return it downscaled, as a data URL. Throws on failure or timeout. */
+export async function fetchResized(url: string, longerSide: number): Promise<string> {
   const picture = new Image()
-  picture.src = address
-  await Promise.race([picture.decode(), new Promise((_, reject) => setTimeout(reject, PATIENCE_MS))])
-  return addressOf(await paint(picture, [picture.naturalWidth, picture.naturalHeight], longerSide))
+  picture.src = url
+  await Promise.race([picture.decode(), new Promise((_, reject) => setTimeout(reject, TIMEOUT_MS))])
+  return toDataUrl(await toJpeg(picture, [picture.naturalWidth, picture.naturalHeight], longerSide))
 }
 
-const longerSideOf = (width: number, height: number): number =>
+const targetLongerSide = (width: number, height: number): number =>
   Math.min(LONGEST_SIDE, Math.max(LONGER_SIDE, (SHORTER_SIDE * Math.max(width, height)) / Math.min(width, height)))
 
-async function film(file: File): Promise<MediaFile> {
+async function prepareVideo(file: File): Promise<MediaFile> {
   const bytes = await file.arrayBuffer()
-  return { key: uuid(), type: file.type, size: file.size, bytes, preview: await firstPictureOf(file).catch(() => '') }
+  return {
+    key: uuid(),
+    type: file.type,
+    size: file.size,
+    bytes,
+    preview: await captureFirstFrame(file).catch(() => ''),
+  }
 }
 
-async function firstPictureOf(file: File): Promise<string> {
+async function captureFirstFrame(file: File): Promise<string> {
   const video = document.createElement('video')
   video.muted = video.playsInline = true
   video.src = URL.createObjectURL(file)
@@ -80,13 +84,13 @@ async function firstPictureOf(file: File): Promise<string> {
       video.onloadedmetadata = () => (video.currentTime = Math.min(0.1, video.duration / 2))
       setTimeout(reject, 3000)
     })
-    return await addressOf(await paint(video, [video.videoWidth, video.videoHeight], PREVIEW_SIDE))
+    return await toDataUrl(await toJpeg(video, [video.videoWidth, video.videoHeight], PREVIEW_SIDE))
   } finally {
     URL.revokeObjectURL(video.src)
   }
 }
 
-async function paint(
+async function toJpeg(
   picture: CanvasImageSource,
   [width, height]: readonly [number, number],
   longerSide: number,
@@ -95,19 +99,19 @@ async function paint(
   const canvas = document.createElement('canvas')
   canvas.width = Math.round(width * scale)
   canvas.height = Math.round(height * scale)
-  const drawing = canvas.getContext('2d')!
+  const context = canvas.getContext('2d')!
   // What is transparent would be black in a JPEG.
-  drawing.fillStyle = '#fff'
-  drawing.fillRect(0, 0, canvas.width, canvas.height)
-  drawing.drawImage(picture, 0, 0, canvas.width, canvas.height)
-  const painted = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', 0.82))
+  context.fillStyle = '#fff'
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  context.drawImage(picture, 0, 0, canvas.width, canvas.height)
+  const jpeg = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', 0.82))
   // Old phones keep a canvas's memory until it is small.
   canvas.width = canvas.height = 0
-  if (!painted) throw new Error('the picture could not be drawn')
-  return painted
+  if (!jpeg) throw new Error('the picture could not be drawn')
+  return jpeg
 }
 
-const addressOf = (blob: Blob): Promise<string> =>
+const toDataUrl = (blob: Blob): Promise<string> =>
   new Promise((resolve, reject) => {
     const reader = new FileReader()
     reader.onload = () => resolve(reader.result as string)
@@ -116,7 +120,7 @@ const addressOf = (blob: Blob): Promise<string> =>
   })
 
 /** Return the APP1 segment of a JPEG, upright: the browser has turned the picture already. */
-function exifOf(head: ArrayBuffer): Uint8Array<ArrayBuffer> | null {
+function extractExif(head: ArrayBuffer): Uint8Array<ArrayBuffer> | null {
   const view = new DataView(head)
   if (view.byteLength < 4 || view.getUint16(0) !== 0xffd8) return null
   for (let at = 2; at + 10 <= view.byteLength; at += 2 + view.getUint16(at + 2)) {
@@ -124,18 +128,18 @@ function exifOf(head: ArrayBuffer): Uint8Array<ArrayBuffer> | null {
     if (marker === 0xffda || marker >> 8 !== 0xff) return null
     if (marker !== 0xffe1 || view.getUint32(at + 4) !== 0x45786966) continue
     const segment = head.slice(at, at + 2 + view.getUint16(at + 2))
-    setUpright(new DataView(segment, 10))
+    resetOrientation(new DataView(segment, 10))
     return new Uint8Array(segment)
   }
   return null
 }
 
-function setUpright(tiff: DataView): void {
-  const little = tiff.getUint16(0) === 0x4949
-  const directory = tiff.getUint32(4, little)
-  for (let entry = 0; entry < tiff.getUint16(directory, little); entry++) {
+function resetOrientation(tiff: DataView): void {
+  const isLittleEndian = tiff.getUint16(0) === 0x4949
+  const directory = tiff.getUint32(4, isLittleEndian)
+  for (let entry = 0; entry < tiff.getUint16(directory, isLittleEndian); entry++) {
     const at = directory + 2 + 12 * entry
-    if (tiff.getUint16(at, little) === 0x0112) tiff.setUint16(at + 8, 1, little)
+    if (tiff.getUint16(at, isLittleEndian) === 0x0112) tiff.setUint16(at + 8, 1, isLittleEndian)
   }
 }
 

@@ -10,20 +10,20 @@ import { hasDesk, id, wide } from '../router/router'
 import Listing from '../ui/Listing.vue'
 import PageFrame from './PageFrame.vue'
 
-/** 案件: the address of a case, which can be sent as a link and printed. */
-const of = id.value
-const desk = hasDesk.value && wide.matches
-const found = read(() => url('/cases/{case_id}', { case_id: of }))
-const view = found.answer
+/** A case's own page, which can be linked to and printed. */
+const caseId = id.value
+const isAtDesk = hasDesk.value && wide.matches
+const reading = read(() => url('/cases/{case_id}', { case_id: caseId }))
+const view = reading.answer
 const title = computed(() => (view.value ? titleOf(caseTitle(view.value.text, view.value.category)) : ''))
-/** The step whose form is open stays in the address. */
+/** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 </script>
 
 <template>
-  <PageFrame :desk="desk" :title="title" :back="hasDesk ? '/' : '/records'">
-    <Listing :reading="found" :empty="false" nothing="">
-      <Case v-if="view" :view="view" :layout="desk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
+  <PageFrame :desk="isAtDesk" :title="title" :back="hasDesk ? '/' : '/records'">
+    <Listing :reading="reading" :empty="false" nothing="">
+      <Case v-if="view" :view="view" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
     </Listing>
   </PageFrame>
 </template>

@@ -5,29 +5,29 @@ import { tabsOf } from '../desk/frame/tabs'
 import { navigate, lazyPage, path } from '../router/router'
 import { hasRole } from '../session/session'
 
-/** The page of the desk that the address names. Any other address is the first tab where something waits, or the checklist of a district that is not ready. */
+/** Shows the desk page for the URL. Other URLs redirect to an unfinished setup, or to the first tab with work. */
 const address = path.value.replace(/\/$/, '')
 const load = pageAt(address)
 const page = load && lazyPage(load)
 const Home = lazyPage(() => import('./Home.vue'))
-const mine = tabsOf(desksOfMine()).tabs
-const PATIENCE_S = 2
+const tabs = tabsOf(desksOfMine()).tabs
+const TIMEOUT_S = 2
 
-async function goToWork() {
-  const [counted, setup] = await Promise.all([
-    api.get('/desks', { timeoutS: PATIENCE_S }).catch(() => null),
+async function redirectToWork() {
+  const [counts, setup] = await Promise.all([
+    api.get('/desks', { timeoutS: TIMEOUT_S }).catch(() => null),
     hasRole('operator') ? api.get('/setup').catch(() => null) : null,
   ])
   if (setup && !setup.ready) return navigate('/desk/setup', 'replaceState')
-  const busy = new Set<string>(counted?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
+  const desksWithWork = new Set<string>(counts?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
   // A committee begins at its own page: the community's orders are mainly its clerks' work.
-  if (hasRole('committee')) busy.add('decisions')
-  navigate((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
+  if (hasRole('committee')) desksWithWork.add('decisions')
+  navigate((tabs.find(({ name }) => desksWithWork.has(name)) ?? tabs[0]!).to, 'replaceState')
 }
-if (!page && mine.length) void goToWork()
+if (!page && tabs.length) void redirectToWork()
 </script>
 
 <template>
   <component :is="page" v-if="page" />
-  <Home v-else-if="!mine.length" />
+  <Home v-else-if="!tabs.length" />
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import AppForm from '../forms/AppForm.vue'
-import { useForm } from '../forms/form'
 import { ref } from 'vue'
 import DistrictPhones from '../district/DistrictPhones.vue'
+import AppForm from '../forms/AppForm.vue'
+import { useForm } from '../forms/form'
 import Frame from '../phone/Frame.vue'
 import { navigate } from '../router/router'
 import { account } from '../session/session'
-import { enterByPhone } from '../signin/guest/session'
+import { signInAsPhoneGuest } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
 import PhoneSignIn from '../signin/PhoneSignIn.vue'
 import { words } from '../words/words'
@@ -27,7 +27,7 @@ async function openReports() {
       <h1>{{ words.earlierReports }}</h1>
       <p>{{ t.keptApart }}</p>
       <AppForm :form="form" :action="openReports" :submit-label="isCodeSent ? t.open : words.sendCode">
-        <PhoneSignIn ref="phoneFields" v-model:sent="isCodeSent" :sign-in="enterByPhone" />
+        <PhoneSignIn ref="phoneFields" v-model:sent="isCodeSent" :sign-in="signInAsPhoneGuest" />
         <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
       </AppForm>
       <a href="/follow">{{ words.byLookupCode }}</a>

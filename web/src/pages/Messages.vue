@@ -18,28 +18,27 @@ const isAtDesk = hasDesk.value && wide.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
 const messages = readList(url('/messages', { everything: true }))
-watch(messages.answer, page => page && (unread.value = page.unread))
+watch(messages.answer, page => (unread.value = page?.unread ?? unread.value))
 const announcements = hasRole('resident') ? read(() => '/announcements').answer : null
 
-/** What was announced, in the dispatcher's own words. */
-function announced({ case_id, template }: MessageView): string | null | undefined {
+function announcementText({ case_id, template }: MessageView): string | null | undefined {
   const found = announcements?.value?.items.find(each => each.announcement_id === case_id)
   return template.endsWith('over') ? found?.ending : found?.text
 }
 
-/** Reading a message leads to what it is about: a case, a department's order for it, a vote or another matter. */
-async function open(message: MessageView) {
-  const marked = message.read ? null : api.post(url('/messages/{message_id}/read', message), {}).catch(() => {})
+/** Mark a message as read and open what it is about. */
+async function openMessage(message: MessageView) {
+  const markingRead = message.read ? null : api.post(url('/messages/{message_id}/read', message), {}).catch(() => {})
   if (message.path) return navigate(message.path)
   if (message.template === 'vote.result_published') {
-    // Whoever has voted here looks for their ballot first.
+    // Somebody who voted on this device wants to check their ballot first.
     const receipts = await localKeys(`ballot ${callerId()} ${message.vote_id}`)
     return navigate(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
   }
   if (message.vote_id && hasRole('resident')) return navigate(`/votes/${message.vote_id}`)
   if (message.template === 'week.figures') return navigate('/cockpit/review')
   if (message.template.startsWith('watch.')) return navigate('/watches')
-  if (!message.number) return void marked?.then(messages.refresh)
+  if (!message.number) return void markingRead?.then(messages.refresh)
   const isOwnWork = message.template.startsWith('order.') && (hasRole('clerk') || hasRole('committee'))
   if (!hasRole('department') && !isOwnWork) return navigate(`/cases/${message.case_id}`)
   const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
@@ -53,11 +52,11 @@ async function open(message: MessageView) {
     <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
       <ul>
         <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">
-          <button type="button" @click="open(message)">
+          <button type="button" @click="openMessage(message)">
             <span v-if="!message.read" class="unseen">{{ words.unread }}</span>
             <strong v-if="message.danger">{{ words.dangerAlert }}</strong>
             <span class="text">{{ inChinese() ? message.text_zh : message.text_en }}</span>
-            <span v-if="announced(message)">{{ announced(message) }}</span>
+            <span v-if="announcementText(message)">{{ announcementText(message) }}</span>
             <time class="soft">{{ formatRelative(Date.parse(message.at)) }}</time>
           </button>
         </li>
@@ -66,12 +65,8 @@ async function open(message: MessageView) {
   </Frame>
 </template>
 
+<style scoped src="../phone/rows.css" />
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-2);
-  margin-top: var(--gap-4);
-}
 button {
   display: grid;
   gap: var(--gap-1);

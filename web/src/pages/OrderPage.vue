@@ -8,18 +8,18 @@ import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import PageFrame from './PageFrame.vue'
 
-/** 工单: the address of an order, which shows its case to the department that handles it. */
-const of = id.value
-const desk = hasDesk.value && wide.matches
-const found = read(() => url('/department/orders/{order_id}', { order_id: of }))
-const order = found.answer
+/** An order's own page, which shows its case to the department. */
+const orderId = id.value
+const isAtDesk = hasDesk.value && wide.matches
+const reading = read(() => url('/department/orders/{order_id}', { order_id: orderId }))
+const order = reading.answer
 const { chosen, choose } = useChoice()
 </script>
 
 <template>
-  <PageFrame :desk="desk" :title="words.orders" back="/">
-    <Listing :reading="found" :empty="false" nothing="">
-      <Case v-if="order" :view="order.case" :order="order" :layout="desk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
+  <PageFrame :desk="isAtDesk" :title="words.orders" back="/">
+    <Listing :reading="reading" :empty="false" nothing="">
+      <Case v-if="order" :view="order.case" :order="order" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
     </Listing>
   </PageFrame>
 </template>

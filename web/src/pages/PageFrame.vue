@@ -2,7 +2,7 @@
 import { defineAsyncComponent } from 'vue'
 import PhoneFrame from '../phone/Frame.vue'
 
-/** What surrounds the page of a case or an order: the tabs of the desk or of the phone. */
+/** Wraps a page in the desk or the phone layout. */
 defineProps<{ desk: boolean; title: string; back: string }>()
 const DeskFrame = defineAsyncComponent(() => import('../desk/Frame.vue'))
 </script>

@@ -7,21 +7,28 @@ import { t } from '../district/offices/words'
 import { formatRelative } from '../time/format'
 import { localized, words } from '../words/words'
 
-/** What was announced, until it is over: to oneself, or to anybody for a `place`. */
+/** Shows the active announcements for the user, or the public ones for a `place`. */
 const props = defineProps<{ place?: string }>()
-const NAMED = 3
-const own = props.place ? null : read(() => '/announcements').answer
-const open = props.place ? read(() => url('/announcements/public', { place: props.place! })).answer : null
-const running = computed(() => open?.value?.items ?? own?.value?.items.filter(each => !each.ended_at) ?? [])
-const whereOf = ({ places }: PublicAnnouncement): string =>
-  [...places.slice(0, NAMED).map(localized), ...(places.length > NAMED ? [t.inAll(places.length)] : [])].join(' · ')
+const MAX_PLACE_NAMES = 3
+const ownAnnouncements = props.place ? null : read(() => '/announcements').answer
+const publicAnnouncements = props.place
+  ? read(() => url('/announcements/public', { place: props.place! })).answer
+  : null
+const activeAnnouncements = computed(
+  () => publicAnnouncements?.value?.items ?? ownAnnouncements?.value?.items.filter(each => !each.ended_at) ?? [],
+)
+const formatPlaces = ({ places }: PublicAnnouncement): string =>
+  [
+    ...places.slice(0, MAX_PLACE_NAMES).map(localized),
+    ...(places.length > MAX_PLACE_NAMES ? [t.inAll(places.length)] : []),
+  ].join(' · ')
 </script>
 
 <template>
-  <div class="stack" :class="{ unseen: !running.length }" aria-live="polite">
-    <p v-for="each in running" :key="each.announcement_id" :class="{ danger: each.danger }">
+  <div class="stack" :class="{ unseen: !activeAnnouncements.length }" aria-live="polite">
+    <p v-for="each in activeAnnouncements" :key="each.announcement_id" :class="{ danger: each.danger }">
       <strong>{{ each.danger ? words.warning : words.announcement }} · {{ formatRelative(Date.parse(each.made_at)) }}</strong>{{ each.text }}
-      <small v-if="place">{{ whereOf(each) }}</small>
+      <small v-if="place">{{ formatPlaces(each) }}</small>
     </p>
   </div>
 </template>

@@ -9,15 +9,19 @@ import { formatRelative } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
 
-/**
- * The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. Among one's `own`,
- * those that somebody else has reported are marked.
- */
+/** A list of cases. `grids` adds each case's grid; `own` marks the cases that the user only follows. */
 const props = defineProps<{ page: CasePage | null; grids?: boolean; own?: boolean }>()
 
-const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
+const formatDetails = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
   const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
   return [...codes.map(code => named(props.page?.names, code)), formatRelative(Date.parse(reportedAt))].join(' · ')
+}
+
+function formatState(summary: CasePage['items'][number]): string {
+  const isDanger = isLiveDanger(summary) && !isPossibleDanger(summary)
+  return [isDanger && words.danger, stateInList(summary), isPast(summary.due_at) && words.late]
+    .filter(Boolean)
+    .join(' · ')
 }
 </script>
 
@@ -29,8 +33,8 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :href="`/cases/${each.case_id}`"
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
-      :note="noteOf(each)"
-      :state="[isLiveDanger(each) && !isPossibleDanger(each) && words.danger, stateInList(each), isPast(each.due_at) && words.late].filter(Boolean).join(' · ')"
+      :note="formatDetails(each)"
+      :state="formatState(each)"
       :tone="isLiveDanger(each) || isPast(each.due_at) ? 'late' : 'done'"
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
@@ -39,10 +43,4 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
   </ul>
 </template>
 
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-4);
-}
-</style>
+<style scoped src="./rows.css" />

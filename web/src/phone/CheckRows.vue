@@ -9,14 +9,21 @@ import { formatDateTime } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
 
-/** The cases that a grid worker has to check, with the time that is left; last, those whose check waits to be sent. */
+/** The cases that a grid worker has to check. Those with a check in the outbox come last. */
 const { page } = defineProps<{ page: CasePage | null }>()
-const isChecked = (id: string) =>
+const hasQueuedCheck = (id: string) =>
   waiting.value.some(({ kind, caseId }) => caseId === id && (kind === 'check' || kind === 'failCheck'))
+
+function rowStatus({ case_id: caseId, due_at: dueAt }: CasePage['items'][number]) {
+  if (hasQueuedCheck(caseId)) return { state: t.checkWaits, tone: 'done' } as const
+  if (isPast(dueAt)) return { state: words.late, tone: 'late' } as const
+  return { state: dueAt ? words.dueBy(formatDateTime(dueAt)) : '', tone: 'waits' } as const
+}
+
 const rows = computed(() =>
-  (page?.items ?? [])
-    .map(each => ({ ...each, isChecked: isChecked(each.case_id) }))
-    .sort((one, other) => Number(one.isChecked) - Number(other.isChecked)),
+  [...(page?.items ?? [])].sort(
+    (one, other) => Number(hasQueuedCheck(one.case_id)) - Number(hasQueuedCheck(other.case_id)),
+  ),
 )
 </script>
 
@@ -29,16 +36,9 @@ const rows = computed(() =>
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"
-      :state="each.isChecked ? t.checkWaits : each.due_at ? (isPast(each.due_at) ? words.late : words.dueBy(formatDateTime(each.due_at))) : ''"
-      :tone="each.isChecked ? 'done' : isPast(each.due_at) ? 'late' : 'waits'"
+      v-bind="rowStatus(each)"
     />
   </ul>
 </template>
 
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-4);
-}
-</style>
+<style scoped src="./rows.css" />

@@ -9,7 +9,9 @@ import { keepCases } from './day'
 import Frame from './Frame.vue'
 
 const cases = readList(url('/desks/checks', { order: 'due' }))
-watch(cases.answer, page => page && !cases.problem.value && keepCases(page.items))
+watch(cases.answer, page => {
+  if (page && !cases.problem.value) void keepCases(page.items)
+})
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { isInsideWechat } from '../lib/capabilities'
 import { computed, defineAsyncComponent } from 'vue'
+import { isInsideWechat } from '../lib/capabilities'
 import { connection, entries, refused, release, flushOutbox, waiting } from '../outbox/outbox'
 import { path } from '../router/router'
 import { account, hasRole, places, renewing } from '../session/session'
@@ -9,19 +9,19 @@ import ManualLink from '../ui/ManualLink.vue'
 import { nameOf, words } from '../words/words'
 import UnreadBadge from './home/UnreadBadge.vue'
 
-/** What surrounds every page of the phone: the place, the state of the connection, the tabs. */
+/** The layout of every phone page: header, connection notices and tab bar. */
 defineProps<{ back?: string }>()
 
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 
-/** A visitor's first page is that of the code which they have scanned, if any. */
-const doorway: string = sessionStorage.doorway ?? '/'
-const unfinished = computed(() => entries.value.filter(({ state }) => state !== 'arrived').length)
-/** What was waiting to be sent, if this page was opened to change it. */
-const changedKey: unknown = history.state?.key
-const changed = computed(() => refused.value.find(({ key, problem }) => key === changedKey && !problem))
-const keepOriginal = () => release(changed.value!).then(() => history.back())
-const place = computed(() => {
+/** A signed-out visitor goes back to the page of the QR code that they scanned, if any. */
+const visitorHomePath: string = sessionStorage.doorway ?? '/'
+const unsentCount = computed(() => entries.value.filter(({ state }) => state !== 'arrived').length)
+/** The key of the outbox entry that this page was opened to edit, if any. */
+const editedKey: unknown = history.state?.key
+const editedEntry = computed(() => refused.value.find(({ key, problem }) => key === editedKey && !problem))
+const sendUnchanged = () => release(editedEntry.value!).then(() => history.back())
+const headerText = computed(() => {
   const code = account.value?.grid ?? account.value?.community
   return nameOf(places.value.find(each => each.code === code)) || account.value?.display_name
 })
@@ -41,11 +41,11 @@ const ICONS = {
   me: 'M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8ZM4.5 20a7.5 7.5 0 0 1 15 0',
 }
 const tabs = computed(() => {
-  const [first, ...others] = tabsOf()
+  const [first, ...others] = tabsForRole()
   return [{ name: first!, to: '/' }, ...others.map(name => ({ name, to: `/${name}` }))]
 })
 
-function tabsOf(): (keyof typeof ICONS)[] {
+function tabsForRole(): (keyof typeof ICONS)[] {
   if (hasRole('department')) return ['orders', 'messages', 'me']
   if (hasRole('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
   if (hasRole('clerk') || hasRole('committee')) return ['cases', 'orders', 'messages', 'me']
@@ -58,20 +58,20 @@ function tabsOf(): (keyof typeof ICONS)[] {
 <template>
   <div class="frame">
     <header class="place soft unprinted">
-      <a v-if="back" :href="back === '/' && !account ? doorway : back" class="back">‹ {{ words.back }}</a>
-      <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ place }}</template>
+      <a v-if="back" :href="back === '/' && !account ? visitorHomePath : back" class="back">‹ {{ words.back }}</a>
+      <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ headerText }}</template>
       <ManualLink v-if="connection !== 'unreachable'" />
     </header>
-    <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice unprinted" role="status">
+    <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="wrap notice unprinted" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
       <p v-else><strong>{{ words.offline }}</strong>{{ offlineAdvice }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
       <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
       <button v-else-if="waiting.length" class="button" type="button" @click="flushOutbox">{{ words.sendNow }}</button>
     </div>
-    <div v-if="isAtRisk" class="notice unprinted" role="alert"><p>{{ words.notStored }}</p></div>
-    <div v-if="changed" class="notice unprinted" role="status">
+    <div v-if="isAtRisk" class="wrap notice unprinted" role="alert"><p>{{ words.notStored }}</p></div>
+    <div v-if="editedEntry" class="wrap notice unprinted" role="status">
       <p>{{ words.held }}</p>
-      <button class="button" type="button" @click="keepOriginal">{{ words.sendUnchanged }}</button>
+      <button class="button" type="button" @click="sendUnchanged">{{ words.sendUnchanged }}</button>
     </div>
     <PendingDangers v-if="hasRole('dispatcher')" />
     <main><slot /></main>
@@ -79,7 +79,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
       <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="path === tab.to ? 'page' : undefined">
         <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><path :d="ICONS[tab.name]" /></svg>
         {{ words.tabs[tab.name] ?? words[tab.name] }}
-        <span v-if="tab.name === 'records' && unfinished" class="count">{{ unfinished }}</span>
+        <span v-if="tab.name === 'records' && unsentCount" class="count">{{ unsentCount }}</span>
         <UnreadBadge v-if="tab.name === 'messages' && !hasRole('department')" class="count" />
       </a>
     </nav>
@@ -110,9 +110,6 @@ main > :deep(h1) {
   text-decoration: none;
 }
 .notice {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   justify-content: space-between;
   gap: var(--gap-3);
   margin-bottom: var(--gap-4);

@@ -9,21 +9,25 @@ import { formatRelative } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
 import { words } from '../words/words'
 
-/** What is still on this phone: it waits to be sent or was refused, and can be changed or deleted. */
+/** Lists outbox entries. Those that are waiting or were refused can be edited or deleted. */
 defineProps<{ entries: Entry[] }>()
 
 const isSending = (entry: Entry) => connection.value === 'sending' && entry.state === 'waiting'
 const isHeld = ({ state, problem }: Entry) => state === 'refused' && !problem
-const stateOf = (entry: Entry) =>
-  isSending(entry) ? words.sending : isHeld(entry) ? words.held : words.entryStates[entry.state]
-/** Where the words are gone, the kind is the title already. */
-const noteOf = ({ kind, title, keptAt }: Entry) =>
+function formatState(entry: Entry): string {
+  if (isSending(entry)) return words.sending
+  return isHeld(entry) ? words.held : words.entryStates[entry.state]
+}
+/** An entry without text already has its kind as its title. */
+const formatDetails = ({ kind, title, keptAt }: Entry) =>
   [words.entryKinds[kind], formatRelative(keptAt)].filter(each => each !== title).join(' · ')
-const askAndDiscard = (entry: Entry) =>
-  confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard) && discard(entry)
 
-/** Open the form with what was kept; nothing of it is sent meanwhile. */
-async function correct(entry: Entry) {
+async function confirmDiscard(entry: Entry) {
+  if (confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard)) await discard(entry)
+}
+
+/** Reopen an entry in its form. It is not sent while it is being edited. */
+async function editEntry(entry: Entry) {
   if (entry.problem) void reloadReferenceData()
   if (await hold(entry)) navigate(entry.form!.address, 'pushState', await reopenDraft(entry.form!, entry.key))
 }
@@ -37,36 +41,30 @@ async function correct(entry: Entry) {
         :key="entry.key"
         :preview="entry.attachments[0]?.preview"
         :title="entry.title"
-        :note="noteOf(entry)"
-        :state="stateOf(entry)"
+        :note="formatDetails(entry)"
+        :state="formatState(entry)"
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >
         <p v-if="entry.body.anonymous && entry.number" class="soft">{{ t.sentAnonymously(entry.number) }}</p>
         <p v-if="entry.isRepeat"><a :href="`/cases/${entry.caseId}`">{{ t.repeated }}</a></p>
         <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
         <template #actions>
-          <div v-if="entry.state !== 'arrived'" class="actions">
-            <button v-if="entry.form" type="button" class="button" :class="{ main: entry.state === 'refused' }" @click="correct(entry)">{{ entry.problem ? words.correct : words.change }}</button>
+          <div v-if="entry.state !== 'arrived'" class="wrap actions">
+            <button v-if="entry.form" type="button" class="button" :class="{ main: entry.state === 'refused' }" @click="editEntry(entry)">{{ entry.problem ? words.correct : words.change }}</button>
             <button v-if="isHeld(entry)" type="button" class="button" @click="release(entry)">{{ words.sendUnchanged }}</button>
-            <button type="button" class="button" @click="askAndDiscard(entry)">{{ words.discard }}</button>
+            <button type="button" class="button" @click="confirmDiscard(entry)">{{ words.discard }}</button>
           </div>
-          <div v-else-if="entry.body.anonymous" class="actions"><button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button></div>
+          <div v-else-if="entry.body.anonymous" class="wrap actions"><button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button></div>
         </template>
       </ListRow>
     </ul>
   </section>
 </template>
 
+<style scoped src="./rows.css" />
+
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-4);
-}
 .actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
   padding: 0 var(--gap-3) var(--gap-3);
 }
 </style>

@@ -19,23 +19,26 @@ import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 import LastCompletion from './orders/LastCompletion.vue'
 
-/** The orders of a department that somebody has to do something about; words find those of the past too. */
+/** A department's open orders. A search also finds finished ones. */
 const Tools = defineAsyncComponent(() => import('../case/steering/Tools.vue'))
 const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
 const search = ref('')
-const first = readList(() =>
+const offeredOrFound = readList(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
 )
-const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
-// Where the department has more than these lists hold, one's own are asked for apart.
-const mine = shallowRef<typeof signed>()
+const signedOrders = readList(url('/department/orders', { state: 'signed', order: 'due' }))
+// If these lists are truncated, the user's own orders are loaded separately.
+const myOrders = shallowRef<typeof signedOrders>()
 const scope = effectScope()
 watch(
-  () => first.hasMore() || signed.hasMore(),
-  () => (mine.value = scope.run(() => kept(readList(url('/department/orders', { mine: true, order: 'due' }), 100)))),
+  () => offeredOrFound.hasMore() || signedOrders.hasMore(),
+  () =>
+    (myOrders.value = scope.run(() =>
+      prefetchWhenLoaded(readList(url('/department/orders', { mine: true, order: 'due' }), 100)),
+    )),
   { once: true },
 )
-const lists = computed(() => (search.value ? [first] : [mine.value, first, signed]))
+const lists = computed(() => (search.value ? [offeredOrFound] : [myOrders.value, offeredOrFound, signedOrders]))
 const pages = computed(() => lists.value.map(list => list?.answer.value))
 const refresh = () => Promise.all(lists.value.map(async list => list?.refresh()))
 const orders = computed(() => {
@@ -43,7 +46,7 @@ const orders = computed(() => {
   return search.value ? all : all.sort(byUrgency)
 })
 const groups = computed(() => {
-  const toDo = search.value ? orders.value : orders.value.filter(each => !isCompletedHere(each))
+  const toDo = search.value ? orders.value : orders.value.filter(each => !hasQueuedCompletion(each))
   const own = search.value ? [] : toDo.filter(({ assignee }) => assignee === callerId())
   const others = toDo.filter(each => !own.includes(each))
   return [
@@ -52,26 +55,31 @@ const groups = computed(() => {
   ].filter(each => each.orders.length)
 })
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
-kept(signed)
-kept(first)
+prefetchWhenLoaded(signedOrders)
+prefetchWhenLoaded(offeredOrFound)
 
-/** Keep the orders of a list on the phone. */
-function kept(list: typeof signed): typeof signed {
-  watch(list.answer, page => page && !search.value && !list.problem.value && keepOrders(page.items))
+/** Prefetch a list's orders for offline use whenever it loads. */
+function prefetchWhenLoaded(list: typeof signedOrders): typeof signedOrders {
+  watch(list.answer, page => {
+    if (page && !search.value && !list.problem.value) void keepOrders(page.items)
+  })
   return list
 }
 
 type Order = OrderPage['items'][number]
-/** Its result waits on this phone, and is listed above. */
-const isCompletedHere = ({ order_id: id }: Order) =>
+/** Such an order is shown among the outbox entries instead. */
+const hasQueuedCompletion = ({ order_id: id }: Order) =>
   entries.value.some(({ kind, state, path }) => kind === 'complete' && state === 'waiting' && path.includes(id))
-const dueOf = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
+const deadlineMs = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
 const byUrgency = (one: Order, other: Order) =>
-  Number(!!other.danger) - Number(!!one.danger) || dueOf(one) - dueOf(other)
+  Number(!!other.danger) - Number(!!one.danger) || deadlineMs(one) - deadlineMs(other)
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
 const isDanger = (order: Order) => !!order.danger && isOpen(order)
-const toneOf = (order: Order) => (isDanger(order) || isPast(order.due_at) ? 'late' : isOpen(order) ? 'waits' : 'done')
-const stateOf = (order: Order) =>
+function rowTone(order: Order) {
+  if (isDanger(order) || isPast(order.due_at)) return 'late'
+  return isOpen(order) ? 'waits' : 'done'
+}
+const formatState = (order: Order) =>
   [
     isDanger(order) && words.danger,
     ...marksOf(order),
@@ -90,7 +98,7 @@ const stateOf = (order: Order) =>
     <LastCompletion v-if="!search" :orders="orders" />
     <SearchField v-model="search" :label="words.casesFind" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
-    <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
+    <Listing :reading="offeredOrFound" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
         <h2 v-if="group.name">{{ group.name }}</h2>
         <ul>
@@ -101,8 +109,8 @@ const stateOf = (order: Order) =>
             :preview="order.preview"
             :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
             :note="[named(names, order.grid), order.address, order.crew].filter(Boolean).join(' ')"
-            :state="stateOf(order)"
-            :tone="toneOf(order)"
+            :state="formatState(order)"
+            :tone="rowTone(order)"
           />
         </ul>
       </section>
@@ -111,13 +119,10 @@ const stateOf = (order: Order) =>
   </Frame>
 </template>
 
+<style scoped src="./rows.css" />
+
 <style scoped>
 h2 {
-  margin-top: var(--gap-4);
-}
-ul {
-  display: grid;
-  gap: var(--gap-3);
   margin-top: var(--gap-4);
 }
 </style>

@@ -5,6 +5,7 @@ import { url } from '../api/routes'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
 import { account, hasRole } from '../session/session'
+import { DAY_MS } from '../time/clock'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -17,15 +18,15 @@ const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQ
 const GuestStanding = defineAsyncComponent(() => import('../signin/guest/Standing.vue'))
 const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
 const Unconfirmed = defineAsyncComponent(() => import('../signin/window/Unconfirmed.vue'))
-const Warning = defineAsyncComponent(() => import('../danger/Warning.vue'))
+const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
 const cases = readList(url('/cases', { mine: true }))
-const latest = computed(() => cases.answer.value?.items[0])
+const latestCase = computed(() => cases.answer.value?.items[0])
 const LISTED_WITHIN_MS = 60_000
-/** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
-const kept = computed(() => {
-  const isEmpty = !latest.value
+/** Outbox entries that the server's list does not show yet. It never shows anonymous reports. */
+const localEntries = computed(() => {
+  const isEmpty = !latestCase.value
   return entries.value.filter(
     ({ state, caseId, kind, body, keptAt, isRepeat }) =>
       state !== 'arrived' ||
@@ -33,47 +34,42 @@ const kept = computed(() => {
       (kind === 'report' && !!caseId && (isEmpty || isRepeat) && cases.at.value < keptAt + LISTED_WITHIN_MS),
   )
 })
-/** Nobody can follow an anonymous report, so its danger counts for a day. */
-const DAY_MS = 86_400_000
+/** An anonymous report's state is unknown, so its danger is shown for a day. */
 const hasDanger = computed(
   () =>
-    (latest.value?.mine && isLiveDanger(latest.value)) ||
-    kept.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
+    (latestCase.value?.mine && isLiveDanger(latestCase.value)) ||
+    localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
 )
-/** Its warning has other words, so that nobody takes it for the answer to a harmless report that was just sent. */
+/** This gets its own wording, so that it is not mistaken for a response to the latest report. */
 const hasEarlierDanger = computed(() => cases.answer.value?.items.some(needsAdvice))
-/** Without a network nobody reads a report, so nobody recognises a danger in it. */
-const isUnsent = computed(() =>
-  kept.value.some(
-    ({ kind, state, body }) =>
-      kind === 'report' &&
-      state !== 'arrived' &&
-      (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable')),
+const unsentReports = computed(() =>
+  localEntries.value.filter(({ kind, state }) => kind === 'report' && state !== 'arrived'),
+)
+/** The server cannot detect a danger in a report that has not reached it. */
+const needsUnsentWarning = computed(() =>
+  unsentReports.value.some(
+    ({ state, body }) => body.danger || state === 'refused' || connection.value === 'unreachable',
   ),
 )
-const overLimit = computed(() => kept.value.find(({ problem }) => problem?.code === 'guest_limit'))
-const isTicked = computed(() => kept.value.some(({ state, body }) => state !== 'arrived' && body.danger))
-const unsentWords = computed(() =>
-  kept.value
-    .flatMap(({ kind, state, body }) => (kind === 'report' && state !== 'arrived' && body.text) || [])
-    .join('。'),
-)
+const entryOverGuestLimit = computed(() => localEntries.value.find(({ problem }) => problem?.code === 'guest_limit'))
+const hasUnsentDanger = computed(() => localEntries.value.some(({ state, body }) => state !== 'arrived' && body.danger))
+const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body.text || []).join('。'))
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <DangerQuestion v-if="latest?.mine && isPossibleDanger(latest) && !isUnsent" :key="`question ${latest.case_id}`" :of="latest.case_id" :denied="!!latest.danger_denied" />
-    <Emergency v-else-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
+    <DangerQuestion v-if="latestCase?.mine && isPossibleDanger(latestCase) && !needsUnsentWarning" :key="`question ${latestCase.case_id}`" :of="latestCase.case_id" :denied="!!latestCase.danger_denied" />
+    <Emergency v-else-if="hasDanger || needsUnsentWarning" :calm="!hasDanger && !hasEarlierDanger && !hasUnsentDanger" :reason="needsUnsentWarning ? words.dangerUnsent : words.dangerHeard" />
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
-    <Warning v-else-if="unsentWords" :text="unsentWords" />
-    <AskPlace v-if="latest?.mine && isLiveDanger(latest) && !latest.danger_denied" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :is-missing="lacksPlace(latest)" />
-    <Kept :entries="kept" />
-    <Offices v-if="overLimit" :place="String(overLimit.body.grid ?? '')" />
-    <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
+    <DangerWarning v-else-if="unsentText" :text="unsentText" />
+    <AskPlace v-if="latestCase?.mine && isLiveDanger(latestCase) && !latestCase.danger_denied" v-show="!needsUnsentWarning" :key="latestCase.case_id" :of="latestCase.case_id" :is-missing="lacksPlace(latestCase)" />
+    <Kept :entries="localEntries" />
+    <Offices v-if="entryOverGuestLimit" :place="String(entryOverGuestLimit.body.grid ?? '')" />
+    <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !localEntries.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" own />
     </Listing>
-    <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
+    <GuestStanding v-if="account?.guest" :has-reported="!!latestCase" />
     <Unconfirmed v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
     <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>

@@ -11,7 +11,7 @@ import TextField from '../forms/TextField.vue'
 import { preloadComponent } from '../lib/preload'
 import Photos from '../media/Photos.vue'
 import type { HomeDraft } from '../place/ownHome'
-import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, withDoubt, type Home, type Place } from '../place/place'
+import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, markAsGuessed, type Home, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
 import { prefilled } from '../place/prefill'
 import { navigate, id } from '../router/router'
@@ -23,19 +23,19 @@ import Sheet from '../ui/Sheet.vue'
 import { words } from '../words/words'
 import CategoryLine from './CategoryLine.vue'
 import Frame from './Frame.vue'
-import { ERRAND } from './home/errand'
+import { ERRAND_CATEGORY } from './home/errand'
 
 /** Kinds of category whose problems can be photographed. */
 const VISIBLE_KINDS = ['E', 'C']
 
-const Warning = preloadComponent(() => import('../danger/Warning.vue'))
+const DangerWarning = preloadComponent(() => import('../danger/DangerWarning.vue'))
 const ComplaintField = preloadComponent(() => import('../case/complaint/ComplaintField.vue'))
 const Recorder = defineAsyncComponent(() => import('../media/voice/Recorder.vue'))
 const SimilarReports = defineAsyncComponent(() => import('../case/SimilarReports.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../place/PlaceFromWords.vue'))
-const Position = defineAsyncComponent(() => import('../place/Position.vue'))
-const Identify = defineAsyncComponent(() => import('../signin/guest/Identify.vue'))
+const PhonePosition = defineAsyncComponent(() => import('../place/PhonePosition.vue'))
+const ContactStep = defineAsyncComponent(() => import('../signin/guest/ContactStep.vue'))
 
 interface ReportValues extends HomeDraft {
   category: string | null
@@ -79,7 +79,7 @@ const { values, files } = form
 const update = (changes: Partial<ReportValues>) => Object.assign(values, changes)
 update(prefilled())
 // The last step must open even if the network is gone by then.
-if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest/Identify.vue')]).catch(() => {})
+if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest/ContactStep.vue')]).catch(() => {})
 
 const recorder = ref<{ pickFile(): void; attachLabel: string }>()
 const isLastStepOpen = ref(false)
@@ -171,7 +171,7 @@ async function send() {
   const text = values.text.trim() + (forOther ? words.forOtherNote(theirPhone.trim()) : '')
   const common = { ...fieldsOf(values), text, category: isCategoryClosed.value ? null : values.category }
   // The server will fall back on the reporter's own home.
-  if (forOther && isDanger.value && !hasPlace.value) common.address = withDoubt(common.address)
+  if (forOther && isDanger.value && !hasPlace.value) common.address = markAsGuessed(common.address)
   const evidence = [...files.evidence, ...files.sounds]
   const submission = { title: caseTitle(text, common.category), times: { occurred_at: Date.now() } }
   if (isSettled.value)
@@ -219,14 +219,14 @@ usePageClass('has-sticky-buttons')
   <Frame :back="account ? '' : '/'">
     <slot />
     <AppForm :form="form" :action="submit" :submit-label="words.report" class="report">
-      <h1>{{ values.category === ERRAND ? words.whichErrand : words.whatIsIt }}</h1>
+      <h1>{{ values.category === ERRAND_CATEGORY ? words.whichErrand : words.whatIsIt }}</h1>
       <div v-if="values.joined && !id" class="card" role="status">
         <p>{{ words.joinedDraft }}</p>
         <button type="button" class="button" @click="form.reset()">{{ words.clearDraft }}</button>
       </div>
 
       <TextField id="text" v-model="values.text" name="text" :label="words.inWords" hide-label rows="3" v-bind="ReportCaseLimits.text" :placeholder="words.inWordsHow" @click="scrollToField" @input="scrollToField" />
-      <Warning v-if="!values.danger" :text="values.text" @warns="textNamesDanger = $event" />
+      <DangerWarning v-if="!values.danger" :text="values.text" @warns="textNamesDanger = $event" />
       <p v-if="textAsksForSecrecy && values.confidential && !isSettled" class="soft" role="status">{{ words.keptSecret }}</p>
 
       <div class="pair media">
@@ -237,7 +237,7 @@ usePageClass('has-sticky-buttons')
       <FormField name="place" label="">
         <PlaceField v-model="place" :simple="isElder" :hint="placeHint" compact>
           <PlaceFromWords v-model="place" :text="values.text" :near="account?.grid ?? null" @named="placesInText = $event" />
-          <Position v-if="!values.forOther" v-model="place" :is-started="hasContent" :is-correction="!!id" />
+          <PhonePosition v-if="!values.forOther" v-model="place" :is-started="hasContent" :is-correction="!!id" />
           <OwnHome v-if="mayFillHome" :places-in-text="placesInText" :draft="values" @changed="update" />
         </PlaceField>
       </FormField>
@@ -276,7 +276,7 @@ usePageClass('has-sticky-buttons')
       </div>
       <TextField v-if="values.forOther" id="their-phone" v-model="values.theirPhone" :label="words.theirPhone" type="tel" :maxlength="CodeRequestLimits.phone.maxlength" />
     </AppForm>
-    <Sheet v-if="!account" v-model="isLastStepOpen" :title="words.lastStep"><Identify :anonymous="values.anonymous" :send="send" /></Sheet>
+    <Sheet v-if="!account" v-model="isLastStepOpen" :title="words.lastStep"><ContactStep :anonymous="values.anonymous" :send="send" /></Sheet>
   </Frame>
 </template>
 

@@ -1,40 +1,44 @@
-/** Fetches what the day's lists lead to, so that it opens without a network and without having been opened before. */
+/** Prefetches the day's cases, orders and households, so that their pages open offline. */
 import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
 import { ageOf, copiesAt, loadCopy, dropCopy, saveCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
-import { keepOnly, keepPicture, keptPicture, worthKeeping } from '../media/keptPictures'
-import { dueIn, lastEntries, storedDiary, storedHomes, storedLedger } from '../place/offlineLedger'
-import { isPast } from '../time/clock'
+import { evictPicturesExcept, cachePicture, loadCachedPicture, photosToCache } from '../media/pictureCache'
+import { dueHouseholds, lastEntries, storedDiary, storedHomes, storedLedger } from '../place/offlineLedger'
+import { HOUR_MS, MINUTE_MS, isPast } from '../time/clock'
 
-/** What has not changed is fetched again after this time, so that it lasts nearly three days from the last network. */
-const FRESH_MS = 3_600_000
-const LISTS_FRESH_MS = 900_000
-/** The rows that a list shows at first. */
-const ROWS = 20
-/** Earlier entries are fetched for the first so many households of the round. */
-const MOST_HOUSEHOLDS = 30
-/** Stored like answers, so that they are erased with them: when the lists were fetched, and for which households. */
-const [DAY, HOUSEHOLDS] = ['day', 'households']
+/** Unchanged data is refetched after this time, so that it stays cached for nearly three days offline. */
+const FRESH_MS = HOUR_MS
+const LISTS_FRESH_MS = 15 * MINUTE_MS
+const PAGE_SIZE = 20
+/** Limits the households whose diary entries are prefetched. */
+const MAX_HOUSEHOLDS = 30
+/** These record what was prefetched and when. They are cached like responses, and erased with them. */
+const DAY_MARKER = 'day'
+const HOUSEHOLDS_MARKER = 'households'
 
-let turn: Promise<void> = Promise.resolve()
+let queue: Promise<void> = Promise.resolve()
 
-/** Do one thing at a time, which leaves the line to the open page. What fails is tried again the next time. */
-function inTurn(work: () => Promise<unknown>): Promise<void> {
+/** Run one task at a time, to leave bandwidth for the open page. The next prefetch retries failures. */
+function runQueued(work: () => Promise<unknown>): Promise<void> {
   const owner = callerId()
-  return (turn = turn.then(async () => void (owner === callerId() && (await work()))).catch(() => {}))
+  async function run(): Promise<void> {
+    if (owner === callerId()) await work()
+  }
+  queue = queue.then(run).catch(() => {})
+  return queue
 }
 
 /** Fetch and store an answer; null if it is refused, as for a case that has moved on. Throws: Unreachable, Problem. */
-async function fetchCopy<T extends Target<'get'>>(
+async function fetchAndCache<T extends Target<'get'>>(
   address: T,
-  stored?: (answer: Answer<T>) => Promise<Answer<T>>,
+  redact?: (answer: Answer<T>) => Promise<Answer<T>>,
 ): Promise<Answer<T> | null> {
   const owner = callerId()
   try {
     const found = (await api.get<Target<'get'>>(address)) as Answer<T>
-    const kept = stored ? await stored(found) : found
+    const kept = redact ? await redact(found) : found
     if (owner === callerId()) await saveCopy(address, kept)
     return found
   } catch (error) {
@@ -43,40 +47,43 @@ async function fetchCopy<T extends Target<'get'>>(
   }
 }
 
-async function isFresh<Value>(address: string, holds = (_: Value) => true, withinMs = FRESH_MS): Promise<boolean> {
+async function isFresh<Value>(address: string, isCurrent = (_: Value) => true, withinMs = FRESH_MS): Promise<boolean> {
   const copy = await loadCopy<Value>(address)
-  return !!copy && ageOf(copy) < withinMs && holds(copy.answer)
+  return !!copy && ageOf(copy) < withinMs && isCurrent(copy.answer)
 }
 
-/** Fetch the answers of a case's or an order's page. Its own comes last, and so stands for all of them. */
-async function fetchPage(own: Target<'get'>, version: number, others: Target<'get'>[]): Promise<void> {
-  if (await isFresh<{ version: number }>(own, copy => copy.version >= version)) return
-  if (!(await isFresh('/reference/departments'))) await fetchCopy('/reference/departments')
-  for (const address of [...others, own]) await fetchCopy(address)
+/** Cache the responses for a case or order page. `mainUrl` is fetched last, so if it is fresh, all are. */
+async function fetchPage(mainUrl: Target<'get'>, version: number, relatedUrls: Target<'get'>[]): Promise<void> {
+  if (await isFresh<{ version: number }>(mainUrl, copy => copy.version >= version)) return
+  if (!(await isFresh('/reference/departments'))) await fetchAndCache('/reference/departments')
+  for (const address of [...relatedUrls, mainUrl]) await fetchAndCache(address)
 }
 
-const storyOf = (of: { case_id: string }) => [url('/cases/{case_id}/timeline', of), url('/cases/{case_id}/orders', of)]
-
-/** Whom to ring from a danger, which needs no network, and the notes below which one can be drafted. */
-const helpAt = (of: CasePage['items'][number]) => [
-  '/district' as const,
-  url('/offices/{code}', { code: of.grid }),
-  url('/cases/{case_id}/notes', of),
+const historyUrls = (summary: { case_id: string }) => [
+  url('/cases/{case_id}/timeline', summary),
+  url('/cases/{case_id}/orders', summary),
 ]
 
-/** Keep the photos of lists of evidence that have been fetched, and return them. */
+/** A danger's page also needs phone numbers and notes. */
+const dangerUrls = (summary: CasePage['items'][number]) => [
+  '/district' as const,
+  url('/offices/{code}', { code: summary.grid }),
+  url('/cases/{case_id}/notes', summary),
+]
+
+/** Cache and return the photos of evidence lists that are already cached. */
 async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
-  const photosOf = async (list: string) => worthKeeping((await loadCopy<EvidenceFiles>(list))?.answer.items ?? [])
+  const photosOf = async (list: string) => photosToCache((await loadCopy<EvidenceFiles>(list))?.answer.items ?? [])
   const all: EvidenceFile[] = []
   for (const list of lists) {
-    // A photo's link lasts only for a while.
+    // Photo URLs expire. Reloading the list renews them.
     for (const photo of await photosOf(list))
-      if (isPast(photo.expires_at) && !(await keptPicture(photo))) {
-        await fetchCopy(list)
+      if (isPast(photo.expires_at) && !(await loadCachedPicture(photo))) {
+        await fetchAndCache(list)
         break
       }
     for (const photo of await photosOf(list)) {
-      await keepPicture(photo)
+      await cachePicture(photo)
       all.push(photo)
     }
   }
@@ -86,64 +93,64 @@ async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
 async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
   for (const each of cases)
     await fetchPage(url('/cases/{case_id}', each), each.version, [
-      ...storyOf(each),
+      ...historyUrls(each),
       url('/cases/{case_id}/evidence', each),
-      ...(each.danger ? helpAt(each) : []),
+      ...(each.danger ? dangerUrls(each) : []),
     ])
   return fetchPhotos(cases.map(each => url('/cases/{case_id}/evidence', each)))
 }
 
 async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
-  if (orders.length && !(await isFresh('/department/colleagues'))) await fetchCopy('/department/colleagues')
+  if (orders.length && !(await isFresh('/department/colleagues'))) await fetchAndCache('/department/colleagues')
   for (const each of orders)
     await fetchPage(url('/department/orders/{order_id}', each), each.version, [
-      ...storyOf(each),
+      ...historyUrls(each),
       url('/department/orders/{order_id}/evidence', each),
       url('/department/orders/{order_id}/notes', each),
     ])
   return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
 
-/** Fetch the addresses of all households and the rest of those that are due; forget the rest of those that were. */
+/** Cache every household's address, and the details of those due today. Drop the details of the others. */
 async function fetchHouseholds(round: Round): Promise<void> {
-  const due = dueIn(round)
-  if (await isFresh<string[]>(HOUSEHOLDS, copy => copy.join() === due.join())) return
+  const due = dueHouseholds(round)
+  if (await isFresh<string[]>(HOUSEHOLDS_MARKER, copy => copy.join() === due.join())) return
   await saveCopy('/round', round)
   for (const address of await copiesAt('/diary')) {
     const copy = await loadCopy<DiaryPage>(address)
-    const left = copy && (await storedDiary(copy.answer))
-    if (left?.items.length !== copy?.answer.items.length) await dropCopy(address)
+    const redacted = copy && (await storedDiary(copy.answer))
+    if (redacted?.items.length !== copy?.answer.items.length) await dropCopy(address)
   }
-  await fetchCopy('/round/homes', storedHomes)
-  await fetchCopy('/round/people', storedLedger)
-  for (const household of due.slice(0, MOST_HOUSEHOLDS)) await fetchCopy(lastEntries(household), storedDiary)
-  await saveCopy(HOUSEHOLDS, due)
+  await fetchAndCache('/round/homes', storedHomes)
+  await fetchAndCache('/round/people', storedLedger)
+  for (const household of due.slice(0, MAX_HOUSEHOLDS)) await fetchAndCache(lastEntries(household), storedDiary)
+  await saveCopy(HOUSEHOLDS_MARKER, due)
 }
 
-export const keepCases = (cases: CasePage['items']): Promise<void> => inTurn(() => fetchCases(cases))
-export const keepOrders = (orders: OrderPage['items']): Promise<void> => inTurn(() => fetchOrders(orders))
-export const keepHouseholds = (round: Round): Promise<void> => inTurn(() => fetchHouseholds(round))
+export const keepCases = (cases: CasePage['items']): Promise<void> => runQueued(() => fetchCases(cases))
+export const keepOrders = (orders: OrderPage['items']): Promise<void> => runQueued(() => fetchOrders(orders))
+export const keepHouseholds = (round: Round): Promise<void> => runQueued(() => fetchHouseholds(round))
 
-/** Fetch the lists of a grid worker or a department, at the addresses that their pages read, and all that they list. */
+/** Prefetch a grid worker's or a department's lists and their items. The URLs must match those of the pages. */
 export const keepDay = (isGridWorker: boolean): Promise<void> =>
-  inTurn(async () => {
-    if (await isFresh(DAY, undefined, LISTS_FRESH_MS)) return
+  runQueued(async () => {
+    if (await isFresh(DAY_MARKER, undefined, LISTS_FRESH_MS)) return
     if (isGridWorker) {
-      const dangers = await fetchCopy(url('/cases', { live_danger: true, limit: ROWS }))
-      const checks = await fetchCopy(url('/desks/checks', { order: 'due', limit: ROWS }))
-      const round = await fetchCopy('/round')
-      await fetchCopy('/watches')
+      const dangers = await fetchAndCache(url('/cases', { live_danger: true, limit: PAGE_SIZE }))
+      const checks = await fetchAndCache(url('/desks/checks', { order: 'due', limit: PAGE_SIZE }))
+      const round = await fetchAndCache('/round')
+      await fetchAndCache('/watches')
       if (round) await fetchHouseholds(round)
-      await fetchCopy(url('/cases', { mine: true, limit: ROWS }))
-      await keepOnly(await fetchCases([...(dangers?.items ?? []), ...(checks?.items ?? [])]))
+      await fetchAndCache(url('/cases', { mine: true, limit: PAGE_SIZE }))
+      await evictPicturesExcept(await fetchCases([...(dangers?.items ?? []), ...(checks?.items ?? [])]))
     } else {
       const orders: OrderPage['items'] = []
       for (const state of ['signed', 'offered'] as const)
         orders.push(
-          ...((await fetchCopy(url('/department/orders', { state, order: 'due', limit: ROWS })))?.items ?? []),
+          ...((await fetchAndCache(url('/department/orders', { state, order: 'due', limit: PAGE_SIZE })))?.items ?? []),
         )
-      const mine = await fetchCopy(url('/department/orders', { mine: true, order: 'due', limit: ROWS }))
-      await keepOnly(await fetchOrders([...(mine?.items ?? []), ...orders]))
+      const mine = await fetchAndCache(url('/department/orders', { mine: true, order: 'due', limit: PAGE_SIZE }))
+      await evictPicturesExcept(await fetchOrders([...(mine?.items ?? []), ...orders]))
     }
-    await saveCopy(DAY, true)
+    await saveCopy(DAY_MARKER, true)
   })

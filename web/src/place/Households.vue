@@ -11,20 +11,24 @@ import { readHomes } from './offlineLedger'
 import type { Home } from './place'
 import { t } from './words'
 
-/** One of the households of a building. A grid worker has them without a network. */
+/** Selects a household in a building. For grid workers it also works offline. */
 const { building } = defineProps<{ building: string }>()
 const emit = defineEmits<{ chosen: [home: Home | null] }>()
 
-const own = hasRole('grid_worker') ? readHomes() : null
-const listed = shallowRef<Home[] | null>(null)
+const cachedHomes = hasRole('grid_worker') ? readHomes() : null
+const fetchedHomes = shallowRef<Home[] | null>(null)
 const loading = useAction()
-const within = async (parent: string) => (await api.get(url('/reference/places', { parent }))).items
-if (!own)
+const fetchChildren = async (parent: string) => (await api.get(url('/reference/places', { parent }))).items
+if (!cachedHomes)
   void loading.run(async () => {
-    listed.value = (await Promise.all((await within(building)).map(({ code }) => within(code)))).flat()
+    fetchedHomes.value = (
+      await Promise.all((await fetchChildren(building)).map(({ code }) => fetchChildren(code)))
+    ).flat()
   })
 
-const homes = computed(() => listed.value ?? own?.answer.value?.items.filter(each => each.building === building))
+const homes = computed(
+  () => fetchedHomes.value ?? cachedHomes?.answer.value?.items.filter(each => each.building === building),
+)
 const items = computed(() => [
   { key: '', name: t.noHousehold, hint: '', home: null },
   ...(homes.value ?? []).map(({ code, name_zh, name_en }) => {
@@ -32,10 +36,12 @@ const items = computed(() => [
     return { key: code, name: nameOf(home), hint: '', home }
   }),
 ])
-const fault = computed(() => loading.error || (own?.problem.value ? errorMessage(own.problem.value) : ''))
+const error = computed(
+  () => loading.error || (cachedHomes?.problem.value ? errorMessage(cachedHomes.problem.value) : ''),
+)
 </script>
 
 <template>
   <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="emit('chosen', $event.home)" />
-  <p v-else class="soft" role="status">{{ fault ? [fault, t.writeTheFlat].join(' ') : words.loading }}</p>
+  <p v-else class="soft" role="status">{{ error ? [error, t.writeTheFlat].join(' ') : words.loading }}</p>
 </template>

@@ -5,46 +5,40 @@ import { PlaceMap } from '../map/placeMap'
 import { places } from '../session/session'
 import { nameOf, words } from '../words/words'
 import { currentPosition } from './geolocation'
-import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Place } from './place'
+import { isPointAt, gridIn, offeredPlaces, placeOf, pointOf, type Place } from './place'
 
-/** Move the map until its middle is where something is wrong. */
+/** Selects a point by moving the map under a fixed pin. */
 const props = defineProps<{ place: Place }>()
 const emit = defineEmits<{ marked: [changes: Partial<Place>] }>()
-const here = ref<{ point: Point; grid: string | null }>()
-/** It begins where the phone is, unless somebody has moved the map before that is known. */
-const start = ref(pointOf(props.place))
-let moves = 0
+const pin = ref<{ point: Point; grid: string | null }>()
+/** Defaults to the phone's position, unless the user has moved the map before that is known. */
+const initialPoint = ref(pointOf(props.place))
+/** The map reports its initial position as the first move. */
+let moveCount = 0
 onMounted(async () => {
-  const found = start.value ? null : await currentPosition({ roughly: true })
-  if (found && moves < 2) start.value = found
+  const found = initialPoint.value ? null : await currentPosition({ roughly: true })
+  if (found && moveCount < 2) initialPoint.value = found
 })
-function move(point: Point, grid: string | null) {
-  moves++
-  here.value = { point, grid }
+function onMoved(point: Point, grid: string | null) {
+  moveCount++
+  pin.value = { point, grid }
 }
-const name = computed(() => nameOf(places.value.find(({ code }) => code === here.value?.grid)))
+const gridName = computed(() => nameOf(places.value.find(({ code }) => code === pin.value?.grid)))
 
-/** A pin names its grid, unless it is beside the chosen building. */
-function mark(point: Point, grid: string | null) {
+/** A pin also selects its grid, unless it is next to the selected building. */
+function confirmPin(point: Point, grid: string | null) {
   const chosen = placeOf(props.place.grid)
-  const isBeside = chosen?.tier === 'building' && fits(point, chosen)
+  const isBeside = chosen?.tier === 'building' && isPointAt(point, chosen)
   const marked = offeredPlaces().find(({ code }) => code === grid)?.code ?? null
   emit('marked', { point, locatedAt: null, ...(!isBeside && { grid: marked, home: null }) })
 }
 </script>
 
 <template>
-  <div class="mark">
+  <div class="field mark">
     <p class="soft">{{ words.mapHow }}</p>
-    <PlaceMap :point="start" :grid="gridIn(place)" chooses @moved="move" />
-    <p role="status">{{ name }}</p>
-    <button type="button" class="button main" :disabled="!here" @click="here && mark(here.point, here.grid)">{{ words.itIsHere }}</button>
+    <PlaceMap :point="initialPoint" :grid="gridIn(place)" chooses @moved="onMoved" />
+    <p role="status">{{ gridName }}</p>
+    <button type="button" class="button main" :disabled="!pin" @click="confirmPin(pin!.point, pin!.grid)">{{ words.itIsHere }}</button>
   </div>
 </template>
-
-<style scoped>
-.mark {
-  display: grid;
-  gap: var(--gap-2);
-}
-</style>

@@ -10,7 +10,7 @@ import { t } from './words'
 const props = defineProps<{ among: PlaceView[] }>()
 const emit = defineEmits<{ chosen: [place: PlaceView] }>()
 
-const MOST_BUTTONS = 3
+const MAX_BUTTONS = 3
 const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const isOpen = ref(false)
 
@@ -23,7 +23,7 @@ function choose({ key }: { key: string }) {
 <template>
   <div class="wrap named">
     <p aria-live="polite">{{ t.named }}</p>
-    <template v-if="among.length > MOST_BUTTONS">
+    <template v-if="among.length > MAX_BUTTONS">
       <button type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.which }}</button>
       <Sheet v-model="isOpen" :title="t.which"><PlaceFinder :among="among" @chosen="choose" /></Sheet>
     </template>

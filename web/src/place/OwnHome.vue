@@ -2,7 +2,7 @@
 import { shallowRef, watchEffect } from 'vue'
 import { api } from '../api/client'
 import { words } from '../words/words'
-import { homeChanges, isFilled, type HomeDraft } from './ownHome'
+import { homeChanges, isHomePrefilled, type HomeDraft } from './ownHome'
 import type { Home } from './place'
 import { t } from './words'
 
@@ -11,15 +11,15 @@ const { draft, placesInText } = defineProps<{ draft: HomeDraft; placesInText: re
 const emit = defineEmits<{ changed: [changes: Partial<HomeDraft>] }>()
 
 /** The reporter's building, followed by their household. */
-const own = shallowRef<Home[]>([])
+const homePlaces = shallowRef<Home[]>([])
 // Fetched before anything is typed, so that a quick report on a slow line has it too.
 void api.get('/me/home').then(
-  ({ items }) => (own.value = [...items]),
+  ({ items }) => (homePlaces.value = [...items]),
   () => undefined,
 )
 watchEffect(
   () => {
-    const changes = homeChanges(draft, own.value, placesInText)
+    const changes = homeChanges(draft, homePlaces.value, placesInText)
     if (changes) emit('changed', changes)
   },
   { flush: 'post' },
@@ -27,6 +27,6 @@ watchEffect(
 </script>
 
 <template>
-  <p v-if="isFilled(draft)" role="status">{{ t.homeFilled }}</p>
-  <button v-else-if="own[1] && !draft.grid" type="button" class="button plain" @click="emit('changed', { grid: own[0]!.code, home: own[1], filledHome: null })">{{ words.atHome }}</button>
+  <p v-if="isHomePrefilled(draft)" role="status">{{ t.homeFilled }}</p>
+  <button v-else-if="homePlaces[1] && !draft.grid" type="button" class="button plain" @click="emit('changed', { grid: homePlaces[0]!.code, home: homePlaces[1], filledHome: null })">{{ words.atHome }}</button>
 </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import TextField from '../forms/TextField.vue'
 import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
+import TextField from '../forms/TextField.vue'
 import { preloadComponent } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
-import { fits, offeredPlaces, ownGrids, placeOf, type Home, type Place } from './place'
+import { isPointAt, offeredPlaces, ownGrids, placeOf, type Home, type Place } from './place'
 
 /** Selects a place: a building or grid, a household, a pin on the map, and a typed address. */
 const props = defineProps<{
@@ -21,56 +21,56 @@ const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
 
-const choosing = ref<'building' | 'household' | 'point' | null>(null)
+const openPicker = ref<'building' | 'household' | 'point' | null>(null)
 const titles = computed(() => ({
   building: words.chooseBuilding,
   household: words.whichHousehold,
   point: words.markPlace,
 }))
-const chosen = computed(() => placeOf(place.value.grid))
-const isMarked = computed(() => !!place.value.point && !place.value.locatedAt)
-const address = computed({ get: () => place.value.address, set: typed => change({ address: typed }) })
+const selectedPlace = computed(() => placeOf(place.value.grid))
+const hasPin = computed(() => !!place.value.point && !place.value.locatedAt)
+const address = computed({ get: () => place.value.address, set: typed => update({ address: typed }) })
 /** Once shown, the field stays, even if it is emptied. */
 const showsAddress = ref(!props.compact || ownGrids().length > 0)
 watchEffect(() => {
-  if (chosen.value || isMarked.value || address.value) showsAddress.value = true
+  if (selectedPlace.value || hasPin.value || address.value) showsAddress.value = true
 })
 
-function change(changes: Partial<Place>) {
+function update(changes: Partial<Place>) {
   place.value = { ...place.value, ...changes }
-  choosing.value = null
+  openPicker.value = null
 }
 
 /** Choosing a building or grid removes a pin that lies elsewhere. */
-function choose({ key }: { key: string }) {
-  const isElsewhere = isMarked.value && !fits(place.value.point!, placeOf(key)!)
-  change({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
+function choosePlace({ key }: { key: string }) {
+  const isElsewhere = hasPin.value && !isPointAt(place.value.point!, placeOf(key)!)
+  update({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
 }
 
-const clear = () => change({ grid: null, home: null, ...(isMarked.value && { point: null }) })
-const chooseHome = (home: Home | null) => change({ home })
+const clear = () => update({ grid: null, home: null, ...(hasPin.value && { point: null }) })
+const chooseHome = (home: Home | null) => update({ home })
 </script>
 
 <template>
   <div class="field" :class="{ compact }" role="group" :aria-label="words.whereIsIt">
     <p v-if="!compact" class="label">{{ words.whereIsIt }}</p>
     <div class="wrap">
-      <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="choosing = 'building'">{{ nameOf(chosen) || words.chooseBuilding }}</button>
-      <button v-if="chosen || isMarked" type="button" class="button plain" @click="clear">{{ words.clearPlace }}</button>
-      <button v-if="!simple" type="button" class="button" aria-haspopup="dialog" :aria-label="isMarked ? words.placeMarked : words.markPlace" @click="choosing = 'point'">{{ isMarked ? words.marked : words.map }}</button>
+      <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'building'">{{ nameOf(selectedPlace) || words.chooseBuilding }}</button>
+      <button v-if="selectedPlace || hasPin" type="button" class="button plain" @click="clear">{{ words.clearPlace }}</button>
+      <button v-if="!simple" type="button" class="button" aria-haspopup="dialog" :aria-label="hasPin ? words.placeMarked : words.markPlace" @click="openPicker = 'point'">{{ hasPin ? words.marked : words.map }}</button>
     </div>
     <div class="wrap place-notes">
-      <p v-if="hint && !chosen && !isMarked" class="soft">{{ hint }}</p>
+      <p v-if="hint && !selectedPlace && !hasPin" class="soft">{{ hint }}</p>
       <slot />
     </div>
     <div class="wrap">
-    <button v-if="chosen?.tier === 'building' && (!simple || place.home)" type="button" class="button opens" aria-haspopup="dialog" @click="choosing = 'household'">{{ place.home ? nameOf(place.home) : words.whichHousehold }}</button>
+    <button v-if="selectedPlace?.tier === 'building' && (!simple || place.home)" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'household'">{{ place.home ? nameOf(place.home) : words.whichHousehold }}</button>
     <TextField v-if="showsAddress && !simple" id="address" v-model="address" :label="words.where" hide-label v-bind="ReportCaseLimits.address" :placeholder="words.where" />
     </div>
-    <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'building']" @update:model-value="choosing = null">
-      <MarkPlace v-if="choosing === 'point'" :place="place" @marked="change" />
-      <Households v-else-if="choosing === 'household'" :building="chosen!.code" @chosen="chooseHome" />
-      <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choose" />
+    <Sheet :model-value="!!openPicker" :title="titles[openPicker ?? 'building']" @update:model-value="openPicker = null">
+      <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="update" />
+      <Households v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
+      <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />
     </Sheet>
   </div>
 </template>
@@ -89,11 +89,11 @@ const chooseHome = (home: Home | null) => change({ home })
   min-height: 2.75rem;
   padding: 0 var(--gap-2);
 }
+.opens,
 .wrap > .field {
   flex: 1 1 9.5rem;
 }
 .opens {
-  flex: 1 1 9.5rem;
   justify-content: space-between;
   font-weight: 400;
   text-align: left;

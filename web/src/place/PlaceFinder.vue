@@ -4,11 +4,11 @@ import type { PlaceView, Point } from '../api/types'
 import { reloadReferenceData } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
-import { isBuilding } from './address'
+import { matchesBuilding } from './address'
 import { neighbourhood } from './chosen'
 import { nearFirst, placeOf } from './place'
 
-/** One of many places, however its address is spelt. Those beside `here` and one's own come first. */
+/** Searches places by any spelling of their address. Those near `here` or the user's home come first. */
 const props = defineProps<{ among: PlaceView[]; here?: Point | null }>()
 const emit = defineEmits<{ chosen: [item: { key: string }] }>()
 
@@ -19,14 +19,14 @@ const items = computed(() =>
     hint: nameOf(placeOf(each.parent)),
   })),
 )
-/** Whoever reads English still copies the Chinese address from the door. */
-const chinese = computed(() => new Map(props.among.map(each => [each.code, each.name_zh])))
-const way = {
+/** Users of the English pages still copy the Chinese address from the door. */
+const chineseNames = computed(() => new Map(props.among.map(each => [each.code, each.name_zh])))
+const matcher = {
   finds: (name: string, typed: string, key: string) =>
-    [...new Set([name, chinese.value.get(key)!])].some(each => isBuilding(each, typed)),
+    [...new Set([name, chineseNames.value.get(key)!])].some(each => matchesBuilding(each, typed)),
 }
 </script>
 
 <template>
-  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="way" @chosen="emit('chosen', $event)" @missed.once="reloadReferenceData" />
+  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="matcher" @chosen="emit('chosen', $event)" @missed.once="reloadReferenceData" />
 </template>

@@ -1,19 +1,19 @@
 import DIGITS from './digits.json'
 
-/** Only a numeral that counts buildings, doorways or grids: that of 四矿 or 一区 is part of a name. */
+/** Matches the Chinese number of a building, doorway or grid, but not one in a name such as 四矿. */
 const NUMERAL = /(?:([一二三四五六七八九]?)(十))?([一二三四五六七八九]?)(?=[号栋幢#]|单元|网格)/g
 
-function inDigits(numeral: string, tens = '', ten = '', ones = ''): string {
+function toDigits(numeral: string, tens = '', ten = '', ones = ''): string {
   const valueOf = (digit: string) => (digit ? DIGITS.indexOf(digit) + 1 : 0)
   return numeral && String((ten ? valueOf(tens) || 1 : 0) * 10 + valueOf(ones))
 }
 
-/** Numbers are in digits, the words for a building are all `#`, and 第 and 室 may be left out. */
-const plain = (address: string): string =>
+/** Convert numerals to digits and every word for a building to `#`, and drop 第 and 室. */
+const normalizeAddress = (address: string): string =>
   address
     .normalize('NFKC')
     .toLowerCase()
-    .replace(NUMERAL, inDigits)
+    .replace(NUMERAL, toDigits)
     .replace(/第(\d)/g, '$1')
     .replace(/0*(\d+)号?(?=网格)/g, '$1')
     .replace(/(\d)室/g, '$1')
@@ -25,8 +25,8 @@ const plain = (address: string): string =>
  * Buildings and grids are found however their numbers are spelt: 三栋 and 3# find 3号楼, 第1网格 finds 第一网格.
  */
 export function isAddress(name: string, typed: string): boolean {
-  const parts = plain(typed).match(/\d+#?|\p{L}+/gu) ?? []
-  let rest = plain(name)
+  const parts = normalizeAddress(typed).match(/\d+#?|\p{L}+/gu) ?? []
+  let rest = normalizeAddress(name)
   return (
     parts.length > 0 &&
     parts.every((part, at) => {
@@ -39,10 +39,10 @@ export function isAddress(name: string, typed: string): boolean {
   )
 }
 
-/** Return whether a building or a grid is what was typed, also as part of a longer address: `1-1-102` finds 1号楼. */
-export const isBuilding = (name: string, typed: string): boolean =>
-  isAddress(name, typed) || isAddress(name, plain(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))
+/** Return whether typed text matches a building or grid, even in a longer address: `1-1-102` finds 1号楼. */
+export const matchesBuilding = (name: string, typed: string): boolean =>
+  isAddress(name, typed) || isAddress(name, normalizeAddress(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))
 
 /** Return the numbers of the buildings in a text. */
 export const buildingNumbers = (text: string): string[] =>
-  (text.normalize('NFKC').match(/(\d+|[一二三四五六七八九十]+)(号楼|[栋幢#])/g) ?? []).map(plain)
+  (text.normalize('NFKC').match(/(\d+|[一二三四五六七八九十]+)(号楼|[栋幢#])/g) ?? []).map(normalizeAddress)

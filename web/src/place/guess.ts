@@ -1,13 +1,13 @@
-/** The system takes no report without a grid, and an emergency must not wait for one. */
+/** The server requires a grid for every report, but an emergency must not wait for one. */
 import { Unreachable } from '../api/call'
 import { adviceFor } from '../danger/advice'
 import { places, refreshReferenceData } from '../session/session'
 import { neighbourhood } from './chosen'
 import { placesNamed } from './named'
-import { gridOf, nearFirst, offeredPlaces, withDoubt } from './place'
+import { gridOf, nearFirst, offeredPlaces, markAsGuessed } from './place'
 
 /**
- * Return the likeliest grid for a danger that the system could not place, and an address that says so; null for any other
+ * Return the likeliest grid for a danger that the server could not place, and an address that says so; null for any other
  * report. Throws: Unreachable, while the grids are not known.
  */
 export async function guessedPlace(report: { text?: string; address?: string; danger?: boolean }) {
@@ -19,5 +19,5 @@ export async function guessedPlace(report: { text?: string; address?: string; da
   const offered = offeredPlaces().filter(({ tier }) => tier === 'grid')
   const grids = nearFirst(offered, null, neighbourhood.value).map(({ code }) => code)
   const grid = grids.find(code => named.includes(code)) ?? grids[0]
-  return grid ? { grid, address: withDoubt(address) } : null
+  return grid ? { grid, address: markAsGuessed(address) } : null
 }

@@ -1,4 +1,4 @@
-/** A resident who writes of their own home, and names no place, gets it filled in. */
+/** Prefills a resident's address when their text mentions their own home and no other place. */
 import { buildingNumbers } from './address'
 import type { Home, Place } from './place'
 
@@ -8,15 +8,15 @@ export interface HomeDraft extends Place {
   filledHome: string | null
 }
 
-const OWN = /我们?家|家里|屋里|\b(my|our) (home|flat|apartment)\b/i
-const NOT_OWN = /不[是在]我们?家|家里?人|家乡|([他她]们?|[人居妈爸])的?[家屋]里/g
+const OWN_HOME = /我们?家|家里|屋里|\b(my|our) (home|flat|apartment)\b/i
+const OTHER_HOME = /不[是在]我们?家|家里?人|家乡|([他她]们?|[人居妈爸])的?[家屋]里/g
 
-export const speaksOfHome = (text: string): boolean => OWN.test(text.replace(NOT_OWN, ' '))
+export const mentionsOwnHome = (text: string): boolean => OWN_HOME.test(text.replace(OTHER_HOME, ' '))
 
-export const isFilled = ({ home, filledHome }: HomeDraft): boolean => !!home && home.code === filledHome
+export const isHomePrefilled = ({ home, filledHome }: HomeDraft): boolean => !!home && home.code === filledHome
 
-/** Another number tells it at once, and without a network. */
-function namesAnother({ text, address }: HomeDraft, own: Home, named: readonly Home[]): boolean {
+/** Until the server has found places in the text, and offline, building numbers are compared. */
+function mentionsOtherBuilding({ text, address }: HomeDraft, own: Home, named: readonly Home[]): boolean {
   if (named.length) return !named.some(({ code }) => code === own.code)
   const numbers = buildingNumbers(`${address} ${text}`)
   return numbers.length > 0 && !buildingNumbers(own.name_zh).some(each => numbers.includes(each))
@@ -28,8 +28,8 @@ export function homeChanges(
   [building, home]: Home[],
   named: readonly Home[] = [],
 ): Partial<HomeDraft> | null {
-  if (!speaksOfHome(draft.text) || (building && namesAnother(draft, building, named)))
-    return isFilled(draft) ? { grid: null, home: null, filledHome: null } : null
+  if (!mentionsOwnHome(draft.text) || (building && mentionsOtherBuilding(draft, building, named)))
+    return isHomePrefilled(draft) ? { grid: null, home: null, filledHome: null } : null
   const isChosen = draft.grid || draft.address.trim() || (draft.point && !draft.locatedAt)
   return building && home && !isChosen && !draft.filledHome
     ? { grid: building.code, home, filledHome: home.code }

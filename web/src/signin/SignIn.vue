@@ -1,16 +1,16 @@
 <script setup lang="ts">
-import AppForm from '../forms/AppForm.vue'
-import { useForm } from '../forms/form'
-import TextField from '../forms/TextField.vue'
-import { sleep } from '../lib/async'
-import { path } from '../router/router'
 import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 'vue'
 import { Problem, isFinal } from '../api/call'
 import { api } from '../api/client'
 import { CredentialsLimits } from '../api/lengths'
 import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
+import AppForm from '../forms/AppForm.vue'
+import { useForm } from '../forms/form'
+import TextField from '../forms/TextField.vue'
+import { sleep } from '../lib/async'
 import { isInsideWechat } from '../lib/capabilities'
+import { path } from '../router/router'
 import { account, signIn, TRIED_AGAIN_AFTER_MS, type SignOutNotice } from '../session/session'
 import DisplayOptions from '../ui/DisplayOptions.vue'
 import { inChinese, words } from '../words/words'
@@ -19,7 +19,7 @@ import { t } from './words'
 
 const MAX_ATTEMPTS = 4
 const TryIt = defineAsyncComponent(() => import('../demo/TryIt.vue'))
-const Resume = defineAsyncComponent(() => import('./guest/Resume.vue'))
+const ResumeSession = defineAsyncComponent(() => import('./guest/ResumeSession.vue'))
 const WindowSignIn = defineAsyncComponent(() => import('./window/WindowSignIn.vue'))
 
 const lastLogin: string = account.value ? '' : (localStorage.login ?? '')
@@ -109,8 +109,8 @@ const signInToDemo = ({ login, password }: DemoLogin) => form.submit(() => runSi
       </header>
       <p v-if="account" class="soft">{{ words.signedOut }}</p>
       <a v-else class="button" :class="{ main: isReportPrimary }" href="/report">{{ t.reportAsGuest }}</a>
-      <Resume v-if="account?.guest === 'lookup_code'" />
-      <div v-if="signOutNotice" class="farewell" role="status">
+      <ResumeSession v-if="account?.guest === 'lookup_code'" />
+      <div v-if="signOutNotice" class="card farewell" role="status">
         <p>{{ signOutNotice.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
         <p v-if="signOutNotice.lost">{{ t.unsentDeleted(signOutNotice.lost) }}</p>
       </div>
@@ -131,7 +131,7 @@ const signInToDemo = ({ login, password }: DemoLogin) => form.submit(() => runSi
           <button v-if="method === 'phone'" type="button" class="button plain" @click="method = 'window'">{{ t.windowCode }}</button>
         </template>
       </AppForm>
-      <p class="public soft">
+      <p class="wrap public soft">
         <a v-if="!isStaff" href="/follow">{{ words.byLookupCode }}</a>
         <a v-if="!account" href="/public/">{{ t.publicSite }}</a>
         <a :href="`/public/manual/?lang=${inChinese() ? 'zh' : 'en'}`" target="_blank">{{ words.manual }}</a>
@@ -162,10 +162,6 @@ a.main {
   width: min(100%, 22rem);
 }
 .farewell {
-  display: grid;
-  gap: var(--gap-2);
-  padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--round);
   background: var(--lantern-pale);
   color: var(--lantern);
 }
@@ -175,8 +171,6 @@ header {
   gap: var(--gap-2);
 }
 .public {
-  display: flex;
-  flex-wrap: wrap;
   justify-content: center;
   gap: 0 var(--gap-4);
 }

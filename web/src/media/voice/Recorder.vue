@@ -6,32 +6,32 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { canRecord, prepareSound, useMicrophone } from './recording'
 import { t } from './words'
 
-/** Speaking instead of typing: hold the button, or tap it to begin and again to finish. */
+/** Records voice messages: hold the button, or tap it to start and again to stop. */
 const props = defineProps<{
   /** The button is a cell of the parent's grid, and the rest appears in full rows when it is needed. */
   inline?: boolean
 }>()
 const sounds = defineModel<MediaFile[]>({ required: true })
 
-const MOST = 3
+const MAX_RECORDINGS = 3
 const TAP_MS = 600
-const isPossible = canRecord()
-const whole = ref<HTMLElement>()
+const isSupported = canRecord()
+const root = ref<HTMLElement>()
 const add = (sound: MediaFile) => (sounds.value = [...sounds.value, sound])
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
 const { state, secondsLeft, error, start, stop } = useMicrophone(add)
 
 /** A new recording would otherwise appear behind the form's sticky button. */
 function scrollToRecording() {
-  if (state.value === 'idle') whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' })
+  if (state.value === 'idle') root.value?.lastElementChild?.scrollIntoView({ block: 'nearest' })
 }
 watch(state, scrollToRecording, { flush: 'post' })
 
 const isHeld = ref(false)
-let recordsSince = 0
-watch(state, () => (recordsSince = performance.now()))
+let startedAt = 0
+watch(state, () => (startedAt = performance.now()))
 
-function press({ target, pointerId, button }: PointerEvent) {
+function onPointerDown({ target, pointerId, button }: PointerEvent) {
   if (button) return
   if (state.value !== 'idle') return stop()
   ;(target as Element).setPointerCapture(pointerId)
@@ -39,14 +39,14 @@ function press({ target, pointerId, button }: PointerEvent) {
   void start()
 }
 
-/** After a tap, or letting go to answer the browser's question, it goes on until the next tap. */
-function release() {
-  if (isHeld.value && performance.now() - recordsSince > TAP_MS) stop()
+/** After a short tap, or a release to answer the permission prompt, recording continues until the next tap. */
+function onPointerUp() {
+  if (isHeld.value && performance.now() - startedAt > TAP_MS) stop()
   isHeld.value = false
 }
 
 /** A keyboard or a screen reader clicks without a pointer. */
-function click({ detail }: MouseEvent) {
+function onClick({ detail }: MouseEvent) {
   if (detail) return
   if (state.value === 'idle') void start()
   else stop()
@@ -57,8 +57,8 @@ const label = computed(() => {
   return isHeld.value ? t.release : t.tap
 })
 const hint = computed(() => {
-  if (sounds.value.length >= MOST) return t.full(MOST)
-  if (!isPossible) return t.cannotRecord
+  if (sounds.value.length >= MAX_RECORDINGS) return t.full(MAX_RECORDINGS)
+  if (!isSupported) return t.cannotRecord
   if (!sounds.value.length) return t.how
   return secondsLeft.value ? t.recorded : t.timeIsUp
 })
@@ -66,13 +66,13 @@ const hint = computed(() => {
 const isPicking = ref(false)
 const picker = ref<HTMLInputElement>()
 
-async function pick() {
+async function pickFile() {
   isPicking.value = true
   await nextTick()
   picker.value!.click()
 }
 
-async function attach() {
+async function attachFile() {
   const file = picker.value!.files?.[0]
   isPicking.value = false
   if (!file) return
@@ -81,38 +81,38 @@ async function attach() {
   if (typeof sound !== 'string') add(sound)
 }
 
-const canAttach = computed(() => state.value !== 'recording' && sounds.value.length < MOST)
-const isCollapsed = computed(() => props.inline && isPossible && !sounds.value.length && !error.value)
+const canAttach = computed(() => state.value !== 'recording' && sounds.value.length < MAX_RECORDINGS)
+const isCollapsed = computed(() => props.inline && isSupported && !sounds.value.length && !error.value)
 // While it is collapsed, the parent shows the button for attaching a file.
-defineExpose({ pickFile: pick, attachLabel: computed(() => (isCollapsed.value && canAttach.value ? t.attach : '')) })
+defineExpose({ pickFile, attachLabel: computed(() => (isCollapsed.value && canAttach.value ? t.attach : '')) })
 
-const addresses = shallowReactive(new Map<string, string>())
+const objectUrls = shallowReactive(new Map<string, string>())
 watch(
   sounds,
   async all => {
     for (const { key, type, bytes } of all) {
-      const found = addresses.has(key) ? null : (bytes ?? (await bytesOf(key))?.bytes)
-      if (found) addresses.set(key, URL.createObjectURL(new Blob([found], { type })))
+      const found = objectUrls.has(key) ? null : (bytes ?? (await bytesOf(key))?.bytes)
+      if (found) objectUrls.set(key, URL.createObjectURL(new Blob([found], { type })))
     }
   },
   { immediate: true },
 )
 onScopeDispose(() => {
-  for (const address of addresses.values()) URL.revokeObjectURL(address)
+  for (const address of objectUrls.values()) URL.revokeObjectURL(address)
 })
 </script>
 
 <template>
-  <div ref="whole" class="recorder" :class="{ inline }">
+  <div ref="root" class="stack recorder" :class="{ inline }">
     <button
-      v-if="isPossible && sounds.length < MOST"
+      v-if="isSupported && sounds.length < MAX_RECORDINGS"
       type="button"
       class="button speak"
       :class="{ on: state === 'recording' }"
-      @pointerdown="press"
-      @pointerup="release"
+      @pointerdown="onPointerDown"
+      @pointerup="onPointerUp"
       @pointercancel="isHeld = false"
-      @click="click"
+      @click="onClick"
       @contextmenu.prevent
     >
       <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
@@ -120,15 +120,15 @@ onScopeDispose(() => {
       </svg>
       {{ label }}
     </button>
-    <p v-if="!isCollapsed || state === 'recording'" class="below">
+    <p v-if="!isCollapsed || state === 'recording'" class="wrap below">
       <strong v-if="state === 'recording'" role="timer">{{ t.listening(secondsLeft) }}</strong>
       <span v-else class="soft" aria-live="polite"><b v-if="sounds.length">{{ t.ringFirst }}</b>{{ hint }}</span>
-      <button v-if="canAttach" type="button" class="button plain" @click="pick">{{ t.attach }}</button>
+      <button v-if="canAttach" type="button" class="button plain" @click="pickFile">{{ t.attach }}</button>
     </p>
-    <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attach">
+    <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attachFile">
     <ErrorMessage :error="error" />
-    <div v-for="({ key }, index) in sounds" :key="key" class="sound">
-      <audio :src="addresses.get(key)" :aria-label="t.recording(index + 1)" controls />
+    <div v-for="({ key }, index) in sounds" :key="key" class="wrap sound">
+      <audio :src="objectUrls.get(key)" :aria-label="t.recording(index + 1)" controls />
       <button type="button" class="button plain" :aria-label="t.removeRecording(index + 1)" @click="remove(key)">{{ t.remove }}</button>
     </div>
   </div>
@@ -136,9 +136,7 @@ onScopeDispose(() => {
 
 <style scoped>
 .recorder {
-  display: grid;
   gap: var(--gap-1);
-  grid-template-columns: minmax(0, 1fr);
 }
 .inline {
   display: contents;
@@ -168,17 +166,11 @@ svg {
 }
 .below,
 .sound {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   justify-content: space-between;
   min-height: var(--touch);
 }
 b {
   color: var(--ink);
-}
-.fault {
-  overflow-wrap: anywhere;
 }
 audio {
   flex: 1 1 12rem;

@@ -8,16 +8,16 @@ const LONGEST_S = 60
 const SHORTEST_MS = 700
 /** A minute is 240 KB. */
 const BITS_PER_S = 32_000
-/** What the system takes: `gateway/media/inspection.py` and `sound.py` have the last word. */
-const TAKEN = /^(.{4}ftyp|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]|RIFF.{4}WAVE|OggS|#!AMR|fLaC|.E\xdf\xa3)/s
+/** Mirrors the server's checks in `gateway/media/inspection.py` and `sound.py`. */
+const ACCEPTED_SIGNATURES = /^(.{4}ftyp|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]|RIFF.{4}WAVE|OggS|#!AMR|fLaC|.E\xdf\xa3)/s
 const LARGEST_FILE = 60 * 1024 * 1024
 const LONGEST_FILE_S = 301
-const PATIENCE_MS = 3000
+const TIMEOUT_MS = 3000
 
 /** A browser records only over TLS, or on the machine itself. */
 export const canRecord = (): boolean => !!navigator.mediaDevices?.getUserMedia && 'MediaRecorder' in window
 
-const shotOf = async (sound: Blob): Promise<MediaFile> => ({
+const toMediaFile = async (sound: Blob): Promise<MediaFile> => ({
   key: uuid(),
   // Some browsers call any WebM or 3GP a video, which would be sent only after its report.
   type: sound.type.replace(/^video/, 'audio') || 'audio/mp4',
@@ -26,25 +26,25 @@ const shotOf = async (sound: Blob): Promise<MediaFile> => ({
   preview: '',
 })
 
-/** Make a sound file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
+/** Prepare a sound file for upload, or return why the server would refuse it. */
 export async function prepareSound(file: File): Promise<MediaFile | string> {
   filesInProgress.value++
   try {
     const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer()))
-    if (!TAKEN.test(head)) return t.noSound(file.name)
-    if (file.size > LARGEST_FILE || (await secondsOf(file)) > LONGEST_FILE_S) return t.tooLong(file.name)
-    return await shotOf(file)
+    if (!ACCEPTED_SIGNATURES.test(head)) return t.noSound(file.name)
+    if (file.size > LARGEST_FILE || (await readDurationS(file)) > LONGEST_FILE_S) return t.tooLong(file.name)
+    return await toMediaFile(file)
   } finally {
     filesInProgress.value--
   }
 }
 
 /** Return how long a file plays; 0 if this device cannot tell. */
-async function secondsOf(file: File): Promise<number> {
+async function readDurationS(file: File): Promise<number> {
   const sound = new Audio(URL.createObjectURL(file))
   await new Promise(resolve => {
     sound.onloadedmetadata = sound.onerror = resolve
-    setTimeout(resolve, PATIENCE_MS)
+    setTimeout(resolve, TIMEOUT_MS)
   })
   URL.revokeObjectURL(sound.src)
   return Number.isFinite(sound.duration) ? sound.duration : 0
@@ -59,7 +59,7 @@ export interface Microphone {
   stop: () => void
 }
 
-/** Record up to a minute at a time. The microphone is open only meanwhile, and the form is not sent meanwhile. */
+/** Record up to a minute at a time. While recording, the microphone is open and forms cannot be sent. */
 export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphone {
   const state: Microphone['state'] = ref('idle')
   const secondsLeft = ref(LONGEST_S)
@@ -100,7 +100,7 @@ export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphon
       await new Promise(resolve => (running.onstop = resolve))
       const sound = new Blob(chunks, { type: chunks[0]?.type ?? '' })
       if (!sound.size || performance.now() - startedAt < SHORTEST_MS) error.value = t.tooShort
-      else onRecorded(await shotOf(sound))
+      else onRecorded(await toMediaFile(sound))
     } finally {
       clearInterval(countdown)
       filesInProgress.value--
@@ -114,7 +114,7 @@ export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphon
   watch(secondsLeft, seconds => {
     if (!seconds) stop()
   })
-  // A call comes in, or the screen is locked: what has been said is kept.
+  // An incoming call or a locked screen ends the recording and keeps it.
   document.addEventListener('visibilitychange', stop)
   onScopeDispose(() => {
     isDisposed = true

@@ -1,9 +1,10 @@
 import { t } from './words'
 
 const HEAD_BYTES = 64
-/** How the photos and videos begin that the system takes: `gateway/media/inspection.py` has the last word. */
-const TAKEN = /^(\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP|.{4}ftyp(iso|mp4|avc1|M4V|qt|3g|hei[cx]|mif1)|.E\xdf\xa3.*webm)/s
-const MISTAKEN: [RegExp, keyof typeof t.kinds][] = [
+/** Mirrors the server's check in `gateway/media/inspection.py`. */
+const ACCEPTED_SIGNATURES =
+  /^(\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP|.{4}ftyp(iso|mp4|avc1|M4V|qt|3g|hei[cx]|mif1)|.E\xdf\xa3.*webm)/s
+const REFUSED_SIGNATURES: [RegExp, keyof typeof t.kinds][] = [
   [/^$/, 'empty'],
   [/^%PDF-/, 'pdf'],
   [/^(PK.*\[Content_Types\]|\xd0\xcf)/s, 'office'],
@@ -14,9 +15,9 @@ const MISTAKEN: [RegExp, keyof typeof t.kinds][] = [
   [/^(GIF8|II\*|MM.\*|.{4}ftypavi)/s, 'picture'],
 ]
 
-/** Return why the system would refuse a file that this device cannot show, or nothing if it would take it. */
-export async function refusalOf(file: File, takesPdf: boolean): Promise<string> {
+/** Return why the server would refuse a file, or an empty string if it would accept it. */
+export async function checkFileType(file: File, takesPdf: boolean): Promise<string> {
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
-  const kind = MISTAKEN.find(([start]) => start.test(head))?.[1] ?? 'unknown'
-  return TAKEN.test(head) || (takesPdf && kind === 'pdf') ? '' : t.refused(file.name, t.kinds[kind])
+  const kind = REFUSED_SIGNATURES.find(([start]) => start.test(head))?.[1] ?? 'unknown'
+  return ACCEPTED_SIGNATURES.test(head) || (takesPdf && kind === 'pdf') ? '' : t.refused(file.name, t.kinds[kind])
 }

@@ -8,10 +8,10 @@ import PlaceFinder from '../../place/PlaceFinder.vue'
 import { isOffered, places } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 
-/** Whoever is on no register says where they live; only this phone keeps it. */
+/** Lets an unregistered user choose where they live. It is stored only on this device. */
 const isOpen = defineModel<boolean>({ required: true })
 const communities = read(() => url('/reference/places', { tier: 'community' }), { isPushed: true }).answer
-const among = computed(() => [
+const options = computed(() => [
   ...(communities.value?.items ?? []).filter(({ code }) => places.value.some(({ parent }) => parent === code)),
   ...places.value.filter(each => each.tier === 'building' && isOffered(each)),
 ])
@@ -23,5 +23,5 @@ function choose({ key }: { key: string }) {
 </script>
 
 <template>
-  <Sheet v-model="isOpen" :title="t.choose"><PlaceFinder :among="among" @chosen="choose" /></Sheet>
+  <Sheet v-model="isOpen" :title="t.choose"><PlaceFinder :among="options" @chosen="choose" /></Sheet>
 </template>

@@ -8,26 +8,23 @@ import { account, categories, isOffered, places } from '../../session/session'
 import { words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
-import { ERRAND } from './errand'
-import Questions from './Questions.vue'
+import { ERRAND_CATEGORY } from './errand'
+import PendingReplies from './PendingReplies.vue'
 
-/** A resident's first page, also for those who are on no register. */
+/** The home page of residents and guests. */
 const Waiting = defineAsyncComponent(() => import('../decide/Waiting.vue'))
 const Watches = defineAsyncComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
 const isRegistered = computed(() => !!account.value?.community)
 const isChoosing = ref(false)
-/** Somebody's building stays on their phone: the system is asked about its grid. */
-const area = computed(() => {
+/** The user's building is private, so requests name only its grid. */
+const areaCode = computed(() => {
   const place = places.value.find(({ code }) => code === neighbourhood.value)
-  return place?.tier === 'building'
-    ? place.parent!
-    : places.value.length || isRegistered.value
-      ? neighbourhood.value
-      : ''
+  if (place?.tier === 'building') return place.parent!
+  return places.value.length || isRegistered.value ? neighbourhood.value : ''
 })
-const hasErrands = computed(() => categories.value.some(each => each.code === ERRAND && isOffered(each)))
+const hasErrands = computed(() => categories.value.some(each => each.code === ERRAND_CATEGORY && isOffered(each)))
 </script>
 
 <template>
@@ -39,20 +36,20 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
         <a v-for="(name, number) in words.emergency" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ name }}</small></a>
       </section>
       <Announced v-if="isRegistered" />
-      <Announced v-else-if="area" :place="area" />
-      <Questions />
+      <Announced v-else-if="areaCode" :place="areaCode" />
+      <PendingReplies />
       <template v-if="isRegistered"><Waiting /><Watches /></template>
-      <section class="services" :aria-label="t.services">
+      <section class="wrap services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
-        <button v-if="hasErrands" type="button" class="button" @click="navigateWithPrefill('/report', { category: ERRAND })">{{ t.errand }}</button>
+        <button v-if="hasErrands" type="button" class="button" @click="navigateWithPrefill('/report', { category: ERRAND_CATEGORY })">{{ t.errand }}</button>
         <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>
         <a class="button" href="/public/">{{ t.site }}</a>
       </section>
-      <Offices :place="area">
+      <Offices :place="areaCode">
         <template v-if="!isRegistered">
-          <p v-if="!area">{{ t.chooseHow }}</p>
-          <button type="button" class="button" aria-haspopup="dialog" @click="isChoosing = true">{{ area ? t.change : t.choose }}</button>
+          <p v-if="!areaCode">{{ t.chooseHow }}</p>
+          <button type="button" class="button" aria-haspopup="dialog" @click="isChoosing = true">{{ areaCode ? t.change : t.choose }}</button>
         </template>
       </Offices>
     </div>
@@ -80,9 +77,7 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
   color: var(--seal);
 }
 .services {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
+  align-items: stretch;
 }
 .services .button {
   flex: 1 1 9rem;

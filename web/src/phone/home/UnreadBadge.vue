@@ -5,12 +5,11 @@ import { url } from '../../api/routes'
 import { unread } from '../../notifications/unread'
 import { words } from '../../words/words'
 
-/** The number on the tab of messages. */
-const MOST = 99
+const MAX_COUNT = 99
 const { answer } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
-watch(answer, page => page && (unread.value = page.unread))
+watch(answer, page => (unread.value = page?.unread ?? unread.value))
 </script>
 
 <template>
-  <span v-if="unread"><span class="unseen">{{ words.unread }} </span>{{ Math.min(unread, MOST) }}</span>
+  <span v-if="unread"><span class="unseen">{{ words.unread }} </span>{{ Math.min(unread, MAX_COUNT) }}</span>
 </template>

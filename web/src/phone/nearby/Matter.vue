@@ -5,30 +5,30 @@ import { Problem } from '../../api/call'
 import { href, url } from '../../api/routes'
 import { t } from '../../case/public/words'
 import { account, hasRole } from '../../session/session'
-import WithoutPhone from '../../signin/guest/WithoutPhone.vue'
+import ContinueAsGuest from '../../signin/guest/ContinueAsGuest.vue'
 import SignIn from '../../signin/SignIn.vue'
 import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { choice, listAddress, spotName } from './matters'
-import Part from './Part.vue'
-import Standing from './Standing.vue'
+import MatterActions from './MatterActions.vue'
+import { filters, nearbyPath, locationName } from './matters'
+import MatterStatus from './MatterStatus.vue'
 
-/** One public matter. Whoever must sign in does so at its address, and so comes back to it. */
+/** One public matter. Signing in happens at this URL, so that the visitor returns to it. */
 const props = defineProps<{ caseId: string }>()
 
 const reading = read(() => url('/nearby/{case_id}', { case_id: props.caseId }))
 const matter = computed(() => reading.answer.value?.items[0])
 const names = computed(() => reading.answer.value?.names)
-const isGone = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 404)
-const back = computed(() => listAddress(choice.place ?? matter.value?.community ?? null))
+const isNotFound = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 404)
+const listPath = computed(() => nearbyPath(filters.place ?? matter.value?.community ?? null))
 const isSigningIn = ref(!account.value && !!history.state?.wish)
 
-const facts = computed(() => {
+const details = computed(() => {
   const { community, reported_at, lead, due_at, closed_at, urged_at } = matter.value!
   return [
-    [t.where, `${named(names.value, community)} · ${spotName(matter.value!, names.value)}`],
+    [t.where, `${named(names.value, community)} · ${locationName(matter.value!, names.value)}`],
     [t.reportedAt, `${formatDateTime(reported_at)} · ${words.supporters(matter.value!.reports)}`],
     [t.department, named(names.value, lead)],
     [t.due, due_at && formatDateTime(due_at)],
@@ -43,27 +43,27 @@ const facts = computed(() => {
     <aside class="why" :aria-label="t.title">
       <button type="button" class="button plain" @click="isSigningIn = false">‹ {{ words.back }}</button>
       <p>{{ t.signInFirst }}</p>
-      <WithoutPhone class="guest" />
+      <ContinueAsGuest class="guest" />
     </aside>
     <SignIn />
   </template>
-  <Frame v-else :back="back">
+  <Frame v-else :back="listPath">
     <div class="stack">
       <h1>{{ matter ? named(names, matter.category) : t.title }}</h1>
-      <template v-if="isGone">
+      <template v-if="isNotFound">
         <p>{{ t.gone }}</p>
-        <a class="button" :href="back">{{ t.others }}</a>
+        <a class="button" :href="listPath">{{ t.others }}</a>
       </template>
       <Listing v-else :reading="reading" :empty="false" nothing="">
         <template v-if="matter">
           <div class="card">
-            <Standing :matter="matter" />
+            <MatterStatus :matter="matter" />
             <img v-if="matter.picture" :key="matter.picture.media_id" :src="href(url('/nearby/{case_id}/picture', matter))" :alt="t.picture(named(names, matter.category))">
-            <dl>
-              <div v-for="[name, value] in facts" :key="name!"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></div>
+            <dl class="stack">
+              <div v-for="[name, value] in details" :key="name!"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></div>
             </dl>
           </div>
-          <Part v-if="!account || hasRole('resident') || hasRole('grid_worker')" :key="matter.case_id" :matter="matter" @sign-in="isSigningIn = true" />
+          <MatterActions v-if="!account || hasRole('resident') || hasRole('grid_worker')" :key="matter.case_id" :matter="matter" @sign-in="isSigningIn = true" />
         </template>
       </Listing>
     </div>
@@ -82,11 +82,6 @@ const facts = computed(() => {
 }
 .guest {
   grid-column: 1 / -1;
-}
-dl {
-  display: grid;
-  gap: var(--gap-2);
-  overflow-wrap: anywhere;
 }
 img {
   width: 100%;

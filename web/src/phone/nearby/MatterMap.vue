@@ -7,7 +7,7 @@ import { t } from '../../case/public/words'
 import { PlaceMap } from '../../map/placeMap'
 import type { Mark } from '../../map/source'
 import { words } from '../../words/words'
-import { spotName, spotOf } from './matters'
+import { locationName, locationCode } from './matters'
 
 /** Public matters on a map, counted at their buildings; at the middle of their grid if the building has no position. */
 const props = defineProps<{
@@ -23,16 +23,16 @@ const places = computed(() =>
 )
 const marks = computed(() => {
   const located = new Map(places.value?.filter(each => each.longitude_deg != null).map(each => [each.code, each]))
-  const found = new Map<string, Mark>()
+  const marksByPlace = new Map<string, Mark>()
   for (const matter of props.matters) {
-    const place = located.get(spotOf(matter)) ?? located.get(matter.grid)
+    const place = located.get(locationCode(matter)) ?? located.get(matter.grid)
     if (!place) continue
-    const count = (found.get(place.code)?.count ?? 0) + 1
-    const name = spotName(place.code === matter.grid ? { ...matter, building: null } : matter, props.names)
+    const count = (marksByPlace.get(place.code)?.count ?? 0) + 1
+    const name = locationName(place.code === matter.grid ? { ...matter, building: null } : matter, props.names)
     const point = { longitude_deg: place.longitude_deg!, latitude_deg: place.latitude_deg! }
-    found.set(place.code, { code: place.code, point, count, label: t.mark(name, count) })
+    marksByPlace.set(place.code, { code: place.code, point, count, label: t.mark(name, count) })
   }
-  return [...found.values()]
+  return [...marksByPlace.values()]
 })
 </script>
 

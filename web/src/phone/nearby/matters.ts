@@ -6,23 +6,23 @@ export type Progress = 'waiting' | 'working' | 'overdue' | 'done'
 
 export const NO_FILTERS = { category: '', spot: '', progress: '' }
 
-/** What the reader has chosen; it stays while they look at one matter. `place` is null until there is a choice. */
-export const choice = reactive({ place: null as string | null, ...NO_FILTERS, asMap: false })
+/** The list's filters, which survive opening a matter. `place` is null until the list is first shown. */
+export const filters = reactive({ place: null as string | null, ...NO_FILTERS, asMap: false })
 
-const DONE = ['checked', 'closed', 'archived']
+const DONE_STATES = ['checked', 'closed', 'archived']
 
-export function progressOf({ state, overdue }: PublicMatter): Progress {
-  if (DONE.includes(state)) return 'done'
+export function progressGroup({ state, overdue }: PublicMatter): Progress {
+  if (DONE_STATES.includes(state)) return 'done'
   if (overdue) return 'overdue'
   return ['in_progress', 'answered'].includes(state) ? 'working' : 'waiting'
 }
 
 /** Return the code of a matter's building, or else of its grid: nothing more exact is public. */
-export const spotOf = ({ building, grid }: PublicMatter): string => building?.code ?? grid
+export const locationCode = ({ building, grid }: PublicMatter): string => building?.code ?? grid
 
 /** Return the name of a matter's building, or else of its grid. */
-export const spotName = ({ building, grid }: PublicMatter, names: PublicMatters['names']): string =>
+export const locationName = ({ building, grid }: PublicMatter, names: PublicMatters['names']): string =>
   localized(building?.name) || named(names, grid)
 
-export const listAddress = (place: string | null): string =>
+export const nearbyPath = (place: string | null): string =>
   place ? `/nearby?place=${encodeURIComponent(place)}` : '/nearby'

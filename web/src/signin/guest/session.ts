@@ -7,11 +7,11 @@ import { account, startSession, leaveAccount, renewing, type SentCode } from '..
 import { allEntries, updateEntry } from '../../storage/store'
 import { now } from '../../time/clock'
 
-/** Begin as a guest who leaves no phone number. */
-export async function enterAsGuest(): Promise<void> {
-  const opened = await api.post('/sessions/guests', { device: deviceName() })
-  remember(opened.account, opened.lookup_code)
-  await startSession(opened.account)
+/** Start a guest session without a phone number. */
+export async function signInAsGuest(): Promise<void> {
+  const session = await api.post('/sessions/guests', { device: deviceName() })
+  saveLookupCode(session.account, session.lookup_code)
+  await startSession(session.account)
 }
 
 let hasRenewed = false
@@ -21,39 +21,39 @@ export function renewOnce(): void {
   if (!hasRenewed) renewing.value = hasRenewed = true
 }
 
-/** Replace a guest whom the system has lost with a new one, who sends the reports that still wait. */
-export async function beginAnew(): Promise<void> {
-  const lost = callerId()
-  const opened = await api.post('/sessions/guests', { device: deviceName() })
-  const own = (await allEntries()).filter(({ owner }) => owner === lost)
-  const reports = own.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
-  for (const { key } of own.filter(each => reports.includes(each.after ?? each.key)))
+/** Replace a guest that the server has lost in a restore, and move the unsent reports to the new one. */
+export async function replaceLostGuest(): Promise<void> {
+  const lostId = callerId()
+  const session = await api.post('/sessions/guests', { device: deviceName() })
+  const ownEntries = (await allEntries()).filter(({ owner }) => owner === lostId)
+  const reports = ownEntries.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
+  for (const { key } of ownEntries.filter(each => reports.includes(each.after ?? each.key)))
     await updateEntry(key, ({ attachments }) => ({
-      owner: opened.account.account_id,
+      owner: session.account.account_id,
       attachments: attachments.map(each => ({ ...each, mediaId: null })),
       sent: null,
     }))
-  await eraseCopies(lost)
-  localStorage.lookupCodes = JSON.stringify({ ...lookupCodes(), [lost]: undefined })
-  remember(opened.account, opened.lookup_code)
-  await leaveAccount(opened.account)
+  await eraseCopies(lostId)
+  localStorage.lookupCodes = JSON.stringify({ ...lookupCodes(), [lostId]: undefined })
+  saveLookupCode(session.account, session.lookup_code)
+  await leaveAccount(session.account)
   location.assign('/records')
 }
 
-export async function enterByLookupCode(code: string): Promise<void> {
-  const opened = await api.post('/sessions/lookup', { lookup_code: code, device: deviceName() })
-  remember(opened.account, asIssued(code))
-  await changeTo(opened.account)
+export async function signInByLookupCode(code: string): Promise<void> {
+  const session = await api.post('/sessions/lookup', { lookup_code: code, device: deviceName() })
+  saveLookupCode(session.account, normalizeLookupCode(code))
+  await switchAccount(session.account)
 }
 
 /** Open what a number has reported as a guest, even if it is on the register by now. */
-export async function enterByPhone(sent: SentCode): Promise<void> {
-  const opened = await api.post('/sessions/residents', { ...sent, as_guest: true, device: deviceName() })
-  await changeTo(opened.account)
+export async function signInAsPhoneGuest(sent: SentCode): Promise<void> {
+  const session = await api.post('/sessions/residents', { ...sent, as_guest: true, device: deviceName() })
+  await switchAccount(session.account)
 }
 
-/** Return a code that the system has accepted as it was issued, whatever gaps and look-alikes were typed. */
-const asIssued = (typed: string): string =>
+/** Correct the spacing and look-alike characters in a typed code. */
+const normalizeLookupCode = (typed: string): string =>
   typed
     .normalize('NFKC')
     .toUpperCase()
@@ -62,15 +62,15 @@ const asIssued = (typed: string): string =>
     .replace(/[IL]/g, '1')
     .replace(/(.{4})(?=.)/g, '$1-')
 
-function remember({ account_id }: Account, code: string): void {
+function saveLookupCode({ account_id }: Account, code: string): void {
   const known = lookupCodes()
   known[account_id] ??= { code, since: now() }
   localStorage.lookupCodes = JSON.stringify(known)
 }
 
-/** Copies stay only under a remembered code, with which they are deleted later. */
-async function changeTo(guest: Account): Promise<void> {
-  const former = account.value?.account_id
-  if (former && former !== guest.account_id && !lookupCodes()[former]) await eraseCopies(former)
+/** The previous account's cache is erased, unless it has a saved lookup code: then it is erased with that code. */
+async function switchAccount(guest: Account): Promise<void> {
+  const previousId = account.value?.account_id
+  if (previousId && previousId !== guest.account_id && !lookupCodes()[previousId]) await eraseCopies(previousId)
   await startSession(guest)
 }

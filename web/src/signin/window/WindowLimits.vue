@@ -3,9 +3,9 @@ import { read } from '../../api/answers'
 import { t } from './words'
 
 /** What a window code does not allow, and where to do that instead. */
-const codes = read(() => '/sessions/code-delivery')
+const codeDelivery = read(() => '/sessions/code-delivery')
 </script>
 
 <template>
-  <p class="soft">{{ codes.answer.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
+  <p class="soft">{{ codeDelivery.answer.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
 </template>

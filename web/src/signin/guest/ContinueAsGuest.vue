@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { enterAsGuest } from './session'
+import { signInAsGuest } from './session'
 import { t } from './words'
 
 /** Lets somebody who is asked to sign in go on as a guest with a lookup code. */
@@ -10,7 +10,7 @@ const sending = useAction()
 
 <template>
   <div class="stack">
-    <button type="button" class="button" :disabled="sending.busy" @click="sending.run(enterAsGuest)">{{ t.resume }}</button>
+    <button type="button" class="button" :disabled="sending.busy" @click="sending.run(signInAsGuest)">{{ t.resume }}</button>
     <ErrorMessage :error="sending.error" />
   </div>
 </template>

@@ -5,17 +5,17 @@ import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { caseTitle } from '../../district/title'
 
-/** One's own reports that wait for an answer or a rating. */
-const LOOKED_AT = 100
-const cases = readList(url('/cases', { mine: true }), LOOKED_AT)
-const waiting = computed(
+/** The user's reports that need an answer or a rating. */
+const MAX_CASES = 100
+const cases = readList(url('/cases', { mine: true }), MAX_CASES)
+const pendingCases = computed(
   () => cases.answer.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
 )
 </script>
 
 <template>
-  <ul v-if="waiting.length" :aria-label="t.waits">
-    <li v-for="each in waiting" :key="each.case_id">
+  <ul v-if="pendingCases.length" :aria-label="t.waits">
+    <li v-for="each in pendingCases" :key="each.case_id">
       <a :href="`/cases/${each.case_id}`">
         <span><strong>{{ each.asks_you ? t.question : t.rating }}</strong><small>{{ caseTitle(each.excerpt, each.category) }}</small></span>
         <span class="go">{{ each.asks_you ? t.answer : t.rate }}</span>

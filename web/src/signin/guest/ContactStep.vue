@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import AppForm from '../../forms/AppForm.vue'
-import { useForm } from '../../forms/form'
 import { ref } from 'vue'
 import { api } from '../../api/client'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
 import Emergency from '../../ui/Emergency.vue'
 import { words } from '../../words/words'
 import PhoneSignIn from '../PhoneSignIn.vue'
-import { enterAsGuest } from './session'
+import { signInAsGuest } from './session'
 import { t } from './words'
 
 /** The last step of a signed-out report: asks for a phone number, unless it is anonymous or no code can be sent. */
@@ -20,7 +20,7 @@ const phoneFields = ref<InstanceType<typeof PhoneSignIn>>()
 const isCodeSent = ref(false)
 const asksForPhone = ref(false)
 
-const sendAsGuest = () => enterAsGuest().then(props.send)
+const sendAsGuest = () => signInAsGuest().then(props.send)
 
 async function sendWithPhone() {
   if (await phoneFields.value!.submit()) await props.send()

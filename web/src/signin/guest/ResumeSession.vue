@@ -4,17 +4,17 @@ import { useAction } from '../../api/action'
 import { callerId, Problem } from '../../api/call'
 import { lookupCodes } from '../../session/erasure'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { beginAnew, enterByLookupCode } from './session'
+import { replaceLostGuest, signInByLookupCode } from './session'
 import { t } from './words'
 
-/** Lets a guest without a phone number go on when their session has ended, even if a restore has lost their reports. */
+/** Renews a guest's session with their lookup code, or starts a new guest if the server no longer knows it. */
 const code = lookupCodes()[callerId()]?.code
 const isLost = ref(!code)
 const sending = useAction()
 
 const resume = () =>
   sending.run(
-    () => (isLost.value ? beginAnew() : enterByLookupCode(code!)),
+    () => (isLost.value ? replaceLostGuest() : signInByLookupCode(code!)),
     error => {
       if (!(error instanceof Problem && error.code === 'wrong_lookup_code')) return
       isLost.value = true

@@ -8,9 +8,9 @@ import { t } from './words'
 const props = defineProps<{ text: string }>()
 const advice = computed(() => adviceFor(props.text))
 const emit = defineEmits<{ warns: [isShown: boolean] }>()
-watch(advice, given => emit('warns', !!given), { immediate: true })
+watch(advice, text => emit('warns', !!text), { immediate: true })
 const box = ref<HTMLElement>()
-watch(box, shown => shown?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+watch(box, element => element?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
 </script>
 
 <template>

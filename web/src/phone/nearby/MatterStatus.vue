@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
-import { progressOf } from './matters'
+import { progressGroup } from './matters'
 
-/** How far a public matter has come. */
 defineProps<{ matter: PublicMatter }>()
 </script>
 
 <template>
-  <p :class="progressOf(matter)">{{ t.states[matter.state] }}<template v-if="matter.overdue"> · {{ t.progresses.overdue }}</template></p>
+  <p :class="progressGroup(matter)">{{ t.states[matter.state] }}<template v-if="matter.overdue"> · {{ t.progresses.overdue }}</template></p>
 </template>
 
 <style scoped>
