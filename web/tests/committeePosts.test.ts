@@ -4,10 +4,10 @@ import { callerId } from '../src/api/call'
 import type { VoteView } from '../src/api/types'
 import { lines, verdict, type Count } from '../src/decisions/result/wording'
 import { givenToCorrect } from '../src/desk/decisions/defaults'
-import { dayIn } from '../src/desk/decisions/election/begin'
 import Elect from '../src/desk/decisions/election/Elect.vue'
 import Election from '../src/desk/decisions/election/Election.vue'
 import { saveLocal } from '../src/storage/store'
+import { localDay } from '../src/time/calendar'
 import { show } from './committeeDesk'
 import { waitFor } from './waiting'
 
@@ -28,7 +28,7 @@ const answersWith = (...items: { vote_id: string }[]) => ({
 const director = election('d', '换届（主任）')
 
 test('the election of the director leads to that of the deputies, with the same electors and day', async () => {
-  const vote = { ...director, roll: { as_of: dayIn(40) } }
+  const vote = { ...director, roll: { as_of: localDay(40) } }
   const voided = election('v', '换届（副主任）', { state: 'voided' })
   const lastTerm = election('l', '换届（副主任）', { drafted_at: '2021-01-01T00:00:00Z' })
   const { page, says, sent } = show(Election, { vote, actions: [] }, answersWith(vote, voided, lastTerm))
@@ -36,7 +36,7 @@ test('the election of the director leads to that of the deputies, with the same 
   await says('发起委员选举')
   page.querySelector<HTMLElement>('[aria-label=居委会各职位] button')!.click()
   await says('发起选举并公布名册')
-  expect(page.querySelector<HTMLInputElement>('[type=date]')!.value).toBe(dayIn(40))
+  expect(page.querySelector<HTMLInputElement>('[type=date]')!.value).toBe(localDay(40))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await waitFor(() => expect(sent()).toMatchObject([{ title: '换届（副主任）', roll_kind: 'households' }]))
 })
@@ -83,8 +83,8 @@ test.each([
 })
 
 test('a roll that is made again keeps the day of the election', () => {
-  const vote = { ...director, roll: { as_of: dayIn(40) } } as unknown as VoteView
-  expect(givenToCorrect('request_roll', vote)).toEqual({ as_of: dayIn(40) })
+  const vote = { ...director, roll: { as_of: localDay(40) } } as unknown as VoteView
+  expect(givenToCorrect('request_roll', vote)).toEqual({ as_of: localDay(40) })
 })
 
 const vacated = election('m', '换届（委员）', {

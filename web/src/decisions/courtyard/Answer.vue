@@ -1,32 +1,36 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed } from 'vue'
 import { read } from '../../api/answers'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
-import { useSteps } from '../../forms/steps'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
 import { t } from './words'
 
 /** A resident answers in two taps: an option, and the button. */
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ answered: [] }>()
 const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation))
-const own = computed(() => answers.answer.value?.items[0]?.option ?? undefined)
-const option = ref<number>()
-watch(own, given => (option.value ??= given))
-const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('answered')))
+const savedOption = computed(() => answers.answer.value?.items[0]?.option ?? null)
+const form = useForm({ draft: false, initial: () => ({ option: savedOption.value }), keepValues: true })
+const isSaved = computed(() => savedOption.value !== null && savedOption.value === form.values.option)
+
+async function sendAnswer() {
+  const path = url('/consultations/{consultation_id}/answers', props.consultation)
+  // A later answer replaces an earlier one, so a changed option is a new command.
+  await api.post(path, { option: form.values.option! }).finally(() => answers.refresh().then(() => emit('answered')))
+}
 </script>
 
 <template>
-  <form class="card" @submit.prevent="act(url('/consultations/{consultation_id}/answers', consultation), { option: option! })">
-    <fieldset>
-      <legend class="label">{{ t.choose }}</legend>
+  <AppForm class="card" :form="form" :action="sendAnswer" :submit-label="isSaved ? undefined : t.send">
+    <FormField name="option" :label="t.choose" group>
       <div class="choice">
-        <label v-for="(each, at) in consultation.options" :key="at"><input v-model="option" class="unseen" type="radio" name="option" required :value="at"><span class="button">{{ each.text }}</span></label>
+        <label v-for="(option, index) in consultation.options" :key="index"><input v-model="form.values.option" class="unseen" type="radio" name="option" required :value="index"><span class="button">{{ option.text }}</span></label>
       </div>
-    </fieldset>
-    <ErrorMessage :error="sending.error" />
-    <p v-if="own !== undefined && own === option" role="status">{{ t.answered }}</p>
-    <button v-else class="button main" :disabled="sending.busy">{{ t.send }}</button>
-  </form>
+    </FormField>
+    <p v-if="isSaved" role="status">{{ t.answered }}</p>
+  </AppForm>
 </template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watchEffect } from 'vue'
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
-import { useSteps } from '../../forms/steps'
+import SelectField from '../../forms/SelectField.vue'
 import Households from '../../place/Households.vue'
 import type { Home } from '../../place/place'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -18,15 +20,21 @@ const { buildings } = readOwnPlaces()
 const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation), { isPrivate: true })
 const building = ref('')
 const home = shallowRef<Home | null>(null)
-const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('entered')))
+const sending = useAction()
 
 watchEffect(() => {
   const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
 const earlier = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))
-const enter = (option: number | null) =>
-  act(url('/consultations/{consultation_id}/door-answers', props.consultation), { household: home.value!.code, option })
+
+/** A null option deletes the household's recorded answer. */
+async function enter(option: number | null) {
+  const path = url('/consultations/{consultation_id}/door-answers', props.consultation)
+  await sending.run(() => api.post(path, { household: home.value!.code, option }))
+  await answers.refresh()
+  emit('entered')
+}
 
 function next() {
   home.value = null
@@ -48,9 +56,7 @@ function next() {
       <button type="button" class="button main" @click="next">{{ t.next }}</button>
     </template>
     <template v-else>
-      <label class="field"><span class="label">{{ t.building }}</span>
-        <select v-model="building" class="input"><option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
-      </label>
+      <SelectField v-model="building" :label="t.building" :options="buildings.map(each => ({ value: each.code, label: nameOf(each) }))" />
       <Households v-if="building" :key="building" :building="building" @chosen="home = $event" />
     </template>
   </section>

@@ -3,6 +3,7 @@ import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
 import { account } from '../../session/session'
+import { combinePaging } from './paging'
 import { t } from './words'
 
 /** Read the consultations and small hearings of one's community as one list, newest first. */
@@ -27,11 +28,7 @@ export function readMatters() {
       })),
     ].sort((one, other) => other.at.localeCompare(one.at)),
   )
-  const reading = {
-    ...consultations,
-    hasMore: (): boolean => both.some(each => each.hasMore()),
-    more: (): void => both.forEach(each => each.hasMore() && each.more()),
-  }
+  const reading = { ...consultations, ...combinePaging(both) }
   return { matters, reading, refresh: () => Promise.all(both.map(each => each.refresh())) }
 }
 

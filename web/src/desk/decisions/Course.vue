@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { t as ofAssemblies } from '../../decisions/assembly/words'
-import { t as ofPhones } from '../../decisions/topics/words'
+import { t as assemblyWords } from '../../decisions/assembly/words'
+import { t as topicWords } from '../../decisions/topics/words'
 import Resolutions from './Resolutions.vue'
 import RowLink from './RowLink.vue'
 import { t } from './words'
@@ -18,12 +18,12 @@ const PREFIXES: Record<string, string> = { hearing: 'hearing-', assembly: 'assem
 </script>
 
 <template>
-  <section v-if="proceedings.length" class="stack" :aria-label="ofPhones.course">
-    <h3>{{ ofPhones.course }}</h3>
+  <section v-if="proceedings.length" class="stack" :aria-label="topicWords.course">
+    <h3>{{ topicWords.course }}</h3>
     <div v-for="({ kind, about, title, cancelled, adopted }, at) in proceedings" :key="at">
       <p>
-        <RowLink :to="`${PREFIXES[kind] ?? 'small-'}${about}`">{{ kind === 'assembly' ? ofAssemblies.kind : ofPhones.proceedings[kind] }} · {{ title }}</RowLink>
-        {{ ' ' }}<strong v-if="cancelled || adopted !== null">{{ cancelled ? ofPhones.calledOff : adopted ? ofPhones.adopted : ofPhones.notAdopted }}</strong>
+        <RowLink :to="`${PREFIXES[kind] ?? 'small-'}${about}`">{{ kind === 'assembly' ? assemblyWords.kind : topicWords.proceedings[kind] }} · {{ title }}</RowLink>
+        {{ ' ' }}<strong v-if="cancelled || adopted !== null">{{ cancelled ? topicWords.calledOff : adopted ? topicWords.adopted : topicWords.notAdopted }}</strong>
       </p>
       <Resolutions v-if="kind === 'assembly' && adopted" :assembly-id="about" :topic-id="topicId" />
     </div>

@@ -1,21 +1,24 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
-import { readList } from '../../api/answers'
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { readList, type Reading } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { HearingReceipt, TopicView } from '../../api/types'
-import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { t as assemblyWords } from '../../decisions/assembly/words'
 import { readMatters } from '../../decisions/courtyard/matters'
-import { t as ofCourtyards } from '../../decisions/courtyard/words'
+import { combinePaging, loadMoreWhile } from '../../decisions/courtyard/paging'
+import { t as courtyardWords } from '../../decisions/courtyard/words'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
 import { navigate } from '../../router/router'
 import { account, hasRole } from '../../session/session'
 import { now } from '../../time/clock'
 import { formatDate } from '../../time/format'
+import ActionMenu from '../../ui/ActionMenu.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
-import Rows, { type Row } from '../Rows.vue'
+import Rows from '../Rows.vue'
+import RowLink from './RowLink.vue'
 import type { Procedure } from './start/matter'
 import { kindOf, stateOf, t } from './words'
 
@@ -39,11 +42,9 @@ const topics = readList(url('/topics/raised', { community: own! }))
 const assemblies = readList(url('/assemblies', { community: own }))
 const small = readMatters()
 const all = [assemblies, votes, hearings, drafts, topics, { ...small.reading, refresh: small.refresh }]
-const hasMore = (): boolean => all.some(each => each.hasMore())
-const more = (): void => all.forEach(each => each.hasMore() && each.more())
-/** Words are looked for in all of them. */
+const paging = combinePaging(all)
 const search = ref('')
-all.forEach(each => watchEffect(() => void (search.value && each.hasMore() && each.more())))
+for (const list of all) loadMoreWhile(list, () => !!search.value)
 void readNames()
 
 const ASSEMBLY = 'assembly-'
@@ -64,92 +65,99 @@ const ENDED = new Set([
   'decided',
   'recorded',
 ])
-type Ranked = Row & { rank: number; at: string }
 
-const rowOf = (
-  key: string,
-  kind: string,
-  name: string,
-  at: string,
-  state: string,
-  word: string | undefined,
-  isRunning = false,
-): Ranked => {
-  const rank = ENDED.has(state) ? 2 : isRunning ? 1 : 0
-  return { key, name, hint: `${kind} · ${formatDate(at)}`, state: word ?? '', waits: !rank, rank, at }
+interface Entry {
+  key: string
+  kind: string
+  title: string
+  at: string
+  state: string
+  stateLabel: string | undefined
+  /** What the committee does next. */
+  task: string | undefined
+  isRunning?: boolean
 }
+
+/** Sort order: matters that wait for the committee, then running ones, then ended ones. */
+function rank({ state, isRunning }: Entry): number {
+  if (ENDED.has(state)) return 2
+  return isRunning ? 1 : 0
+}
+const itemsIn = <Item,>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
+const allHearings = computed(() => [...itemsIn(drafts), ...itemsIn(hearings)])
+
 /** An admitted topic waits for its committee only until its hearing has been drafted. */
-const isOnItsWay = ({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean =>
-  state === 'admitted' &&
-  (!hearing_required ||
-    !!hearing_id ||
-    [drafts, hearings].some(({ answer }) =>
-      answer.value?.items.some(each => each.topic_id === topic_id && !ENDED.has(each.state)),
-    ))
-const rows = computed<Row[]>(() =>
-  [
-    ...(votes.answer.value?.items ?? []).map(each =>
-      rowOf(
-        each.vote_id,
-        kindOf(each),
-        each.title,
-        each.drafted_at,
-        each.state,
-        stateOf(each),
-        RUNNING.has(each.state),
-      ),
-    ),
-    ...[...(drafts.answer.value?.items ?? []), ...(hearings.answer.value?.items ?? [])].map(each =>
-      rowOf(
-        HEARING + each.hearing_id,
-        t.hearing,
-        each.title,
-        each.opened_at ?? each.held_at ?? new Date(now()).toISOString(),
-        each.state,
-        t.hearingStates[each.state],
-      ),
-    ),
-    ...(assemblies.answer.value?.items ?? []).map(each =>
-      rowOf(
-        ASSEMBLY + each.assembly_id,
-        ofAssemblies.kind,
-        each.title,
-        each.opened_at ?? each.held_at,
-        each.state,
-        ofAssemblies.states[each.state],
-      ),
-    ),
-    ...(topics.answer.value?.items ?? []).map(each =>
-      rowOf(
-        TOPIC + each.topic_id,
-        t.topic,
-        each.title,
-        each.raised_at,
-        each.state,
-        t.topicStates[each.state],
-        isOnItsWay(each),
-      ),
-    ),
-    ...small.matters.value.map(({ id, kind, at, view }) =>
-      rowOf(
-        SMALL + id,
-        kind,
-        view.title,
-        'held_at' in view ? view.held_at : at,
-        view.state === 'closed' ? 'recorded' : view.state,
-        ofCourtyards.states[view.state],
-        view.state === 'open',
-      ),
-    ),
-  ]
-    .filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase()))
-    .sort((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),
-)
-const topic = computed(() => topics.answer.value?.items.find(each => TOPIC + each.topic_id === chosen.value))
-/** An address may name one that is further down the list. */
-watchEffect(() => void (chosen.value.startsWith(TOPIC) && !topic.value && topics.hasMore() && topics.more()))
+function isTopicRunning({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean {
+  const hasHearing = !!hearing_id || allHearings.value.some(each => each.topic_id === topic_id && !ENDED.has(each.state))
+  return state === 'admitted' && (!hearing_required || hasHearing)
+}
+
+const entries = computed<Entry[]>(() => [
+  ...itemsIn(votes).map(vote => ({
+    ...vote,
+    key: vote.vote_id,
+    kind: kindOf(vote),
+    at: vote.drafted_at,
+    stateLabel: stateOf(vote),
+    task: t.voteTasks[vote.state],
+    isRunning: RUNNING.has(vote.state),
+  })),
+  ...allHearings.value.map(hearing => ({
+    ...hearing,
+    key: HEARING + hearing.hearing_id,
+    kind: t.hearing,
+    at: hearing.opened_at ?? hearing.held_at ?? new Date(now()).toISOString(),
+    stateLabel: t.hearingStates[hearing.state],
+    task: t.hearingTasks[hearing.state],
+  })),
+  ...itemsIn(assemblies).map(assembly => ({
+    ...assembly,
+    key: ASSEMBLY + assembly.assembly_id,
+    kind: assemblyWords.kind,
+    at: assembly.opened_at ?? assembly.held_at,
+    stateLabel: assemblyWords.states[assembly.state],
+    task: assembly.opened_at ? undefined : t.holdMeeting,
+  })),
+  ...itemsIn(topics).map(topic => ({
+    ...topic,
+    key: TOPIC + topic.topic_id,
+    kind: t.topic,
+    at: topic.raised_at,
+    stateLabel: t.topicStates[topic.state],
+    task: topic.state === 'raised' ? t.judge : t.prepare,
+    isRunning: isTopicRunning(topic),
+  })),
+  ...small.matters.value.map(({ id, kind, at, view }) => ({
+    key: SMALL + id,
+    kind,
+    title: view.title,
+    at: 'held_at' in view ? view.held_at : at,
+    // A closed consultation has ended, unlike a closed vote or hearing.
+    state: view.state === 'closed' ? 'recorded' : view.state,
+    stateLabel: courtyardWords.states[view.state],
+    task: t.holdMeeting,
+    isRunning: view.state === 'open',
+  })),
+])
+const toRow = (entry: Entry) => ({
+  key: entry.key,
+  name: entry.title,
+  hint: `${entry.kind} · ${formatDate(entry.at)}`,
+  state: entry.stateLabel ?? '',
+  waits: rank(entry) === 0,
+  task: entry.task ?? t.carryOn,
+})
+const allRows = computed(() => [...entries.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow))
+const rows = computed(() => allRows.value.filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase())))
+/** Oldest first. */
+const tasks = computed(() => allRows.value.filter(row => row.waits).reverse())
+const unloadedList = computed(() => all.find(list => !list.answer.value))
+
+const topic = computed(() => itemsIn(topics).find(each => TOPIC + each.topic_id === chosen.value))
 const smallMatter = computed(() => small.matters.value.find(({ id }) => SMALL + id === chosen.value))
-watchEffect(() => void (chosen.value.startsWith(SMALL) && !smallMatter.value && small.reading.more()))
+// The URL may name a matter on a page that is not loaded yet.
+loadMoreWhile(topics, () => chosen.value.startsWith(TOPIC) && !topic.value)
+loadMoreWhile(small.reading, () => chosen.value.startsWith(SMALL) && !smallMatter.value)
 const refresh = () => Promise.all(all.map(each => each.refresh()))
 
 async function openHearing(receipt: unknown) {
@@ -160,7 +168,7 @@ async function openHearing(receipt: unknown) {
 const PREFIXES: Partial<Record<Procedure, string>> = { assembly: ASSEMBLY, hearing: TOPIC, topic: TOPIC }
 async function open(procedure: Procedure, id: string) {
   if (procedure === 'consultation' || procedure === 'small_hearing') return navigate(`/desk/courtyard#${id}`)
-  // An empty form in the meantime would invite a second one.
+  // Leave the form before refreshing: once it is empty, it invites a second submission.
   choose((PREFIXES[procedure] ?? '') + id)
   await refresh()
 }
@@ -170,20 +178,35 @@ async function open(procedure: Procedure, id: string) {
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <button v-if="hasRole('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
-        <a v-if="hasRole('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
-        <button v-if="hasRole('committee')" type="button" class="button plain" @click="choose(REGISTER)">{{ ofAssemblies.register }}</button>
+        <div v-if="hasRole('committee')" class="wrap">
+          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW)">{{ t.start }}</button>
+          <ActionMenu>
+            <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
+            <button type="button" class="button" @click="choose(REGISTER)">{{ assemblyWords.register }}</button>
+          </ActionMenu>
+        </div>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
-      <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="{ ...votes, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <Start v-if="hasRole('committee') && (!chosen || chosen === NEW)" class="new" @begun="open" />
+    <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
+      <h2>{{ t.toDo }}</h2>
+      <Listing :reading="{ ...(unloadedList ?? votes), ...paging }" :empty="!tasks.length" :nothing="t.nothingToDo">
+        <ul v-if="tasks.length">
+          <li v-for="{ key, name, hint, task } in tasks" :key="key" class="task">
+            <strong>{{ task }}</strong>
+            <p><RowLink :to="key">{{ name }}</RowLink> <span class="soft">{{ hint }}</span></p>
+          </li>
+        </ul>
+      </Listing>
+    </section>
+    <Start v-else-if="hasRole('committee') && chosen === NEW" class="new" @begun="open" />
     <Representatives v-else-if="chosen === REGISTER" class="new" />
     <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />
     <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" @topic="choose(TOPIC + $event)" />
     <SmallMatter v-else-if="smallMatter" :id="smallMatter.id" :key="chosen" class="new" :matter="smallMatter.view" @changed="refresh" />
-    <Vote v-else-if="chosen && !chosen.startsWith(TOPIC) && !chosen.startsWith(SMALL)" :key="chosen" :vote-id="chosen" @changed="refresh" />
+    <Vote v-else-if="!chosen.startsWith(TOPIC) && !chosen.startsWith(SMALL)" :key="chosen" :vote-id="chosen" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>
@@ -192,5 +215,12 @@ async function open(procedure: Procedure, id: string) {
 .new {
   max-width: 40rem;
   padding: var(--gap-8);
+}
+.start {
+  flex: 1;
+}
+.task {
+  padding: var(--gap-4) 0;
+  border-top: 1px solid var(--line);
 }
 </style>

@@ -15,7 +15,7 @@ import Attendance from './hearing/Attendance.vue'
 import Floor from './hearing/Floor.vue'
 import { readParticipants } from './hearing/participants'
 import Prints from './hearing/Prints.vue'
-import { dayAndTime, t as ofHearings } from './hearing/words'
+import { dayAndTime, t as hearingWords } from './hearing/words'
 import './decisions.css'
 import { givenForHearing } from './defaults'
 import Next from './Next.vue'
@@ -62,14 +62,14 @@ const waiting = computed(() => {
   const { registered, seats, registration_until: until, held_at: held } = hearing.value
   const { step, not_before: notBefore, lacks } = action.value
   if (step === 'begin_check_in')
-    return { title: ofHearings.waitsForItsDay, lines: [ofHearings.meets(dayAndTime(held!))] }
+    return { title: hearingWords.waitsForItsDay, lines: [hearingWords.meets(dayAndTime(held!))] }
   if (step !== 'lock_seats' || (!notBefore && !lacks?.length && registered > seats)) return null
   return {
-    title: notBefore ? ofHearings.waitsForRegistrations : ofHearings.registrationEnded,
+    title: notBefore ? hearingWords.waitsForRegistrations : hearingWords.registrationEnded,
     lines: [
-      ofHearings.closes(dayAndTime(until!)),
-      lacks?.length ? ofHearings.tooFew : '',
-      ofHearings.seating(seats),
+      hearingWords.closes(dayAndTime(until!)),
+      lacks?.length ? hearingWords.tooFew : '',
+      hearingWords.seating(seats),
     ].filter(Boolean),
   }
 })
@@ -135,7 +135,7 @@ const followUp = () =>
       </section>
       <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
       <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[offered.state] }}</h3></section>
-      <p v-if="hearing && action?.step === 'lock_seats' && !waiting">{{ ofHearings.drawnBy(hearing.draw_source) }}</p>
+      <p v-if="hearing && action?.step === 'lock_seats' && !waiting">{{ hearingWords.drawnBy(hearing.draw_source) }}</p>
       <Course v-if="hearing?.report" :topic-id="hearing.topic_id" :without="hearingId" />
       <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
       <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="readAgain" />

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { DecisionAction } from '../../api/types'
 import ActionForm from '../../steps/ActionForm.vue'
 import type { View } from '../../steps/form'
-import { t as ofForms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import { formatDateTime } from '../../time/format'
 import Lacks from './Lacks.vue'
 import { t } from './words'
@@ -20,10 +20,10 @@ const waits = computed(() => !!props.action.lacks?.length || (!!props.action.not
 <template>
   <section class="next" :aria-label="t.next">
     <p class="soft">{{ t.next }}</p>
-    <h3>{{ ofForms.steps[form] }}</h3>
+    <h3>{{ stepWords.steps[form] }}</h3>
     <p v-if="action.not_before" class="day">{{ isNotice ? t.noticeFor[form]?.(formatDateTime(action.not_before)) : t.from(formatDateTime(action.not_before)) }}</p>
     <Lacks v-if="action.lacks?.length" :lacks="action.lacks" />
-    <p class="soft">{{ ofForms.outcomes[form] }}</p>
+    <p class="soft">{{ stepWords.outcomes[form] }}</p>
     <ActionForm v-if="!waits" :key="`${form} ${view.version}`" :view="view" :step="form" is-fixed @done="emit('done')" />
   </section>
 </template>

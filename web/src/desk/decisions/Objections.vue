@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
-import { t as ofForms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import { formatDateTime } from '../../time/format'
 import Objector from './Objector.vue'
 import { t } from './words'
@@ -38,7 +38,7 @@ async function finish() {
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
         <p v-else-if="!hasRole('committee')">{{ t.awaitsAnswer }}</p>
         <ActionForm v-else-if="open === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="open = ''" />
-        <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps.answer_objection }}</button>
+        <button v-else type="button" class="button" @click="open = each.objection_id">{{ stepWords.steps.answer_objection }}</button>
       </li>
     </ul>
   </section>

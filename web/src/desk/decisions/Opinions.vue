@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
 import ActionForm from '../../steps/ActionForm.vue'
-import { t as ofForms } from '../../steps/words'
-import { t as ofHearings } from './hearing/words'
+import { t as stepWords } from '../../steps/words'
+import { t as hearingWords } from './hearing/words'
 import { t } from './words'
 
 /** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded, corrected and answered until the report. */
@@ -39,19 +39,19 @@ function finish() {
     <h3>{{ t.opinions }}</h3>
     <ul>
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
-        <p><span class="soft">{{ ofHearings.opinionOf(each.seat, !!each.after_signing) }}</span>{{ ofHearings.wording(each.text, each.earlier) }}</p>
-        <p v-if="each.answer">{{ ofForms.values.answer![each.answer] }} · {{ each.reason }}</p>
+        <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>{{ hearingWords.wording(each.text, each.earlier) }}</p>
+        <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
         <ActionForm v-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
         <ActionForm v-else-if="open === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="open = ''" />
         <div v-else-if="isRecorded" class="wrap">
-          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? ofHearings.changeAnswer : ofForms.steps[ANSWER] }}</button>
-          <button type="button" class="button plain" @click="open = CORRECT + each.opinion_id">{{ ofForms.steps[CORRECT] }}</button>
+          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}</button>
+          <button type="button" class="button plain" @click="open = CORRECT + each.opinion_id">{{ stepWords.steps[CORRECT] }}</button>
         </div>
       </li>
     </ul>
     <template v-if="isRecorded">
       <ActionForm v-if="open === RECORD" :view="{ hearing_id: hearing.hearing_id, seats, given }" :step="RECORD" @done="finish" @cancel="open = ''" />
-      <button v-else type="button" class="button" @click="open = RECORD">{{ ofForms.steps[RECORD] }}</button>
+      <button v-else type="button" class="button" @click="open = RECORD">{{ stepWords.steps[RECORD] }}</button>
     </template>
   </section>
 </template>

@@ -8,14 +8,15 @@ import Concerns from '../../decisions/result/Concerns.vue'
 import VoteResult from '../../decisions/result/VoteResult.vue'
 import type { Count } from '../../decisions/result/wording'
 import Letterhead from '../../district/Letterhead.vue'
+import { sleep } from '../../lib/async'
 import PrintOut from '../../print/PrintOut.vue'
-import { formatTime, formatFullDate } from '../../time/format'
+import { formatFullDate, formatFullDateTime } from '../../time/format'
+import { publicationEnd } from './vote/publication'
 import SheetFoot from './vote/SheetFoot.vue'
 import { t } from './words'
 
 /** What was counted. Once it is public, it can be printed for the notice board. */
 const props = defineProps<{ vote: VoteView; count: Count }>()
-const DAY_MS = 86_400_000
 const digest = ref('')
 
 /** The posted digest is what shows that nobody has replaced the published bundle since. */
@@ -27,15 +28,9 @@ async function readDigest(tries = 15): Promise<void> {
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'not_found')) throw error
     // A bundle is signed in the background, shortly after the count.
-    await new Promise(resolve => setTimeout(resolve, 1000))
+    await sleep(1000)
     await readDigest(tries - 1)
   }
-}
-
-function endOfPublication(): string {
-  const { published_at, rule_data } = props.vote
-  const end = new Date(Date.parse(published_at!) + rule_data!.publication_days * DAY_MS).toISOString()
-  return `${formatFullDate(end)} ${formatTime(end)}`
 }
 </script>
 
@@ -43,7 +38,7 @@ function endOfPublication(): string {
   <section class="stack" :aria-label="t.result">
     <VoteResult :vote="vote" :count="count" />
     <p v-if="!vote.outcome" class="soft">{{ t.notPublicYet }}</p>
-    <div v-else class="ways">
+    <div v-else class="wrap">
       <PrintOut :label="t.printResult" :prepare="vote.void_reason ? undefined : readDigest">
         <section>
           <Letterhead />
@@ -53,19 +48,10 @@ function endOfPublication(): string {
           <p>{{ t.votedOn(formatFullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), endOfPublication()) : t.scanResult }}</SheetFoot>
+          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote))) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>
     </div>
   </section>
 </template>
-
-<style scoped>
-.ways {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-4);
-}
-</style>

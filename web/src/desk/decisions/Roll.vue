@@ -5,8 +5,12 @@ import { read } from '../../api/answers'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { hasRole, places } from '../../session/session'
 import { formatDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import { buildingOf } from '../people/found'
 import { find, inBuilding, isWithin, wholeRoll, type OnRoll } from './onRoll'
@@ -15,7 +19,7 @@ import { t } from './words'
 /** Who may vote: looked through building by building, or searched by address and name; beside it candidates and mandates. */
 const props = defineProps<{ vote: VoteView }>()
 const building = ref('')
-const typed = ref('')
+const form = useForm({ draft: false, initial: { query: '' }, keepValues: true })
 const found = ref<OnRoll[] | null>(null)
 const hasMore = ref(false)
 const loading = useAction({ concurrent: true })
@@ -25,43 +29,46 @@ const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}
 const SHORT = 50
 const isShort = (props.vote.roll!.count ?? 0) <= SHORT
 if (isShort) void loading.run(async () => void (found.value = await wholeRoll(props.vote)))
-const buildings = computed(() => {
-  const held = props.vote.places?.length ? props.vote.places : null
-  const votes = (code: string) =>
-    held?.some(each => (buildingOf(each) ? buildingOf(each)!.code === code : isWithin(code, each))) ??
-    isWithin(code, props.vote.place)
-  return places.value.filter(({ tier, code }) => tier === 'building' && votes(code))
-})
 
-const search = () =>
-  loading.run(async () => {
-    const matches = await find(props.vote, typed.value.trim())
-    ;[building.value, found.value, hasMore.value] = ['', matches.items, matches.hasMore]
+function isInVotingArea(buildingCode: string): boolean {
+  if (!props.vote.places?.length) return isWithin(buildingCode, props.vote.place)
+  return props.vote.places.some(place => {
+    const enclosing = buildingOf(place)
+    return enclosing ? enclosing.code === buildingCode : isWithin(buildingCode, place)
   })
-watch(
-  building,
-  code =>
-    code &&
-    loading.run(
-      async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(props.vote, code)]),
-    ),
-)
+}
+const buildings = computed(() => places.value.filter(({ tier, code }) => tier === 'building' && isInVotingArea(code)))
+
+/** Runs on submit, not while typing: one search takes many requests and can reveal names. */
+async function search() {
+  const matches = await find(props.vote, form.values.query.trim())
+  building.value = ''
+  found.value = matches.items
+  hasMore.value = matches.hasMore
+}
+
+async function loadBuilding() {
+  if (!building.value) return
+  found.value = await inBuilding(props.vote, building.value)
+  hasMore.value = false
+  form.reset()
+}
+watch(building, () => loading.run(loadBuilding))
 </script>
 
 <template>
   <section class="roll">
     <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, formatDate(vote.roll!.as_of)) }}</p>
     <div v-if="!isShort" class="ways">
-      <form v-if="hasRole('committee') || hasRole('clerk')" role="search" @submit.prevent="search">
-        <input v-model="typed" class="input" type="search" :aria-label="t.findOnRoll" :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-        <button class="button" :disabled="loading.busy">{{ t.find }}</button>
-      </form>
+      <AppForm v-if="hasRole('committee') || hasRole('clerk')" class="inline" role="search" :form="form" :action="() => loading.run(search)" :submit-label="t.find" secondary>
+        <TextField v-model="form.values.query" type="search" :label="t.findOnRoll" hide-label :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" required />
+      </AppForm>
       <select v-model="building" class="input" :aria-label="t.building">
         <option value="">{{ t.building }}</option>
         <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
-    <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
+    <ErrorMessage v-if="loading.error" :error="loading.error" />
     <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
     <p v-else-if="found && !found.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
     <table v-else-if="found?.length">
@@ -86,13 +93,9 @@ watch(
   gap: var(--gap-3);
   padding: var(--gap-2) 0 var(--gap-4);
 }
-.ways,
-form {
+.ways {
   display: grid;
   gap: var(--gap-2);
-}
-form {
-  grid-template-columns: 1fr auto;
 }
 h3 {
   margin: var(--gap-2) 0 0;

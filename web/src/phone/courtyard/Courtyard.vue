@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
+import { computed } from 'vue'
 import { readMatters } from '../../decisions/courtyard/matters'
+import { loadMoreWhile } from '../../decisions/courtyard/paging'
 import Summary from '../../decisions/courtyard/Summary.vue'
 import { t } from '../../decisions/courtyard/words'
 import { id } from '../../router/router'
@@ -12,7 +13,7 @@ import Consultation from './Consultation.vue'
 /** The consultations and small hearings of a community at `/courtyard/all`, and one of them by its id. */
 const { matters, reading } = readMatters()
 const chosen = computed(() => matters.value.find(each => each.id === id.value)?.view)
-watchEffect(() => void (id.value !== 'all' && !chosen.value && reading.hasMore() && reading.more()))
+loadMoreWhile(reading, () => id.value !== 'all' && !chosen.value)
 </script>
 
 <template>

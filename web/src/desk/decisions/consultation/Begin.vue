@@ -1,56 +1,52 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { useAction } from '../../../api/action'
-import { api } from '../../../api/client'
 import { AnnounceSmallHearingLimits as limits } from '../../../api/lengths'
-import { t as shared } from '../../../decisions/courtyard/words'
-import { toTimestamp } from '../../../time/calendar'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
-import { daysAhead } from './days'
+import { t as courtyardWords } from '../../../decisions/courtyard/words'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm, FieldErrors } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
+import { toTimestamp, localDay } from '../../../time/calendar'
+import type { Matter } from '../start/matter'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
 
 /** The one form that begins a consultation or announces a small hearing, filled in from a matter if there is one. */
-const props = defineProps<{
-  isHearing?: boolean
-  matter?: { title: string; text: string; places: string[]; topic_id?: string }
-}>()
+const props = defineProps<{ isHearing?: boolean; matter?: Matter }>()
 const emit = defineEmits<{ done: [id: string] }>()
-const form = reactive({
-  title: props.matter?.title ?? '',
-  text: props.matter?.text ?? '',
-  places: props.matter?.places ?? [],
-  options: t.usualOptions,
-  at: daysAhead(3, props.isHearing ? 15 : 20),
-  venue: '',
+const MIN_OPTIONS = 2
+const { title = '', text = '', places = [], topic_id = null } = props.matter ?? {}
+const defaultTime = `${localDay(3)}T${props.isHearing ? '15:00' : '20:00'}`
+const form = useForm({
+  draft: `${props.isHearing ? 'new-small-hearing' : 'new-consultation'} ${topic_id ?? title}`,
+  initial: { title, text, places, options: t.usualOptions, at: defaultTime, venue: '' },
 })
-const LEAST_OPTIONS = 2
-const sending = useAction()
+const { values } = form
 
-async function send() {
-  if (!form.places.length) throw new Error(t.needsPlaces)
-  const about = { title: form.title, text: form.text, places: form.places, topic_id: props.matter?.topic_id ?? null }
-  const [at, options] = [toTimestamp(form.at), form.options.split('\n').filter(each => each.trim())]
-  if (!props.isHearing && options.length < LEAST_OPTIONS) throw new Error(t.needsOptions)
-  if (props.isHearing)
-    emit('done', (await api.post('/small-hearings', { ...about, held_at: at, venue: form.venue })).small_hearing_id)
-  else emit('done', (await api.post('/consultations', { ...about, closes_at: at, options })).consultation_id)
+async function publish() {
+  if (!values.places.length) throw new FieldErrors({ places: t.needsPlaces })
+  const common = { title: values.title, text: values.text, places: values.places, topic_id }
+  const at = toTimestamp(values.at)
+  if (props.isHearing) {
+    const hearing = await form.post('/small-hearings', { ...common, held_at: at, venue: values.venue })
+    return emit('done', hearing.small_hearing_id)
+  }
+  const options = values.options.split('\n').filter(line => line.trim())
+  if (options.length < MIN_OPTIONS) throw new FieldErrors({ options: t.needsOptions })
+  const consultation = await form.post('/consultations', { ...common, closes_at: at, options })
+  emit('done', consultation.consultation_id)
 }
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="sending.run(send)">
+  <AppForm :form="form" :action="publish" :submit-label="t.publish">
     <h2>{{ isHearing ? t.announce : t.ask }}</h2>
-    <p class="soft">{{ isHearing ? shared.notFormal : shared.notAVote }} {{ t.isPublic }}</p>
-    <label class="field"><span class="label">{{ t.about }}</span><input v-model="form.title" class="input" required v-bind="limits.title"></label>
-    <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.text" class="input" v-bind="limits.text" /></label>
-    <PlacesField v-if="!matter" v-model="form.places" />
-    <label v-if="isHearing" class="field"><span class="label">{{ t.venue }}</span><input v-model="form.venue" class="input" required v-bind="limits.venue"></label>
-    <label v-else class="field"><span class="label">{{ t.options }}</span><textarea v-model="form.options" class="input" rows="4" required /></label>
-    <label class="field"><span class="label">{{ isHearing ? t.when : t.until }}</span><input v-model="form.at" class="input" type="datetime-local" required></label>
-    <NumberWarning :texts="[form.title, form.text]" />
-    <ErrorMessage :error="sending.error" />
-    <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
-  </form>
+    <p class="soft">{{ isHearing ? courtyardWords.notFormal : courtyardWords.notAVote }} {{ t.isPublic }}</p>
+    <TextField v-model="values.title" name="title" :label="t.about" required v-bind="limits.title" />
+    <TextField v-model="values.text" name="text" :label="t.text" v-bind="limits.text" rows="3" />
+    <PlacesField v-if="!matter" v-model="values.places" />
+    <TextField v-if="isHearing" v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
+    <TextField v-else v-model="values.options" name="options" :label="t.options" rows="4" required />
+    <TextField v-model="values.at" :label="isHearing ? t.when : t.until" type="datetime-local" required />
+    <NumberWarning :texts="[values.title, values.text]" />
+  </AppForm>
 </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { useAction } from '../../../api/action'
-import { api } from '../../../api/client'
 import { CorrectSmallHearingLimits as limits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../../api/types'
 import { isConsultation } from '../../../decisions/courtyard/matters'
+import AppForm from '../../../forms/AppForm.vue'
+import CheckboxField from '../../../forms/CheckboxField.vue'
+import { useForm, FieldErrors } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
 import { toLocalMinute, toTimestamp } from '../../../time/calendar'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
@@ -18,45 +18,56 @@ const { matter, step } = defineProps<{
   step: 'correct' | 'end' | 'cancel'
 }>()
 const emit = defineEmits<{ done: [] }>()
-const form = reactive({ title: matter.title, text: matter.text, reason: '', erase_earlier: false })
-const at = ref(toLocalMinute(Date.parse(isConsultation(matter) ? matter.closes_at : matter.held_at)))
-const venue = ref(!isConsultation(matter) ? matter.venue : '')
-const invited = matter.places.map(({ code }) => code)
-const places = ref(invited)
-const sending = useAction()
+const originalPlaces = matter.places.map(({ code }) => code)
+const form = useForm({
+  draft: `courtyard ${step} ${isConsultation(matter) ? matter.consultation_id : matter.small_hearing_id}`,
+  initial: {
+    title: matter.title,
+    text: matter.text,
+    at: toLocalMinute(isConsultation(matter) ? matter.closes_at : matter.held_at),
+    venue: isConsultation(matter) ? '' : matter.venue,
+    places: originalPlaces,
+    reason: '',
+    erase_earlier: false,
+  },
+})
+const { values } = form
 
-async function change(): Promise<unknown> {
-  const [why, moment] = [{ reason: form.reason }, toTimestamp(step === 'end' ? toLocalMinute() : at.value)]
+function sendCancellation(): Promise<unknown> {
+  const path = isConsultation(matter)
+    ? url('/consultations/{consultation_id}/cancellation', matter)
+    : url('/small-hearings/{small_hearing_id}/cancellation', matter)
+  return form.post(path, { reason: values.reason })
+}
+
+function sendCorrection(): Promise<unknown> {
+  const { at, venue, places, ...common } = values
+  const time = toTimestamp(step === 'end' ? toLocalMinute(form.submittedAt()) : at)
   if (isConsultation(matter))
-    return step === 'cancel'
-      ? api.post(url('/consultations/{consultation_id}/cancellation', matter), why)
-      : api.post(url('/consultations/{consultation_id}/corrections', matter), { ...form, closes_at: moment })
-  if (!places.value.length) throw new Error(t.needsPlaces)
-  return step === 'cancel'
-    ? api.post(url('/small-hearings/{small_hearing_id}/cancellation', matter), why)
-    : api.post(url('/small-hearings/{small_hearing_id}/corrections', matter), {
-        ...form,
-        held_at: moment,
-        venue: venue.value,
-        ...(places.value.join() !== invited.join() && { places: places.value }),
-      })
+    return form.post(url('/consultations/{consultation_id}/corrections', matter), { ...common, closes_at: time })
+  if (!places.length) throw new FieldErrors({ places: t.needsPlaces })
+  const body = { ...common, held_at: time, venue, ...(places.join() !== originalPlaces.join() && { places }) }
+  return form.post(url('/small-hearings/{small_hearing_id}/corrections', matter), body)
+}
+
+async function publish() {
+  await (step === 'cancel' ? sendCancellation() : sendCorrection())
+  emit('done')
 }
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="sending.run(() => change().then(() => emit('done')))">
+  <AppForm :form="form" :action="publish" :submit-label="t.publish">
     <template v-if="step === 'correct'">
-      <label class="field"><span class="label">{{ t.about }}</span><input v-model="form.title" class="input" required v-bind="limits.title"></label>
-      <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.text" class="input" v-bind="limits.text" /></label>
+      <TextField v-model="values.title" name="title" :label="t.about" required v-bind="limits.title" />
+      <TextField v-model="values.text" name="text" :label="t.text" v-bind="limits.text" rows="3" />
       <p v-if="isConsultation(matter)" class="soft">{{ t.fixedOnceAsked }}</p>
-      <PlacesField v-else v-model="places" :earlier="matter.places" />
-      <label v-if="!isConsultation(matter)" class="field"><span class="label">{{ t.venue }}</span><input v-model="venue" class="input" required v-bind="limits.venue"></label>
-      <label class="field"><span class="label">{{ !isConsultation(matter) ? t.when : t.until }}</span><input v-model="at" class="input" type="datetime-local" required></label>
+      <PlacesField v-else v-model="values.places" :earlier="matter.places" />
+      <TextField v-if="!isConsultation(matter)" v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
+      <TextField v-model="values.at" :label="!isConsultation(matter) ? t.when : t.until" type="datetime-local" required />
     </template>
-    <label class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
-    <label v-if="step === 'correct'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
-    <NumberWarning :texts="[form.title, form.text, venue, form.reason]" />
-    <ErrorMessage :error="sending.error" />
-    <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
-  </form>
+    <TextField v-model="values.reason" name="reason" :label="t.reason" required v-bind="limits.reason" />
+    <CheckboxField v-if="step === 'correct'" v-model="values.erase_earlier" :label="t.eraseEarlier" />
+    <NumberWarning :texts="[values.title, values.text, values.venue, values.reason]" />
+  </AppForm>
 </template>

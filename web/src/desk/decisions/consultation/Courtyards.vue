@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
+import { computed } from 'vue'
 import { readMatters } from '../../../decisions/courtyard/matters'
-import { t as shared } from '../../../decisions/courtyard/words'
+import { loadMoreWhile } from '../../../decisions/courtyard/paging'
+import { t as courtyardWords } from '../../../decisions/courtyard/words'
 import { useChoice } from '../../../router/choice'
 import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
@@ -19,23 +20,23 @@ const rows = computed(() =>
     key: id,
     name: view.title,
     hint: `${kind} · ${formatDate(at)}`,
-    state: shared.states[view.state],
+    state: courtyardWords.states[view.state],
     waits: view.state === 'announced',
   })),
 )
 const isNew = computed(() => ['ask', 'announce'].includes(chosen.value))
 const matter = computed(() => matters.value.find(({ id }) => id === chosen.value))
-watchEffect(() => void (chosen.value && !isNew.value && !matter.value && reading.hasMore() && reading.more()))
+loadMoreWhile(reading, () => !!chosen.value && !isNew.value && !matter.value)
 </script>
 
 <template>
-  <Panes :title="shared.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="courtyardWords.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
         <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
       </div>
-      <Listing :reading="reading" :empty="!rows.length" :nothing="shared.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="reading" :empty="!rows.length" :nothing="courtyardWords.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
     <Begin v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
     <Detail v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />

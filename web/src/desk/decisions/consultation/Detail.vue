@@ -4,12 +4,13 @@ import type { ConsultationView, SmallHearingView } from '../../../api/types'
 import Door from '../../../decisions/courtyard/Door.vue'
 import { isConsultation } from '../../../decisions/courtyard/matters'
 import Summary from '../../../decisions/courtyard/Summary.vue'
-import { t as shared } from '../../../decisions/courtyard/words'
+import { t as courtyardWords } from '../../../decisions/courtyard/words'
 import DistrictPhones from '../../../district/DistrictPhones.vue'
 import Letterhead from '../../../district/Letterhead.vue'
 import Closing from '../../../print/Closing.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import { categories } from '../../../session/session'
+import ActionMenu from '../../../ui/ActionMenu.vue'
 import { nameOf } from '../../../words/words'
 import Correct from './Correct.vue'
 import Record from './Record.vue'
@@ -20,16 +21,17 @@ const props = defineProps<{ id: string; matter: ConsultationView | SmallHearingV
 const emit = defineEmits<{ changed: [] }>()
 type Step = 'record' | 'door' | 'correct' | 'end' | 'cancel'
 const step = ref<Step | ''>('')
-const steps = computed(
-  (): Partial<{ [Name in Step]: string }> =>
+const menuSteps = computed(
+  (): { [Name in Step]?: string } =>
     ({
-      open: { door: shared.door, correct: t.correct, end: t.end, cancel: t.cancel },
+      open: { correct: t.correct, end: t.end, cancel: t.cancel },
       closed: { correct: t.correct, cancel: t.cancel },
-      announced: { record: t.record, correct: t.correctNotice, cancel: t.cancel },
+      announced: { correct: t.correctNotice, cancel: t.cancel },
       recorded: { record: t.correctRecord, correct: t.correctNotice },
       cancelled: {},
     })[props.matter.state],
 )
+const toggleStep = (name: Step) => (step.value = step.value === name ? '' : name)
 /** A passer-by reads the public page without signing in; only an answer needs an account. */
 const page = computed(() => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`)
 const path = computed(() => (isConsultation(props.matter) ? `/courtyard/${props.id}` : page.value))
@@ -55,7 +57,9 @@ function finish() {
       <p class="soft">{{ t.wrongWork }} <DistrictPhones /></p>
     </section>
     <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
-    <div class="buttons">
+    <div class="wrap">
+      <button v-if="matter.state === 'announced'" type="button" class="button" :class="{ main: !step }" :aria-expanded="step === 'record'" @click="toggleStep('record')">{{ t.record }}</button>
+      <button v-if="matter.state === 'open'" type="button" class="button" :aria-expanded="step === 'door'" @click="toggleStep('door')">{{ courtyardWords.door }}</button>
       <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label" :numbered="!isPoster">
         <section>
           <Letterhead />
@@ -63,18 +67,12 @@ function finish() {
           <Closing :to="isPoster ? path : page" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
         </section>
       </PrintOut>
-      <button v-for="(name, each) in steps" :key="each" type="button" class="button" :aria-expanded="step === each" @click="step = step === each ? '' : each">{{ name }}</button>
+      <ActionMenu v-if="matter.state !== 'cancelled'">
+        <button v-for="(label, name) in menuSteps" :key="name" type="button" class="button" :aria-expanded="step === name" @click="toggleStep(name)">{{ label }}</button>
+      </ActionMenu>
     </div>
     <Record v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
     <Door v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
     <Correct v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
   </article>
 </template>
-
-<style scoped>
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
-}
-</style>

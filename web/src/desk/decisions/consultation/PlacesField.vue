@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed, useId } from 'vue'
+import { computed } from 'vue'
 import type { SmallHearingView } from '../../../api/types'
 import { readOwnPlaces } from '../../../decisions/courtyard/buildings'
 import { t } from '../../../decisions/courtyard/words'
+import FormField from '../../../forms/FormField.vue'
 import { account, places } from '../../../session/session'
 import PickField from '../../../steps/PickField.vue'
 import { nameOf } from '../../../words/words'
@@ -10,7 +11,6 @@ import { nameOf } from '../../../words/words'
 /** Whom a small matter concerns. `earlier` may hold doorways, which are not offered otherwise. */
 const props = defineProps<{ earlier?: SmallHearingView['places'] }>()
 const chosen = defineModel<string[]>({ required: true })
-const id = useId()
 const { grids, buildings } = readOwnPlaces()
 const offered = computed(() => {
   const community = places.value.filter(({ code }) => code === account.value?.community)
@@ -20,5 +20,5 @@ const offered = computed(() => {
 </script>
 
 <template>
-  <div class="field"><label :for="id">{{ t.concerned }}</label><PickField :id="id" v-model="chosen" :items="offered" :label="t.concerned" several /></div>
+  <FormField v-slot="{ control }" name="places" :label="t.concerned"><PickField :id="control.id" v-model="chosen" :items="offered" :label="t.concerned" several /></FormField>
 </template>

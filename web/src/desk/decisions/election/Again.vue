@@ -1,46 +1,39 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { useAction } from '../../../api/action'
 import type { VoteView } from '../../../api/types'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
+import { localDay } from '../../../time/calendar'
+import { NOT_SENT } from '../vote/announcing'
 import { repeatTitle, withEnding } from '../vote/titles'
-import { begin, dayIn, MOST_DAYS } from './begin'
+import { begin, MOST_DAYS, type ElectionDraft } from './begin'
 import { t } from './words'
 
 /** Begins the run-off for the seats that an election has left, or else holds the election again. */
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ begun: [] }>()
 const SOONEST_DAYS = props.vote.rule_data!.roll_days + 1
-const day = ref(dayIn(SOONEST_DAYS))
-const sending = useAction()
+const form = useForm({ draft: `next-round ${props.vote.vote_id}`, initial: { ...NOT_SENT, day: localDay(SOONEST_DAYS) } })
 
-const submit = () =>
-  sending.run(async () => {
-    const { vote_id, place, roll_kind, title, text, seats, run_off, run_off_of, rule_data } = props.vote
-    const same = { place, roll_kind, title: repeatTitle(title), text }
-    const draft = run_off
-      ? ({ ...same, title: withEnding(title, t.runOffEnding), subject: 'run_off', run_off_of: vote_id } as const)
-      : run_off_of
-        ? ({ ...same, subject: 'run_off', run_off_of } as const)
-        : ({
-            ...same,
-            subject: 'election',
-            seats,
-            office: props.vote.office ?? 'committee',
-            repeats: vote_id,
-            places: props.vote.places ?? [],
-          } as const)
-    const id = await begin(draft, run_off?.rule ?? rule_data!.code, day.value)
-    emit('begun')
-    location.hash = id
-  })
+function buildDraft(): ElectionDraft {
+  const { vote_id, place, places = [], roll_kind, title, text, seats, office, run_off, run_off_of } = props.vote
+  const common = { place, roll_kind, title: repeatTitle(title), text }
+  if (run_off) return { ...common, title: withEnding(title, t.runOffEnding), subject: 'run_off', run_off_of: vote_id }
+  if (run_off_of) return { ...common, subject: 'run_off', run_off_of }
+  return { ...common, subject: 'election', seats, office: office ?? 'committee', repeats: vote_id, places }
+}
+
+async function startNextRound() {
+  const rule = props.vote.run_off?.rule ?? props.vote.rule_data!.code
+  const id = await begin(form, buildDraft(), rule, form.values.day)
+  emit('begun')
+  location.hash = id
+}
 </script>
 
 <template>
-  <form v-if="!vote.followed_by || sending.busy || sending.error" class="election" @submit.prevent="submit">
+  <AppForm v-if="!vote.followed_by || form.busy || form.error" :form="form" :action="startNextRound" :submit-label="vote.run_off ? t.beginRunOff : t.beginAgain">
     <p>{{ vote.run_off ? t.seatsLeft(vote.run_off.seats) : t.decidedNothing }}</p>
-    <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(SOONEST_DAYS)" :max="dayIn(MOST_DAYS)" required></label>
-    <ErrorMessage :error="sending.error" />
-    <div><button class="button main" :disabled="sending.busy">{{ vote.run_off ? t.beginRunOff : t.beginAgain }}</button></div>
-  </form>
+    <TextField v-model="form.values.day" :label="t.day" type="date" :min="localDay(SOONEST_DAYS)" :max="localDay(MOST_DAYS)" required />
+  </AppForm>
 </template>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
-import { useAction } from '../../../api/action'
+import { computed } from 'vue'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
-import { correct, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import TextField from '../../../forms/TextField.vue'
+import { localDay } from '../../../time/calendar'
+import { correct, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
 import { postOf, withPost } from './posts'
 import { t } from './words'
 
@@ -13,31 +15,30 @@ import { t } from './words'
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ changed: []; done: [] }>()
 
-const form = reactive({ title: props.vote.title, text: props.vote.text, seats: props.vote.seats })
-const day = ref(props.vote.roll?.as_of ?? dayIn(USUAL_DAYS))
+const { vote_id, title, text, seats, roll } = props.vote
+const form = useForm({
+  draft: `correct-election ${vote_id}`,
+  initial: { title, text, seats, day: roll?.as_of ?? localDay(USUAL_DAYS) },
+})
+const { values } = form
 const rules = read(() => '/decision-rules' as const).answer
 const rollDays = computed(() => rules.value?.items.find(({ rule }) => rule.code === ELECTION_RULE)?.rule.roll_days)
-const sending = useAction()
 
-const submit = () =>
-  sending.run(async () => {
-    const title = postOf(form) === 'all' ? withPost(form.title, postOf(props.vote)) : form.title
-    await correct(props.vote, { ...form, title }, day.value).finally(() => emit('changed'))
-    emit('done')
-  })
+async function submit() {
+  // Only the title records the post, so put it back if it was deleted.
+  const title = postOf(values) === 'all' ? withPost(values.title.trim(), postOf(props.vote)) : values.title.trim()
+  const changes = { title, text: values.text.trim(), seats: values.seats }
+  await correct(props.vote, changes, values.day).finally(() => emit('changed'))
+  emit('done')
+}
 </script>
 
 <template>
-  <form v-if="rollDays" class="election" :aria-label="t.correctElection" @submit.prevent="submit">
+  <AppForm v-if="rollDays" :form="form" :action="submit" :submit-label="t.correctAndPublish" :aria-label="t.correctElection" @cancel="emit('done')">
     <p>{{ t.correctionHow(rollDays) }}</p>
-    <label class="asked">{{ t.title }}<input v-model.trim="form.title" class="input" v-bind="DraftVoteLimits.title" required></label>
-    <label class="asked">{{ t.text }}<textarea v-model.trim="form.text" class="input" v-bind="DraftVoteLimits.text" required /></label>
-    <label class="asked">{{ t.seats }}<input v-model.number="form.seats" class="input" type="number" min="1" :max="MOST_SEATS[vote.office ?? 'committee']" required></label>
-    <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(rollDays + 1)" :max="dayIn(MOST_DAYS)" required></label>
-    <ErrorMessage :error="sending.error" />
-    <div class="wrap">
-      <button class="button main" :disabled="sending.busy">{{ t.correctAndPublish }}</button>
-      <button type="button" class="button plain" @click="emit('done')">{{ t.leaveAsItIs }}</button>
-    </div>
-  </form>
+    <TextField v-model="values.title" name="title" :label="t.title" v-bind="DraftVoteLimits.title" required />
+    <TextField v-model="values.text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
+    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" min="1" :max="MOST_SEATS[vote.office ?? 'committee']" required />
+    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay(rollDays + 1)" :max="localDay(MOST_DAYS)" required />
+  </AppForm>
 </template>

@@ -1,16 +1,23 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
-import { useAction } from '../../../api/action'
+import { computed, ref } from 'vue'
 import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
 import type { VoteView } from '../../../api/types'
+import AppForm from '../../../forms/AppForm.vue'
+import ChoiceField from '../../../forms/ChoiceField.vue'
+import { useForm, FieldErrors } from '../../../forms/form'
+import SelectField from '../../../forms/SelectField.vue'
+import TextField from '../../../forms/TextField.vue'
 import { account, isOffered, places } from '../../../session/session'
+import { localDay, addDays } from '../../../time/calendar'
 import { formatDate } from '../../../time/format'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import RowLink from '../RowLink.vue'
 import Concerned from '../start/Concerned.vue'
-import { begin, DAY_MS, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
+import { emptySelection } from '../start/matter'
+import { withDefault } from '../start/withDefault'
+import { NOT_SENT } from '../vote/announcing'
+import { begin, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
 import './election.css'
 import { OF_REPRESENTATIVES, overlapping, readElections, withoutPost, withPost, type Post } from './posts'
 import { t } from './words'
@@ -23,112 +30,104 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
-const USUAL_SEATS = 5
+const DEFAULT_SEATS = { all: 5, director: 1, deputies: 1, members: 3 }
+const CUSTOM_GROUP = 'some'
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
-const office = ref<keyof typeof MOST_SEATS>(
-  OF_REPRESENTATIVES.test(props.matter?.title ?? '') ? 'representatives' : 'committee',
-)
-const group = ref(groups.value.find(({ code }) => props.matter?.places.includes(code))?.code ?? community)
-const SOME = 'some'
-const chosenPlaces = ref<string[]>([])
-const earlier = props.follows?.vote
-const title = ref(earlier ? withoutPost(earlier.title) : props.matter?.title || t.titles[office.value])
-const text = ref(earlier?.text || props.matter?.text || t.texts[office.value])
-watch(office, (chosen, before) => {
-  if (title.value === t.titles[before]) title.value = t.titles[chosen]
-  if (text.value === t.texts[before]) text.value = t.texts[chosen]
+const { matter, follows } = props
+const earlier = follows?.vote
+const vacated = follows?.vacated
+
+const form = useForm({
+  draft: `new-election ${follows ? `${follows.vote.vote_id} ${follows.post}` : (matter?.title ?? '')}`,
+  initial: {
+    ...NOT_SENT,
+    office: OF_REPRESENTATIVES.test(matter?.title ?? '') ? ('representatives' as const) : ('committee' as const),
+    post: follows?.post ?? 'director',
+    group: groups.value.find(({ code }) => matter?.places.includes(code))?.code ?? community,
+    selection: emptySelection(),
+    title: earlier ? withoutPost(earlier.title) : matter?.title || null,
+    text: earlier?.text || matter?.text || null,
+    seats: vacated || null,
+    rollKind: earlier?.roll_kind === 'households' ? ('households' as const) : ('adults' as const),
+    day: sharedDay() ?? localDay(USUAL_DAYS),
+  },
 })
-const SEATS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
-const post = ref<Post>(props.follows?.post ?? 'director')
-const usualSeats = (): number => (office.value === 'committee' ? SEATS[post.value] : USUAL_SEATS)
-const vacated = props.follows?.vacated
-const seats = ref(vacated || usualSeats())
-watch([office, post], () => (seats.value = usualSeats()))
-const kind = ref<'adults' | 'households'>(earlier?.roll_kind === 'households' ? 'households' : 'adults')
-const day = ref(sharedDay() ?? dayIn(USUAL_DAYS))
-const sending = useAction()
+const { values } = form
+const isCommittee = computed(() => values.office === 'committee')
+const isCustomGroup = computed(() => !isCommittee.value && values.group === CUSTOM_GROUP)
+const customPlaces = ref<string[]>([])
+const title = withDefault(values, 'title', () => t.titles[values.office])
+const text = withDefault(values, 'text', () => t.texts[values.office])
+const seats = withDefault(values, 'seats', () => DEFAULT_SEATS[isCommittee.value ? values.post : 'all'])
+const maxSeats = computed(() => (isCommittee.value && values.post === 'director' ? 1 : MOST_SEATS[values.office]))
 
 /** Return the day of the other post's election, if there is still time to publish a roll. */
 function sharedDay(): string | undefined {
   const day = earlier?.roll?.as_of
-  return day && earlier.rule_data && day > dayIn(earlier.rule_data.roll_days) ? day : undefined
+  return day && earlier.rule_data && day > localDay(earlier.rule_data.roll_days) ? day : undefined
 }
 
 const elections = readElections(community)
-const duplicate = computed(() =>
-  office.value === 'committee' && !vacated ? overlapping(post.value, elections.answer.value ?? []).pop() : undefined,
-)
+const duplicate = computed(() => {
+  // On a retry, the existing election is the one that this form created.
+  const isRetry = values.voteId || values.sentPlan
+  if (!isCommittee.value || vacated || isRetry) return undefined
+  return overlapping(values.post, elections.answer.value ?? []).pop()
+})
 
 const rules = read(() => '/decision-rules' as const).answer
 const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)
 const dates = computed(() => {
-  if (!rule.value || !day.value) return []
+  if (!rule.value || !values.day) return []
   const { objection_days, publication_days } = rule.value
   return [
-    [t.dates.roll, dayIn(0)],
-    [t.dates.candidates, dayIn(objection_days)],
-    [t.dates.voting, day.value],
-    [t.dates.final, new Date(Date.parse(day.value) + publication_days * DAY_MS).toISOString()],
+    [t.dates.roll, localDay()],
+    [t.dates.candidates, localDay(objection_days)],
+    [t.dates.voting, values.day],
+    [t.dates.final, addDays(values.day, publication_days)],
   ] as const
 })
 
-const submit = () =>
-  sending.run(async () => {
-    const isSome = office.value === 'representatives' && group.value === SOME
-    if (isSome && !chosenPlaces.value.length) throw new Error(t.needsPlaces)
-    if (office.value === 'committee') await elections.refresh()
-    if (duplicate.value && !confirm(t.reallyBegin(duplicate.value.title))) return
-    const place = office.value === 'committee' || isSome ? community : group.value
-    const about = {
-      place,
-      places: isSome ? chosenPlaces.value : [],
-      office: office.value,
-      title:
-        office.value === 'committee'
-          ? withPost(title.value, post.value, vacated ? t.byElectionEnding : '')
-          : title.value,
-      text: text.value,
-    }
-    const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const
-    emit('done', await begin(draft, ELECTION_RULE, day.value))
-  })
+async function submit() {
+  if (isCustomGroup.value && !customPlaces.value.length) throw new FieldErrors({ places: t.needsPlaces })
+  if (isCommittee.value) await elections.refresh()
+  if (duplicate.value && !confirm(t.reallyBegin(duplicate.value.title))) return false
+  const baseTitle = title.value.trim()
+  const suffix = vacated ? t.byElectionEnding : ''
+  const draft = {
+    subject: 'election' as const,
+    place: isCommittee.value || isCustomGroup.value ? community : values.group,
+    places: isCustomGroup.value ? customPlaces.value : [],
+    office: values.office,
+    title: isCommittee.value ? withPost(baseTitle, values.post, suffix) : baseTitle,
+    text: text.value.trim(),
+    seats: seats.value,
+    roll_kind: values.rollKind,
+  }
+  emit('done', await begin(form, draft, ELECTION_RULE, values.day))
+}
 </script>
 
 <template>
-  <form class="election" @submit.prevent="submit">
-    <fieldset v-if="!follows" class="beside">
-      <legend>{{ t.whoIsElected }}</legend>
-      <label v-for="(name, each) in t.offices" :key="each"><input v-model="office" type="radio" name="office" :value="each"> {{ name }}</label>
-    </fieldset>
-    <template v-if="office === 'committee' && !follows">
-      <label class="asked">{{ t.post }}
-        <select v-model="post" class="input"><option v-for="(name, each) in t.posts" :key="each" :value="each">{{ name }}</option></select>
-      </label>
-      <p class="soft">{{ post === 'all' ? t.noPostsHow : t.postHow }}</p>
-    </template>
-    <p v-if="duplicate && !sending.busy" class="warning" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
-    <label v-if="office === 'representatives'" class="asked">{{ t.group }}
-      <select v-model="group" class="input">
-        <option :value="community">{{ t.wholeCommunity }}</option>
-        <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-        <option :value="SOME">{{ t.someBuildings }}</option>
-      </select>
-    </label>
-    <Concerned v-if="office === 'representatives' && group === SOME" is-part @chosen="chosenPlaces = $event" />
-    <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" v-bind="DraftVoteLimits.title" required></label>
-    <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" v-bind="DraftVoteLimits.text" required /></label>
-    <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="office === 'committee' && post === 'director' ? 1 : MOST_SEATS[office]" required></label>
-    <fieldset class="beside">
-      <legend>{{ t.whoVotes }}</legend>
-      <label v-for="(name, each) in t.kinds" :key="each"><input v-model="kind" type="radio" name="kind" :value="each"> {{ name }}</label>
-    </fieldset>
-    <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn((rule?.roll_days ?? 0) + 1)" :max="dayIn(MOST_DAYS)" required></label>
+  <AppForm class="election" :form="form" :action="submit" :submit-label="t.begin">
+    <ChoiceField v-if="!follows" v-model="values.office" :label="t.whoIsElected" :options="t.offices" list @change="values.seats = null" />
+    <SelectField v-if="isCommittee && !follows" v-model="values.post" :label="t.post" :options="t.posts" :hint="values.post === 'all' ? t.noPostsHow : t.postHow" @change="values.seats = null" />
+    <p v-if="duplicate && !form.busy" class="warning" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
+    <SelectField v-if="!isCommittee" v-model="values.group" :label="t.group">
+      <option :value="community">{{ t.wholeCommunity }}</option>
+      <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      <option :value="CUSTOM_GROUP">{{ t.someBuildings }}</option>
+    </SelectField>
+    <Concerned v-if="isCustomGroup" v-model="values.selection" parts-only @resolved="customPlaces = $event" />
+    <TextField v-model="title" name="title" :label="t.title" v-bind="DraftVoteLimits.title" required />
+    <TextField v-model="text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
+    <TextField v-model="seats" name="seats" :label="t.seats" type="number" min="1" :max="maxSeats" required />
+    <ChoiceField v-model="values.rollKind" :label="t.whoVotes" :options="t.kinds" list />
+    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay((rule?.roll_days ?? 0) + 1)" :max="localDay(MOST_DAYS)" required />
     <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
     <ol class="people" :aria-label="t.timetable">
       <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
     </ol>
-    <ErrorMessage :error="sending.error" />
-    <div><button class="button main" :disabled="sending.busy">{{ t.begin }}</button></div>
-  </form>
+  </AppForm>
 </template>

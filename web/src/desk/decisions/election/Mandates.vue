@@ -1,15 +1,18 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
 import { read } from '../../../api/answers'
+import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import Letterhead from '../../../district/Letterhead.vue'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm } from '../../../forms/form'
+import FormField from '../../../forms/FormField.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { hashOf } from '../papers/scans'
 import './election.css'
-import { api } from '../../../api/client'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { takesMandates } from './mandates'
@@ -22,7 +25,9 @@ const emit = defineEmits<{ changed: [] }>()
 const SIDES = ['giver', 'holder'] as const
 const found = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
 const mayGive = computed(() => takesMandates(props.vote))
-const picked = reactive<Record<(typeof SIDES)[number], Elector | null>>({ giver: null, holder: null })
+// No draft: the electors' names were revealed for this form only.
+const form = useForm({ draft: false, initial: { giver: null as Elector | null, holder: null as Elector | null } })
+const picked = form.values
 const scan = ref<HTMLInputElement>()
 const sending = useAction()
 
@@ -31,29 +36,29 @@ async function changed() {
   emit('changed')
 }
 
-function give() {
+async function recordMandate() {
   const { giver, holder } = picked
-  if (!giver || !holder) return void (sending.error = t.pickBoth)
-  void sending.run(async () => {
-    const file = scan.value!.files?.[0]
-    await api.post(url('/votes/{vote_id}/mandates', props.vote), {
-      giver: giver.account,
-      holder: holder.account,
-      giver_name: giver.name,
-      holder_name: holder.name,
-      ...(file && { sha256: await hashOf(file) }),
-    })
-    ;[picked.giver, picked.holder, scan.value!.value] = [null, null, '']
-    await changed()
+  if (!giver || !holder) throw new Error(t.pickBoth)
+  const file = scan.value!.files?.[0]
+  await form.post(url('/votes/{vote_id}/mandates', props.vote), {
+    giver: giver.account,
+    holder: holder.account,
+    giver_name: giver.name,
+    holder_name: holder.name,
+    ...(file && { sha256: await hashOf(file) }),
   })
+  form.reset()
+  scan.value!.value = ''
+  await changed()
 }
 
-const revoke = ({ account, name }: Elector) =>
-  confirm(t.reallyRevoke(name)) &&
-  sending.run(async () => {
+async function revoke({ account, name }: Elector) {
+  if (!confirm(t.reallyRevoke(name))) return
+  await sending.run(async () => {
     await api.post(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
     await changed()
   })
+}
 </script>
 
 <template>
@@ -62,7 +67,7 @@ const revoke = ({ account, name }: Elector) =>
       <li v-for="({ giver, holder }, place) in found.answer.value.items" :key="place">{{ t.mandate(giver, holder) }}</li>
     </ul>
     <p v-else class="soft">{{ t.noMandates }}</p>
-    <form v-if="mayGive" class="election" novalidate @submit.prevent="give">
+    <AppForm v-if="mayGive" :form="form" :action="recordMandate" :submit-label="t.give" secondary>
       <p class="soft">{{ t.mandateHow }}</p>
       <template v-for="side in SIDES" :key="side">
         <p v-if="picked[side]" class="beside">
@@ -71,9 +76,8 @@ const revoke = ({ account, name }: Elector) =>
         </p>
         <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
       </template>
-      <label class="asked">{{ t.scan }}<input ref="scan" type="file"></label>
-      <div class="beside">
-        <button class="button" :disabled="sending.busy">{{ t.give }}</button>
+      <FormField v-slot="{ control }" :label="t.scan"><input ref="scan" type="file" v-bind="control"></FormField>
+      <template #buttons>
         <PrintOut :label="t.printMandate">
           <section>
             <Letterhead />
@@ -86,8 +90,8 @@ const revoke = ({ account, name }: Elector) =>
             <p>{{ t.mandateRules }}</p>
           </section>
         </PrintOut>
-      </div>
-    </form>
+      </template>
+    </AppForm>
     <ErrorMessage :error="sending.error" />
     <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
   </section>

@@ -5,6 +5,7 @@ import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import { hasRole } from '../../../session/session'
+import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue'))
@@ -29,7 +30,7 @@ void loading.run(async () => {
 </script>
 
 <template>
-  <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
+  <ErrorMessage v-if="loading.error" :error="loading.error" />
   <section v-else-if="members.length" class="election" :aria-label="t.members">
     <h3>{{ t.members }}</h3>
     <ol class="people">

@@ -2,9 +2,8 @@ import { readAddress, type Reading } from '../../../api/answers'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { CandidateView, VoteSummary, VoteView } from '../../../api/types'
-import { now } from '../../../time/clock'
+import { now, DAY_MS } from '../../../time/clock'
 import { withEnding } from '../vote/titles'
-import { DAY_MS } from './begin'
 import { POST_ENDINGS, t } from './words'
 
 /** Each post has a ballot of its own, and so is an election of its own. Only its title names the post. */

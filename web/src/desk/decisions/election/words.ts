@@ -46,7 +46,6 @@ const zh = {
   correctionHow: (days: number): string =>
     `更正后名册重新公布，异议期重新计算，候选人须重新提名。选举日须在重新公布${days}天之后。`,
   correctAndPublish: '更正并重新公布名册',
-  leaveAsItIs: '不改了',
   notOnRoll: '选民名册上没有这个人。请核对姓名。',
   namesake: (name: string, mark: string): string => `${name}（${mark}）`,
   born: (year: number): string => `${year}年生`,
@@ -163,7 +162,6 @@ const en: typeof zh = {
   correctionHow: days =>
     `The roll is published again, its days for objections begin anew, and candidates are named again. The election must be more than ${days} days from now.`,
   correctAndPublish: 'Correct and publish the roll again',
-  leaveAsItIs: 'Leave it as it is',
   notOnRoll: 'Nobody of this name is on the roll. Check the spelling.',
   namesake: (name, mark) => `${name} (${mark})`,
   born: year => `born ${year}`,

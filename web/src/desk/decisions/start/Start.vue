@@ -1,19 +1,20 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, useId, watch } from 'vue'
-import { useAction } from '../../../api/action'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../../api/answers'
-import { api } from '../../../api/client'
 import { RaiseTopicLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { TopicView, VoteReceipt } from '../../../api/types'
-import { draft } from '../../../forms/legacyDraft'
+import AppForm from '../../../forms/AppForm.vue'
+import { useForm, FieldErrors } from '../../../forms/form'
+import FormField from '../../../forms/FormField.vue'
+import SelectField from '../../../forms/SelectField.vue'
 import { inThisTab } from '../../../forms/tab'
+import TextField from '../../../forms/TextField.vue'
 import { account } from '../../../session/session'
 import ActionForm from '../../../steps/ActionForm.vue'
-import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { nameOf } from '../../../words/words'
 import Concerned from './Concerned.vue'
-import { ELECTION, obstacle, PROCEDURES, proposal, withBackground, type Matter, type Procedure } from './matter'
+import { ELECTION, obstacle, PROCEDURES, proposal, withBackground, type Matter, type Procedure, emptySelection } from './matter'
 import { t } from './words'
 
 const Begin = defineAsyncComponent(() => import('../consultation/Begin.vue'))
@@ -26,100 +27,100 @@ const SubjectWarning = defineAsyncComponent(() => import('./SubjectWarning.vue')
 const props = defineProps<{ topic?: TopicView }>()
 const emit = defineEmits<{ begun: [procedure: Procedure, id: string] }>()
 
-const id = useId()
 const community = account.value!.community!
 const { title = '', text = '', subject = '', topic_id = '' } = props.topic ?? {}
-const { fields, clear } = draft(topic_id ? `matter ${topic_id}` : inThisTab('matter '), { title, text, subject }, [])
+const form = useForm({
+  draft: topic_id ? `matter ${topic_id}` : inThisTab('matter '),
+  initial: { title, text, subject, selection: { ...emptySelection(), isEverybody: true }, procedure: null as Procedure | null },
+})
+const { values } = form
 const places = ref<string[]>([])
 const subjects = read(() => '/topics/subjects').answer
-const procedure = ref<Procedure>()
 const isBegun = ref(false)
-const sending = useAction()
 
 const circumstances = computed(() => {
-  const code = fields.value.subject
-  const found =
+  const code = values.subject
+  const selected =
     code === ELECTION
       ? { code, hearing: false, of_owners: false }
       : subjects.value?.items.find(each => each.code === code)
-  return found && { subject: found, isEverybody: places.value.includes(community), isHeard: !!props.topic?.hearing_id }
+  return selected && { subject: selected, isEverybody: places.value.includes(community), isHeard: !!props.topic?.hearing_id }
 })
 const proposed = computed(() => circumstances.value && proposal(circumstances.value))
-/** What somebody has chosen stays, unless the subject bars it. */
-const isChosen = ref(false)
-watch(proposed, one => isChosen.value || (procedure.value = one), { immediate: true })
-const offered = computed(() =>
-  PROCEDURES.filter(each => !props.topic || !['topic', 'hearing', 'election'].includes(each)).map(each => {
-    const why = circumstances.value && obstacle(each, circumstances.value)
-    return { each, isBarred: !!why, sentence: why ? t.obstacles[why] : t.reasons[each] }
+const procedureOptions = computed(() =>
+  PROCEDURES.filter(each => !props.topic || !['topic', 'hearing', 'election'].includes(each)).map(value => {
+    const reason = circumstances.value && obstacle(value, circumstances.value)
+    return { value, isDisabled: !!reason, hint: reason ? t.obstacles[reason] : t.reasons[value] }
   }),
 )
-watch(offered, all => {
-  const isOpen = (wanted?: Procedure): boolean => all.some(one => one.each === wanted && !one.isBarred)
-  if (isOpen(procedure.value)) return
-  procedure.value = isOpen(proposed.value) ? proposed.value : undefined
-  isChosen.value = false
+const isAllowed = (candidate?: Procedure | null): boolean =>
+  procedureOptions.value.some(({ value, isDisabled }) => value === candidate && !isDisabled)
+/** The user's choice, unless the subject rules it out; otherwise the suggestion. */
+const procedure = computed({
+  get: () => [values.procedure, proposed.value].find(isAllowed) ?? null,
+  set: selected => (values.procedure = selected),
 })
-const matter = computed<Matter>(() => ({ ...fields.value, places: places.value, ...(topic_id && { topic_id }) }))
-const givenToDraft = computed(() => ({
-  ...{ place: community, mode: 'secret', roll_kind: 'households', topic_id },
-  ...{ title: fields.value.title, text: fields.value.text, topic_subject: fields.value.subject },
-}))
+const matter = computed<Matter>(() => {
+  const { title, text, subject } = values
+  return { title, text, subject, places: places.value, ...(topic_id && { topic_id }) }
+})
+const voteDefaults = computed(() => {
+  const { title, text, subject } = values
+  return { place: community, mode: 'secret', roll_kind: 'households', topic_id, title, text, topic_subject: subject }
+})
 
-function done(begunId: string) {
-  emit('begun', procedure.value!, begunId)
-  clear()
-  isBegun.value = isChosen.value = false
+function finish(createdId: string) {
+  emit('begun', procedure.value!, createdId)
+  form.reset()
+  isBegun.value = false
 }
 
 const beginsAsTopic = computed(() => procedure.value === 'topic' || procedure.value === 'hearing')
-/** A topic that was raised is not raised again when its admission has to be repeated. */
-let raised = ''
-async function goOn() {
-  if (!places.value.length) throw new Error(t.needsPlaces)
-  if (!beginsAsTopic.value) return void (isBegun.value = true)
-  raised ||= (await api.post('/topics', { ...fields.value, text: fields.value.text || fields.value.title })).topic_id
-  await api.post(url('/topics/{topic_id}/admission', { topic_id: raised }), { reason: t.raisedByUs })
-  done(raised)
-  raised = ''
+/** If only the admission fails, a retry must not raise the topic again. */
+let raisedTopicId = ''
+async function submit() {
+  if (!places.value.length && values.subject !== ELECTION) throw new FieldErrors({ places: t.needsPlaces })
+  if (!beginsAsTopic.value) {
+    isBegun.value = true
+    return false
+  }
+  const { title, text, subject } = values
+  raisedTopicId ||= (await form.post('/topics', { title, text: text || title, subject })).topic_id
+  await form.post(url('/topics/{topic_id}/admission', { topic_id: raisedTopicId }), { reason: t.raisedByUs })
+  finish(raisedTopicId)
+  raisedTopicId = ''
 }
 </script>
 
 <template>
   <div class="stack">
-    <form v-show="!isBegun" class="stack" :aria-label="t.start" @submit.prevent="sending.run(goOn)">
+    <AppForm v-show="!isBegun" :form="form" :action="submit" :submit-label="beginsAsTopic ? t.publish : t.next" :aria-label="t.start">
       <template v-if="!topic">
         <h2>{{ t.start }}</h2>
-        <label class="field"><span class="label">{{ t.title }}</span><input v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseTopicLimits.title"></label>
-        <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="fields.text" class="input" :readonly="sending.busy" v-bind="RaiseTopicLimits.text" /></label>
-        <div class="field">
-          <label :for="`${id}subject`">{{ t.subject }}</label>
-          <select :id="`${id}subject`" v-model="fields.subject" class="input" required>
-            <option value="">{{ t.choose }}</option>
-            <option :value="ELECTION">{{ t.election }}</option>
-            <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-          </select>
-        </div>
-        <SubjectWarning v-if="!isBegun && fields.subject && fields.subject !== ELECTION" :text="withBackground(fields.title, fields.text)" :subject="fields.subject" :is-met="({ code }) => code === fields.subject" />
+        <TextField v-model="values.title" name="title" :label="t.title" required v-bind="RaiseTopicLimits.title" />
+        <TextField v-model="values.text" name="text" :label="t.text" v-bind="RaiseTopicLimits.text" rows="3" />
+        <SelectField v-model="values.subject" name="subject" :label="t.subject" required>
+          <option value="">{{ t.choose }}</option>
+          <option :value="ELECTION">{{ t.election }}</option>
+          <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        </SelectField>
+        <SubjectWarning v-if="!isBegun && values.subject && values.subject !== ELECTION" :text="withBackground(values.title, values.text)" :subject="values.subject" :is-met="({ code }) => code === values.subject" />
       </template>
-      <Concerned v-show="fields.subject !== ELECTION" @chosen="places = $event" />
-      <fieldset class="field">
-        <legend>{{ t.procedure }}</legend>
-        <label v-for="{ each, isBarred, sentence } in offered" :key="each" class="tick">
-          <input v-model="procedure" type="radio" :name="`${id}procedure`" :value="each" :disabled="isBarred" required @change="isChosen = true">
-          <span>{{ t.procedures[each] }} <strong v-if="each === proposed">{{ t.proposed }}</strong><small v-if="isBarred || each === procedure" class="soft">{{ sentence }}</small></span>
+      <Concerned v-show="values.subject !== ELECTION" v-model="values.selection" @resolved="places = $event" />
+      <FormField v-slot="{ control }" :label="t.procedure" group>
+        <label v-for="{ value, isDisabled, hint } in procedureOptions" :key="value" class="tick">
+          <input v-model="procedure" type="radio" :name="control.id" :value="value" :disabled="isDisabled" required>
+          <span>{{ t.procedures[value] }} <strong v-if="value === proposed">{{ t.proposed }}</strong><small v-if="isDisabled || value === procedure" class="soft">{{ hint }}</small></span>
         </label>
-      </fieldset>
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ beginsAsTopic ? t.publish : t.next }}</button>
-    </form>
+      </FormField>
+    </AppForm>
     <template v-if="isBegun">
       <div><button type="button" class="button plain" @click="isBegun = false">{{ t.back }}</button></div>
-      <NewVote v-if="procedure === 'vote'" :matter="matter" @done="done" />
-      <Convene v-else-if="procedure === 'assembly'" :matter="matter" @done="done" />
-      <Elect v-else-if="procedure === 'election'" :matter="matter" @done="done" />
-      <ActionForm v-else-if="procedure === 'draft'" :view="{ given: givenToDraft }" step="draft" @done="done(($event as VoteReceipt).vote_id)" @cancel="isBegun = false" />
-      <Begin v-else :matter="matter" :is-hearing="procedure === 'small_hearing'" @done="done" />
+      <NewVote v-if="procedure === 'vote'" :matter="matter" @done="finish" />
+      <Convene v-else-if="procedure === 'assembly'" :matter="matter" @done="finish" />
+      <Elect v-else-if="procedure === 'election'" :matter="matter" @done="finish" />
+      <ActionForm v-else-if="procedure === 'draft'" :view="{ given: voteDefaults }" step="draft" @done="finish(($event as VoteReceipt).vote_id)" @cancel="isBegun = false" />
+      <Begin v-else :matter="matter" :is-hearing="procedure === 'small_hearing'" @done="finish" />
     </template>
   </div>
 </template>

@@ -56,3 +56,13 @@ export function obstacle(
 /** Return a question followed by its background, for a ballot or an agenda item, which have only one text. */
 export const withBackground = (question: string, background = ''): string =>
   [...new Set([question.trim(), background.trim()])].filter(Boolean).join('\n')
+
+export interface PlaceSelection {
+  isEverybody: boolean
+  /** Codes of grids and buildings, and names of estates. */
+  keys: string[]
+  /** The selected doorways by building. With none, the whole building is meant. */
+  doorways: Record<string, string[]>
+}
+
+export const emptySelection = (): PlaceSelection => ({ isEverybody: false, keys: [], doorways: {} })

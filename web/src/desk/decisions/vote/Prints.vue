@@ -4,9 +4,10 @@ import type { VoteView } from '../../../api/types'
 import Concerns from '../../../decisions/result/Concerns.vue'
 import Turnout from '../../../decisions/result/Turnout.vue'
 import Letterhead from '../../../district/Letterhead.vue'
+import { canPrint } from '../../../lib/capabilities'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
-import { formatTime, formatDate } from '../../../time/format'
+import { formatDate, formatDateTime } from '../../../time/format'
 import { wholeRoll, type OnRoll } from '../onRoll'
 import { optionName } from '../papers/choices'
 import SheetFoot from './SheetFoot.vue'
@@ -19,12 +20,11 @@ const roll = shallowRef<OnRoll[]>([])
 const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
 const ballots = computed(() => (isNamed.value ? roll.value : [null]))
-const when = (at: string): string => `${formatDate(at)} ${formatTime(at)}`
-const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vote.closes_at!)))
+const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), formatDateTime(props.vote.closes_at!)))
 </script>
 
 <template>
-  <div class="prints">
+  <div v-if="canPrint" class="wrap">
     <PrintOut v-if="vote.opens_at" :label="t.printNotice">
       <section>
         <Letterhead />
@@ -44,7 +44,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <Letterhead />
         <h1>{{ t.rollOf(vote.title) }}</h1>
         <p>{{ t.asOf(formatDate(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
-        <p v-if="vote.roll_objections_until">{{ t.mayObject(when(vote.roll_objections_until)) }}</p>
+        <p v-if="vote.roll_objections_until">{{ t.mayObject(formatDateTime(vote.roll_objections_until)) }}</p>
         <table class="names">
           <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
           <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
@@ -71,11 +71,6 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
 </template>
 
 <style scoped>
-.prints {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
-}
 .boxes li {
   padding: 2mm 0;
   break-inside: avoid;

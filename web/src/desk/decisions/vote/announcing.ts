@@ -1,62 +1,102 @@
+/** Announcing a vote takes several requests. A retry continues with the same vote, even after a reload. */
+import { isFinal } from '../../../api/call'
 import { api } from '../../../api/client'
-import { url } from '../../../api/routes'
+import { pollJob } from '../../../api/poll'
+import { url, type Body } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { toLocalMinute } from '../../../time/calendar'
+import type { Form } from '../../../forms/form'
+import { t as formWords } from '../../../forms/words'
+import { localDay } from '../../../time/calendar'
+import { MINUTE_MS, now } from '../../../time/clock'
 import { t } from './words'
 
-/** All that a vote needs until its notice. Times are minutes of the district's clock. */
-export interface Plan {
-  draft: Pick<VoteView, 'place' | 'places' | 'title' | 'text' | 'roll_kind' | 'mode' | 'important'> & {
-    topic_id: string | null
-    topic_subject: string | null
-    repeats: string | null
-  }
+/** The fields in which a form's draft records the vote that it has created, and the plan that it sent, as JSON. */
+export const NOT_SENT = { voteId: '', sentPlan: '' }
+export type VoteForm = Form<typeof NOT_SENT>
+export type VoteDraft = Body<'/votes'>
+
+/** For each state of a vote, the request that moves it on. */
+export type Steps = Partial<Record<VoteView['state'], (vote: VoteView) => Promise<unknown>>>
+
+interface VotePlan {
+  draft: VoteDraft
   rule: string
-  study: { studied_on: string; text: string }
-  opens: string
-  closes: string
+  study: { studied_on: string; text: string } | null
+  period: { opens_at: string; closes_at: string }
 }
 
-const DATE = 10
-const POLL_MS = 500
-const ROLL_WITHIN_MS = 60_000
+const MAX_STEPS = 15
 export const BEFORE_NOTICE = ['studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen']
 
-const look = (vote_id: string): Promise<VoteView> => api.get(url('/votes/{vote_id}', { vote_id }))
+const loadVote = (vote_id: string): Promise<VoteView> => api.get(url('/votes/{vote_id}', { vote_id }))
 
-async function awaitRoll(voteId: string): Promise<void> {
-  for (let waited = 0; waited < ROLL_WITHIN_MS; waited += POLL_MS) {
-    if ((await look(voteId)).state !== 'roll_requested') return
-    await new Promise(resolve => setTimeout(resolve, POLL_MS))
+/** Run steps until none applies. The state is reloaded each time, since a retried request may replay an old receipt. */
+export async function runSteps(voteId: string, steps: Steps): Promise<void> {
+  for (let count = 0; count < MAX_STEPS; count++) {
+    const vote = await loadVote(voteId)
+    const step = steps[vote.state]
+    if (!step) return
+    await step(vote)
   }
   throw new Error(t.rollIsLate)
 }
 
-/** Take back every step after the draft; return false if notice has been given. */
-export async function backToDraft(vote_id: string): Promise<boolean> {
-  let { state } = await look(vote_id)
-  while (BEFORE_NOTICE.includes(state))
-    ({ state } = await api.post(url('/votes/{vote_id}/taking-back', { vote_id }), {}))
-  return state === 'draft'
+/** Undo every step after the draft, then replace the draft. */
+export async function redraft(vote_id: string, draft: VoteDraft): Promise<void> {
+  const undo = () => api.post(url('/votes/{vote_id}/taking-back', { vote_id }), {})
+  await runSteps(vote_id, Object.fromEntries(BEFORE_NOTICE.map(state => [state, undo])))
+  await api.post(url('/votes/{vote_id}/draft', { vote_id }), draft)
 }
 
-/** Return a function that takes a plan from draft to notice. After a refusal it goes on with the same vote. */
-export function announcer(): (plan: Plan) => Promise<string> {
-  let vote_id = ''
-  return async ({ draft, rule, study, opens, closes }) => {
-    const body = { ...draft, automatic: true }
-    if (!vote_id) ({ vote_id } = await api.post('/votes', body))
-    else if (await backToDraft(vote_id)) await api.post(url('/votes/{vote_id}/draft', { vote_id }), body)
-    else return vote_id
-    if (draft.important) await api.post(url('/votes/{vote_id}/study', { vote_id }), study)
-    await api.post(url('/votes/{vote_id}/rule', { vote_id }), { rule })
-    await api.post(url('/votes/{vote_id}/roll', { vote_id }), { as_of: toLocalMinute().slice(0, DATE) })
-    await awaitRoll(vote_id)
-    await api.post(url('/votes/{vote_id}/roll/freeze', { vote_id }), {})
-    await api.post(url('/votes/{vote_id}/notice', { vote_id }), {
-      opens_at: `${opens}:00+08:00`,
-      closes_at: `${closes}:00+08:00`,
-    })
-    return vote_id
+/** Create the form's vote unless it exists, run the remaining steps, and return its id. */
+export async function createOrResume(form: VoteForm, plan: { draft: VoteDraft }, steps: Steps): Promise<string> {
+  const { values } = form
+  const planJson = JSON.stringify(plan)
+  if (!values.voteId) {
+    values.sentPlan = planJson
+    try {
+      values.voteId = (await form.post('/votes', plan.draft)).vote_id
+    } catch (error) {
+      if (isFinal(error)) values.sentPlan = ''
+      throw error
+    }
+  } else if (values.sentPlan !== planJson) {
+    const { state } = await loadVote(values.voteId)
+    if (!steps[state]) rejectLateEdit(form)
+    // Until the server answers, it may hold either plan.
+    values.sentPlan = ''
+    await redraft(values.voteId, plan.draft)
+    values.sentPlan = planJson
   }
+  await runSteps(values.voteId, steps)
+  return values.voteId
+}
+
+/** Report that the vote was announced before the form was edited. The input is kept, as a new submission. */
+function rejectLateEdit(form: VoteForm): never {
+  const input = { ...form.values, ...NOT_SENT }
+  form.reset()
+  Object.assign(form.values, input)
+  throw new Error(formWords.alreadyReceived)
+}
+
+async function waitForRoll(vote: VoteView): Promise<void> {
+  const deadline = now() + MINUTE_MS
+  const isRunning = ({ state }: VoteView) => state === 'roll_requested' && now() < deadline
+  const { state } = await pollJob(vote, () => loadVote(vote.vote_id), { isRunning })
+  if (state !== 'roll_published') throw new Error(t.rollIsLate)
+}
+
+/** Take a vote from its draft to its notice, and return its id. */
+export function announceVote(form: VoteForm, plan: VotePlan): Promise<string> {
+  const { rule, study, period } = plan
+  const bindRule = (vote: VoteView) => api.post(url('/votes/{vote_id}/rule', vote), { rule })
+  return createOrResume(form, plan, {
+    draft: vote => (study ? api.post(url('/votes/{vote_id}/study', vote), study) : bindRule(vote)),
+    studied: bindRule,
+    rule_bound: vote => api.post(url('/votes/{vote_id}/roll', vote), { as_of: localDay() }),
+    roll_requested: waitForRoll,
+    roll_published: vote => api.post(url('/votes/{vote_id}/roll/freeze', vote), {}),
+    roll_frozen: vote => api.post(url('/votes/{vote_id}/notice', vote), period),
+  })
 }
