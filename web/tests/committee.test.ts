@@ -1,21 +1,23 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { nextTick } from 'vue'
+import { nextTick, type SetupContext } from 'vue'
 import hearingView from '../../tests/contract/golden/governance.hearing_view.json'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
-import Elect from '../src/desk/decisions/election/Elect.vue'
+import Decisions from '../src/desk/decisions/Decisions.vue'
+import NewElection from '../src/desk/decisions/election/NewElection.vue'
 import Hearing from '../src/desk/decisions/Hearing.vue'
 import Vote from '../src/desk/decisions/Vote.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { show } from './committeeDesk'
 import { waitFor } from './waiting'
 
+vi.mock('../src/desk/Frame.vue', () => ({ default: (_: object, { slots }: SetupContext) => slots.default!() }))
 afterEach(() => vi.dynamicImportSettled())
 
 const showVote = (changes: object, actions: object[] = []) =>
   show(Vote, { voteId: 'v' }, { '/votes/v': { ...voteView, ...changes }, '/votes/v/actions': { actions } })
 
 test('an election form that is left as it is elects the director', async () => {
-  const { page, sent } = show(Elect, {}, {})
+  const { page, sent } = show(NewElection, {}, {})
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await waitFor(() => expect(sent()).toMatchObject([{ title: '居民委员会换届选举（主任）', seats: 1 }]))
   page.querySelector('[value=representatives]')!.dispatchEvent(new Event('change'))
@@ -83,4 +85,19 @@ test('a hearing whose assembly has decided goes on to its follow-up', async () =
   await says('“代表会议”已作出决定')
   page.querySelector<HTMLElement>('.next button')!.click()
   await waitFor(() => expect(sent()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]))
+})
+
+test.each([
+  ['published', '期满后确认结果'],
+  ['open', '目前没有要办的事'],
+])('the desk opens on what needs doing, not on a form (a vote is %s)', async (state, text) => {
+  const lists = ['hearings', 'topics/raised', 'assemblies', 'consultations', 'small-hearings']
+  const answers = {
+    ...Object.fromEntries(lists.map(list => [`/${list}?community=c02&limit=20`, { items: [] }])),
+    '/hearings/drafts?limit=20': { items: [] },
+    '/votes?community=c02&limit=20': { items: [{ ...voteView, state }] },
+  }
+  const { page, says } = show(Decisions, {}, answers)
+  await says(text)
+  expect(page.querySelector('form')).toBeNull()
 })

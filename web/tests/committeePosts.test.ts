@@ -2,10 +2,10 @@ import { afterEach, expect, test, vi } from 'vitest'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
 import { callerId } from '../src/api/call'
 import type { VoteView } from '../src/api/types'
-import { lines, verdict, type Count } from '../src/decisions/result/wording'
-import { givenToCorrect } from '../src/desk/decisions/defaults'
-import Elect from '../src/desk/decisions/election/Elect.vue'
+import { resultRows, describeOutcome, type Count } from '../src/decisions/result/wording'
+import { correctionDefaults } from '../src/desk/decisions/defaults'
 import Election from '../src/desk/decisions/election/Election.vue'
+import NewElection from '../src/desk/decisions/election/NewElection.vue'
 import { saveLocal } from '../src/storage/store'
 import { localDay } from '../src/time/calendar'
 import { show } from './committeeDesk'
@@ -46,7 +46,7 @@ test.each(['换届（主任）', 'Election (Director) (round 2)', '换届'])(
   async title => {
     const confirm = vi.fn(() => false)
     vi.stubGlobal('confirm', confirm)
-    const { page, says, sent } = show(Elect, {}, answersWith(election('d', title)))
+    const { page, says, sent } = show(NewElection, {}, answersWith(election('d', title)))
     page.querySelector('form')!.dispatchEvent(new Event('submit'))
     await says('已经发起过')
     await waitFor(() => expect(confirm).toHaveBeenCalled())
@@ -84,7 +84,7 @@ test.each([
 
 test('a roll that is made again keeps the day of the election', () => {
   const vote = { ...director, roll: { as_of: localDay(40) } } as unknown as VoteView
-  expect(givenToCorrect('request_roll', vote)).toEqual({ as_of: localDay(40) })
+  expect(correctionDefaults('request_roll', vote)).toEqual({ as_of: localDay(40) })
 })
 
 const vacated = election('m', '换届（委员）', {
@@ -99,8 +99,8 @@ const vacated = election('m', '换届（委员）', {
 }) as unknown as VoteView & Count
 
 test('a winner who has withdrawn is not announced as elected', () => {
-  expect(verdict(vacated, vacated)).toBe('张敏当选；王桂兰已退出，名额空缺')
-  expect(lines(vacated, vacated).map(({ mark }) => mark)).toEqual(['已退出', '当选'])
+  expect(describeOutcome(vacated, vacated)).toBe('张敏当选；王桂兰已退出，名额空缺')
+  expect(resultRows(vacated, vacated).map(({ mark }) => mark)).toEqual(['已退出', '当选'])
 })
 
 test('the seat of a winner who has withdrawn leads to a by-election', async () => {

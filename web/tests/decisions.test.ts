@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { percentOf } from '../src/decisions/result/percent'
-import { markOf } from '../src/desk/decisions/election/labels'
+import { namesakeNote } from '../src/desk/decisions/election/namesakes'
 import { repeatTitle } from '../src/desk/decisions/vote/titles'
 import { nameAndAddress } from '../src/desk/naming/typed'
 
@@ -21,7 +21,7 @@ test('namesakes are told apart by their building, and within one by their year',
     { name: '高小红', building: '2号楼', bornIn: 1980 },
     { name: '朱春生', building: '2号楼', bornIn: 1980 },
   ]
-  expect(all.map(each => markOf(each, all, String))).toEqual(['1号楼', '2号楼 1962', '2号楼 1980', ''])
+  expect(all.map(each => namesakeNote(each, all, String))).toEqual(['1号楼', '2号楼 1962', '2号楼 1980', ''])
 })
 
 test.each([

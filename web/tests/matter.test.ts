@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { obstacle, proposal } from '../src/desk/decisions/start/matter'
+import { findObstacle, suggestProcedure } from '../src/desk/decisions/start/matter'
 
 const matter = (code: string, kind: string, isEverybody: boolean, isHeard = false) => ({
   subject: { code, hearing: kind === 'listed', of_owners: kind === 'owners' },
@@ -17,11 +17,11 @@ test.each([
   ['consultation', matter('environment', '', false)],
   ['election', matter('election', '', true)],
 ])('%s is proposed, and is open to the matter', (procedure, given) => {
-  expect(proposal(given)).toBe(procedure)
-  expect(obstacle(proposal(given), given)).toBeUndefined()
+  expect(suggestProcedure(given)).toBe(procedure)
+  expect(findObstacle(suggestProcedure(given), given)).toBeUndefined()
 })
 
 test('a listed subject is heard first, and an assembly does not decide for the owners', () => {
-  expect(obstacle('vote', matter('fee', 'listed', true))).toBe('hearingFirst')
-  expect(obstacle('assembly', matter('rebuilding', 'owners', true))).toBe('ownersOnly')
+  expect(findObstacle('vote', matter('fee', 'listed', true))).toBe('hearingFirst')
+  expect(findObstacle('assembly', matter('rebuilding', 'owners', true))).toBe('ownersOnly')
 })

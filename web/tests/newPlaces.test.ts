@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { h } from 'vue'
 import { url } from '../src/api/routes'
 import type { PlaceView } from '../src/api/types'
-import { find, wholeRoll } from '../src/desk/decisions/onRoll'
+import { find, loadWholeRoll } from '../src/desk/decisions/onRoll'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
 import { places } from '../src/session/session'
 import { saveLocal } from '../src/storage/store'
@@ -37,11 +37,11 @@ test('a building that was added after the list was stored is found', async () =>
   await says('东风家园1号楼')
 })
 
-const vote = { place: 'c02', subject: 'election', roll: { roll_id: 'r' } } as Parameters<typeof wholeRoll>[0]
+const vote = { place: 'c02', subject: 'election', roll: { roll_id: 'r' } } as Parameters<typeof loadWholeRoll>[0]
 
 test('a roll names the flats of a new building', async () => {
   await showWithOldPlaces()
-  expect(await wholeRoll(vote)).toMatchObject([{ name: '东风家园1号楼101' }])
+  expect(await loadWholeRoll(vote)).toMatchObject([{ name: '东风家园1号楼101' }])
 })
 
 test('a flat of a new building is found on a roll', async () => {

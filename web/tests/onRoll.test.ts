@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { inBuilding } from '../src/desk/decisions/onRoll'
+import { loadBuildingRoll } from '../src/desk/decisions/onRoll'
 import { fakeServer, json } from './server'
 
 vi.mock('../src/desk/people/found', () => ({ buildingOf: (code: string) => ({ code: code.slice(0, 2) }) }))
@@ -10,6 +10,6 @@ test('an owner is shown with the names of flats that were not looked for too', a
     const building = /^\/homes\?place=s(\d)/.exec(path)?.[1]
     return json({ items: [building ? { code: `s${building}-h1`, name_zh: `${building}号楼101` } : entry] })
   })
-  const vote = { subject: 'question', roll: { roll_id: 'r' } } as Parameters<typeof inBuilding>[0]
-  expect((await inBuilding(vote, 's1'))[0]!.name).toBe('1号楼101、2号楼101')
+  const vote = { subject: 'question', roll: { roll_id: 'r' } } as Parameters<typeof loadBuildingRoll>[0]
+  expect((await loadBuildingRoll(vote, 's1'))[0]!.name).toBe('1号楼101、2号楼101')
 })

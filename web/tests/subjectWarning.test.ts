@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import Convene from '../src/desk/decisions/assembly/Convene.vue'
-import Start from '../src/desk/decisions/start/Start.vue'
+import NewMatter from '../src/desk/decisions/start/NewMatter.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { show } from './committeeDesk'
 
@@ -20,7 +20,7 @@ test.each([Convene, NewVote])('a form warns of a hearing before notice is given'
 })
 
 test('the first form does not rule out a hearing that the words suggest', async () => {
-  const { page, says } = show(Start, {}, answers)
+  const { page, says } = show(NewMatter, {}, answers)
   await says('其他公共事务')
   Object.assign(page.querySelector('input')!, { value: matter.title }).dispatchEvent(new Event('input'))
   Object.assign(page.querySelector('select')!, { value: 'other' }).dispatchEvent(new Event('change'))

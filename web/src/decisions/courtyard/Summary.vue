@@ -6,12 +6,12 @@ import { nameOf } from '../../words/words'
 import { isConsultation } from './matters'
 import { t } from './words'
 
-/** What everybody may read of a consultation or a small hearing. A poster lists the options without numbers. */
+/** The public summary of a consultation or a small hearing. A poster omits the counts. */
 const props = defineProps<{ matter: ConsultationView | SmallHearingView; isPoster?: boolean }>()
 const total = computed(() =>
   isConsultation(props.matter) ? props.matter.options.reduce((sum, each) => sum + each.households, 0) : 0,
 )
-const percentOf = (households: number): number => Math.round((100 * households) / (total.value || 1))
+const toPercent = (households: number): number => Math.round((100 * households) / (total.value || 1))
 </script>
 
 <template>
@@ -30,7 +30,7 @@ const percentOf = (households: number): number => Math.round((100 * households) 
         <li v-for="each in matter.options" :key="each.text">
           <strong>{{ each.text }}</strong>
           <template v-if="!isPoster">
-            <span>{{ t.share(each.households, percentOf(each.households)) }}</span>
+            <span>{{ t.share(each.households, toPercent(each.households)) }}</span>
             <progress :value="each.households" :max="total || 1" aria-hidden="true" />
           </template>
         </li>

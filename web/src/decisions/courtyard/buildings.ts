@@ -3,7 +3,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { account, isOffered, places } from '../../session/session'
 
-/** Read the grids and buildings of one's own community. */
+/** Read the grids and buildings of the user's community. */
 export function readOwnPlaces() {
   const all = read(() => url('/reference/places', { tier: 'building' }))
   const grids = computed(() =>

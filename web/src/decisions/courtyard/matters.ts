@@ -6,12 +6,12 @@ import { account } from '../../session/session'
 import { combinePaging } from './paging'
 import { t } from './words'
 
-/** Read the consultations and small hearings of one's community as one list, newest first. */
+/** Read the consultations and small hearings of the user's community as one list, newest first. */
 export function readMatters() {
   const community = account.value?.community
   const consultations = readList(url('/consultations', { community }))
   const hearings = readList(url('/small-hearings', { community }))
-  const both = [consultations, hearings]
+  const lists = [consultations, hearings]
   const matters = computed(() =>
     [
       ...(consultations.answer.value?.items ?? []).map(view => ({
@@ -26,10 +26,10 @@ export function readMatters() {
         kind: t.hearing,
         view,
       })),
-    ].sort((one, other) => other.at.localeCompare(one.at)),
+    ].sort((a, b) => b.at.localeCompare(a.at)),
   )
-  const reading = { ...consultations, ...combinePaging(both) }
-  return { matters, reading, refresh: () => Promise.all(both.map(each => each.refresh())) }
+  const reading = { ...consultations, ...combinePaging(lists) }
+  return { matters, reading, refresh: () => Promise.all(lists.map(each => each.refresh())) }
 }
 
 export const isConsultation = (matter: ConsultationView | SmallHearingView): matter is ConsultationView =>

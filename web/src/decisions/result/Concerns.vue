@@ -3,7 +3,7 @@ import type { VoteView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** The places that vote, unless everybody does. */
+/** Names the places that vote, unless the whole community does. */
 defineProps<{ vote: VoteView }>()
 </script>
 

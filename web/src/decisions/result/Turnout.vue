@@ -2,7 +2,7 @@
 import type { VoteView } from '../../api/types'
 import { supportNeeded, turnoutNeeded } from './wording'
 
-/** How many must take part and agree, until a vote has its result. */
+/** States the required turnout and majority, until the vote has a result. */
 defineProps<{ vote: VoteView }>()
 </script>
 

@@ -1,16 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
-import { countOf, lines, sentences, sequel, verdict, type Count } from './wording'
+import { countOf, resultRows, describeShares, describeNextStep, describeOutcome, type Count } from './wording'
 import { t } from './words'
 
-/** A vote's count in words and bars, and the counts that it has replaced. A count without effect has no bars. */
+/** Shows a vote's count, and earlier counts that were corrected. A void or inquorate count has no bars. */
 const props = defineProps<{ vote: VoteView; count: Count }>()
 const hasEffect = computed(() => props.count.outcome.valid && !props.vote.void_reason)
-const replaced = computed(() =>
+const correctedCounts = computed(() =>
   (props.vote.corrections ?? []).flatMap(({ count, reason }) => {
-    const then = countOf(count)
-    return then ? { reason, sentence: t.before(lines(props.vote, then), verdict(props.vote, then)) } : []
+    const earlier = countOf(count)
+    return earlier
+      ? { reason, sentence: t.before(resultRows(props.vote, earlier), describeOutcome(props.vote, earlier)) }
+      : []
   }),
 )
 </script>
@@ -18,18 +20,18 @@ const replaced = computed(() =>
 <template>
   <div class="result">
     <p v-if="vote.void_reason" class="fault">{{ t.isVoid }} {{ vote.void_reason }}</p>
-    <p class="verdict">{{ verdict(vote, count) }}</p>
-    <p v-for="each in sentences(vote, count)" :key="each">{{ each }}</p>
+    <p class="verdict">{{ describeOutcome(vote, count) }}</p>
+    <p v-for="each in describeShares(vote, count)" :key="each">{{ each }}</p>
     <p v-if="!count.outcome.valid">{{ vote.candidates.length ? t.electsNobody : t.decidesNothing }}</p>
     <ul>
-      <li v-for="({ name, ballots, mark }, at) in lines(vote, count)" :key="at" :class="{ ruled: !hasEffect }">
+      <li v-for="({ name, ballots, mark }, index) in resultRows(vote, count)" :key="index" :class="{ ruled: !hasEffect }">
         <span>{{ name }} <b v-if="mark">{{ mark }}</b></span>
         <strong>{{ t.ballots(ballots) }}</strong>
         <progress v-if="hasEffect" :value="ballots" :max="count.totals.ballots || 1" aria-hidden="true" />
       </li>
     </ul>
-    <p v-if="sequel(vote)">{{ sequel(vote) }}</p>
-    <p v-for="({ sentence, reason }, at) in replaced" :key="at" class="soft">{{ sentence }} {{ reason }}</p>
+    <p v-if="describeNextStep(vote)">{{ describeNextStep(vote) }}</p>
+    <p v-for="({ sentence, reason }, index) in correctedCounts" :key="index" class="soft">{{ sentence }} {{ reason }}</p>
   </div>
 </template>
 

@@ -1,7 +1,7 @@
-/** Return a share in percent, to one decimal. It is rounded down where it would seem to reach `needed`, or all. */
+/** Return a percentage to one decimal, never rounding up to the `needed` share or to 100%. */
 export function percentOf(part: number, whole: number, needed: number): number {
   if (!whole) return 0
   const rounded = Math.round((1000 * part) / whole)
-  const misleads = [needed, 1].some(bar => part / whole < bar && rounded / 1000 >= bar)
+  const misleads = [needed, 1].some(threshold => part / whole < threshold && rounded / 1000 >= threshold)
   return (misleads ? Math.floor((1000 * part) / whole) : rounded) / 10
 }

@@ -20,40 +20,40 @@ import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
 import RowLink from './RowLink.vue'
 import type { Procedure } from './start/matter'
-import { kindOf, stateOf, t } from './words'
+import { kindOf, voteStateLabel, t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('./assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('./assembly/Representatives.vue'))
-const Start = defineAsyncComponent(() => import('./start/Start.vue'))
-const SmallMatter = defineAsyncComponent(() => import('./consultation/Detail.vue'))
+const NewMatter = defineAsyncComponent(() => import('./start/NewMatter.vue'))
+const SmallMatter = defineAsyncComponent(() => import('./consultation/SmallMatter.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 const Topic = defineAsyncComponent(() => import('./Topic.vue'))
 const Vote = defineAsyncComponent(() => import('./Vote.vue'))
 
-/** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
+/** The committee's desk (议事): all matters of a community, beside the selected one or the to-do list. */
 const NEW = 'new'
 const REGISTER = 'representatives'
 const { chosen, choose } = useChoice()
-const own = account.value?.community
-const votes = readList(url('/votes', { community: own }))
-const hearings = readList(url('/hearings', { community: own }))
-const drafts = readList('/hearings/drafts')
-const topics = readList(url('/topics/raised', { community: own! }))
-const assemblies = readList(url('/assemblies', { community: own }))
-const small = readMatters()
-const all = [assemblies, votes, hearings, drafts, topics, { ...small.reading, refresh: small.refresh }]
-const paging = combinePaging(all)
+const community = account.value?.community
+const votes = readList(url('/votes', { community: community }))
+const hearings = readList(url('/hearings', { community: community }))
+const hearingDrafts = readList('/hearings/drafts')
+const topics = readList(url('/topics/raised', { community: community! }))
+const assemblies = readList(url('/assemblies', { community: community }))
+const courtyard = readMatters()
+const lists = [assemblies, votes, hearings, hearingDrafts, topics, { ...courtyard.reading, refresh: courtyard.refresh }]
+const paging = combinePaging(lists)
 const search = ref('')
-for (const list of all) loadMoreWhile(list, () => !!search.value)
+for (const list of lists) loadMoreWhile(list, () => !!search.value)
 void readNames()
 
-const ASSEMBLY = 'assembly-'
-const HEARING = 'hearing-'
-const TOPIC = 'topic-'
-const SMALL = 'small-'
-/** In these states, a time, another part of the system or residents bring the next step. */
-const RUNNING = new Set(['roll_requested', 'noticed', 'open', 'extended'])
-const ENDED = new Set([
+const ASSEMBLY_PREFIX = 'assembly-'
+const HEARING_PREFIX = 'hearing-'
+const TOPIC_PREFIX = 'topic-'
+const SMALL_PREFIX = 'small-'
+/** Vote states that wait for a date, the server or the residents. */
+const RUNNING_STATES = new Set(['roll_requested', 'noticed', 'open', 'extended'])
+const ENDED_STATES = new Set([
   'failed_quorum',
   'certified',
   'rejected',
@@ -80,15 +80,16 @@ interface Entry {
 
 /** Sort order: matters that wait for the committee, then running ones, then ended ones. */
 function rank({ state, isRunning }: Entry): number {
-  if (ENDED.has(state)) return 2
+  if (ENDED_STATES.has(state)) return 2
   return isRunning ? 1 : 0
 }
-const itemsIn = <Item,>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
-const allHearings = computed(() => [...itemsIn(drafts), ...itemsIn(hearings)])
+const itemsIn = <Item>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
+const allHearings = computed(() => [...itemsIn(hearingDrafts), ...itemsIn(hearings)])
 
 /** An admitted topic waits for its committee only until its hearing has been drafted. */
 function isTopicRunning({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean {
-  const hasHearing = !!hearing_id || allHearings.value.some(each => each.topic_id === topic_id && !ENDED.has(each.state))
+  const hasHearing =
+    !!hearing_id || allHearings.value.some(each => each.topic_id === topic_id && !ENDED_STATES.has(each.state))
   return state === 'admitted' && (!hearing_required || hasHearing)
 }
 
@@ -98,13 +99,13 @@ const entries = computed<Entry[]>(() => [
     key: vote.vote_id,
     kind: kindOf(vote),
     at: vote.drafted_at,
-    stateLabel: stateOf(vote),
+    stateLabel: voteStateLabel(vote),
     task: t.voteTasks[vote.state],
-    isRunning: RUNNING.has(vote.state),
+    isRunning: RUNNING_STATES.has(vote.state),
   })),
   ...allHearings.value.map(hearing => ({
     ...hearing,
-    key: HEARING + hearing.hearing_id,
+    key: HEARING_PREFIX + hearing.hearing_id,
     kind: t.hearing,
     at: hearing.opened_at ?? hearing.held_at ?? new Date(now()).toISOString(),
     stateLabel: t.hearingStates[hearing.state],
@@ -112,7 +113,7 @@ const entries = computed<Entry[]>(() => [
   })),
   ...itemsIn(assemblies).map(assembly => ({
     ...assembly,
-    key: ASSEMBLY + assembly.assembly_id,
+    key: ASSEMBLY_PREFIX + assembly.assembly_id,
     kind: assemblyWords.kind,
     at: assembly.opened_at ?? assembly.held_at,
     stateLabel: assemblyWords.states[assembly.state],
@@ -120,15 +121,15 @@ const entries = computed<Entry[]>(() => [
   })),
   ...itemsIn(topics).map(topic => ({
     ...topic,
-    key: TOPIC + topic.topic_id,
+    key: TOPIC_PREFIX + topic.topic_id,
     kind: t.topic,
     at: topic.raised_at,
     stateLabel: t.topicStates[topic.state],
     task: topic.state === 'raised' ? t.judge : t.prepare,
     isRunning: isTopicRunning(topic),
   })),
-  ...small.matters.value.map(({ id, kind, at, view }) => ({
-    key: SMALL + id,
+  ...courtyard.matters.value.map(({ id, kind, at, view }) => ({
+    key: SMALL_PREFIX + id,
     kind,
     title: view.title,
     at: 'held_at' in view ? view.held_at : at,
@@ -147,26 +148,32 @@ const toRow = (entry: Entry) => ({
   waits: rank(entry) === 0,
   task: entry.task ?? t.carryOn,
 })
-const allRows = computed(() => [...entries.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow))
+const allRows = computed(() =>
+  [...entries.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow),
+)
 const rows = computed(() => allRows.value.filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase())))
 /** Oldest first. */
 const tasks = computed(() => allRows.value.filter(row => row.waits).reverse())
-const unloadedList = computed(() => all.find(list => !list.answer.value))
+const unloadedList = computed(() => lists.find(list => !list.answer.value))
 
-const topic = computed(() => itemsIn(topics).find(each => TOPIC + each.topic_id === chosen.value))
-const smallMatter = computed(() => small.matters.value.find(({ id }) => SMALL + id === chosen.value))
+const selectedTopic = computed(() => itemsIn(topics).find(each => TOPIC_PREFIX + each.topic_id === chosen.value))
+const selectedSmallMatter = computed(() => courtyard.matters.value.find(({ id }) => SMALL_PREFIX + id === chosen.value))
 // The URL may name a matter on a page that is not loaded yet.
-loadMoreWhile(topics, () => chosen.value.startsWith(TOPIC) && !topic.value)
-loadMoreWhile(small.reading, () => chosen.value.startsWith(SMALL) && !smallMatter.value)
-const refresh = () => Promise.all(all.map(each => each.refresh()))
+loadMoreWhile(topics, () => chosen.value.startsWith(TOPIC_PREFIX) && !selectedTopic.value)
+loadMoreWhile(courtyard.reading, () => chosen.value.startsWith(SMALL_PREFIX) && !selectedSmallMatter.value)
+const refresh = () => Promise.all(lists.map(each => each.refresh()))
 
 async function openHearing(receipt: unknown) {
   await refresh()
-  choose(HEARING + (receipt as HearingReceipt).hearing_id)
+  choose(HEARING_PREFIX + (receipt as HearingReceipt).hearing_id)
 }
 
-const PREFIXES: Partial<Record<Procedure, string>> = { assembly: ASSEMBLY, hearing: TOPIC, topic: TOPIC }
-async function open(procedure: Procedure, id: string) {
+const PREFIXES: Partial<Record<Procedure, string>> = {
+  assembly: ASSEMBLY_PREFIX,
+  hearing: TOPIC_PREFIX,
+  topic: TOPIC_PREFIX,
+}
+async function openNewMatter(procedure: Procedure, id: string) {
   if (procedure === 'consultation' || procedure === 'small_hearing') return navigate(`/desk/courtyard#${id}`)
   // Leave the form before refreshing: once it is empty, it invites a second submission.
   choose((PREFIXES[procedure] ?? '') + id)
@@ -180,7 +187,7 @@ async function open(procedure: Procedure, id: string) {
       <div class="tools">
         <div v-if="hasRole('committee')" class="wrap">
           <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW)">{{ t.start }}</button>
-          <ActionMenu>
+          <ActionMenu :label="t.otherLists">
             <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
             <button type="button" class="button" @click="choose(REGISTER)">{{ assemblyWords.register }}</button>
           </ActionMenu>
@@ -200,13 +207,13 @@ async function open(procedure: Procedure, id: string) {
         </ul>
       </Listing>
     </section>
-    <Start v-else-if="hasRole('committee') && chosen === NEW" class="new" @begun="open" />
+    <NewMatter v-else-if="hasRole('committee') && chosen === NEW" class="new" @started="openNewMatter" />
     <Representatives v-else-if="chosen === REGISTER" class="new" />
-    <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
-    <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />
-    <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" @topic="choose(TOPIC + $event)" />
-    <SmallMatter v-else-if="smallMatter" :id="smallMatter.id" :key="chosen" class="new" :matter="smallMatter.view" @changed="refresh" />
-    <Vote v-else-if="!chosen.startsWith(TOPIC) && !chosen.startsWith(SMALL)" :key="chosen" :vote-id="chosen" @changed="refresh" />
+    <Assembly v-else-if="chosen.startsWith(ASSEMBLY_PREFIX)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY_PREFIX.length)" @changed="refresh" />
+    <Topic v-else-if="selectedTopic" :key="chosen" :topic="selectedTopic" @changed="refresh" @drafted="openHearing" @started="openNewMatter" />
+    <Hearing v-else-if="chosen.startsWith(HEARING_PREFIX)" :key="chosen" :hearing-id="chosen.slice(HEARING_PREFIX.length)" @changed="refresh" @topic="choose(TOPIC_PREFIX + $event)" />
+    <SmallMatter v-else-if="selectedSmallMatter" :id="selectedSmallMatter.id" :key="chosen" class="new" :matter="selectedSmallMatter.view" @changed="refresh" />
+    <Vote v-else-if="!chosen.startsWith(TOPIC_PREFIX) && !chosen.startsWith(SMALL_PREFIX)" :key="chosen" :vote-id="chosen" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

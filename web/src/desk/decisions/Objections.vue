@@ -14,14 +14,14 @@ import { t } from './words'
 const props = defineProps<{ vote: VoteView; version?: number | undefined }>()
 const emit = defineEmits<{ answered: [] }>()
 const objections = read(() => url('/votes/{vote_id}/objections', props.vote))
-const open = ref('')
+const answeringId = ref('')
 watch(
   () => props.vote.objections.length,
   () => objections.refresh(),
 )
 
 async function finish() {
-  open.value = ''
+  answeringId.value = ''
   await objections.refresh()
   emit('answered')
 }
@@ -37,8 +37,8 @@ async function finish() {
         <p v-if="each.due_at && !each.answered_at" class="soft">{{ t.answerBy(formatDateTime(each.due_at)) }}</p>
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
         <p v-else-if="!hasRole('committee')">{{ t.awaitsAnswer }}</p>
-        <ActionForm v-else-if="open === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="open = ''" />
-        <button v-else type="button" class="button" @click="open = each.objection_id">{{ stepWords.steps.answer_objection }}</button>
+        <ActionForm v-else-if="answeringId === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="answeringId = ''" />
+        <button v-else type="button" class="button" @click="answeringId = each.objection_id">{{ stepWords.steps.answer_objection }}</button>
       </li>
     </ul>
   </section>

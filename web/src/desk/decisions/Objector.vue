@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 
-/** Whoever has objected, behind a mask; the page of residents says more. */
+/** Shows an objector's masked name, linked to their record. */
 const props = defineProps<{ id: string }>()
 const person = read(() => url('/people/{person_id}', { person_id: props.id })).answer
 </script>

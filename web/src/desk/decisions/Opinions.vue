@@ -6,52 +6,52 @@ import { t as stepWords } from '../../steps/words'
 import { t as hearingWords } from './hearing/words'
 import { t } from './words'
 
-/** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded, corrected and answered until the report. */
+/** Lists a hearing's opinions and their answers. Both can be edited until the report is published. */
 const props = defineProps<{ hearing: HearingView; people: RegistrationView[] }>()
 const emit = defineEmits<{ answered: [] }>()
 const ANSWER = 'hearing.answer_opinion'
 const RECORD = 'hearing.record_opinion'
 const CORRECT = 'hearing.correct_opinion'
-const isRecorded = computed(() => ['open', 'closed', 'minutes_signed'].includes(props.hearing.state))
-const seats = computed(() =>
+const isEditable = computed(() => ['open', 'closed', 'minutes_signed'].includes(props.hearing.state))
+const seatOptions = computed(() =>
   props.people
     .filter(({ present }) => present)
-    .sort((one, other) => one.seat! - other.seat!)
+    .sort((a, b) => a.seat! - b.seat!)
     .map(({ registration_id: id, seat, name }) => ({ id, name: [t.seat(seat!), name].filter(Boolean).join(' ') })),
 )
-const open = ref('')
-/** Most opinions are those of whoever speaks, or has just spoken. */
-const given = computed(() => {
+const openFormKey = ref('')
+/** A new opinion is attributed to the latest speaker by default. */
+const defaults = computed(() => {
   const latest = props.hearing.speeches
     .filter(({ started_at: at }) => at)
-    .sort((one, other) => other.started_at!.localeCompare(one.started_at!))[0]
+    .sort((a, b) => b.started_at!.localeCompare(a.started_at!))[0]
   return { registration_id: props.people.find(({ seat }) => seat === latest?.seat)?.registration_id ?? '' }
 })
 
 function finish() {
-  open.value = ''
+  openFormKey.value = ''
   emit('answered')
 }
 </script>
 
 <template>
-  <section>
+  <section v-if="hearing.opinions.length || isEditable">
     <h3>{{ t.opinions }}</h3>
     <ul>
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
         <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>{{ hearingWords.wording(each.text, each.earlier) }}</p>
         <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
-        <ActionForm v-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
-        <ActionForm v-else-if="open === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="open = ''" />
-        <div v-else-if="isRecorded" class="wrap">
-          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}</button>
-          <button type="button" class="button plain" @click="open = CORRECT + each.opinion_id">{{ stepWords.steps[CORRECT] }}</button>
+        <ActionForm v-if="openFormKey === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="openFormKey = ''" />
+        <ActionForm v-else-if="openFormKey === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="openFormKey = ''" />
+        <div v-else-if="isEditable" class="wrap">
+          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="openFormKey = each.opinion_id">{{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}</button>
+          <button type="button" class="button plain" @click="openFormKey = CORRECT + each.opinion_id">{{ stepWords.steps[CORRECT] }}</button>
         </div>
       </li>
     </ul>
-    <template v-if="isRecorded">
-      <ActionForm v-if="open === RECORD" :view="{ hearing_id: hearing.hearing_id, seats, given }" :step="RECORD" @done="finish" @cancel="open = ''" />
-      <button v-else type="button" class="button" @click="open = RECORD">{{ stepWords.steps[RECORD] }}</button>
+    <template v-if="isEditable">
+      <ActionForm v-if="openFormKey === RECORD" :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: defaults }" :step="RECORD" @done="finish" @cancel="openFormKey = ''" />
+      <button v-else type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button>
     </template>
   </section>
 </template>

@@ -12,15 +12,15 @@ import { sleep } from '../../lib/async'
 import PrintOut from '../../print/PrintOut.vue'
 import { formatFullDate, formatFullDateTime } from '../../time/format'
 import { publicationEnd } from './vote/publication'
-import SheetFoot from './vote/SheetFoot.vue'
+import SheetFooter from './vote/SheetFooter.vue'
 import { t } from './words'
 
-/** What was counted. Once it is public, it can be printed for the notice board. */
+/** Shows a vote's result. Once published, it can be printed for the notice board. */
 const props = defineProps<{ vote: VoteView; count: Count }>()
 const digest = ref('')
 
-/** The posted digest is what shows that nobody has replaced the published bundle since. */
-async function readDigest(tries = 15): Promise<void> {
+/** The printed digest lets residents check that the published bundle has not been replaced. */
+async function loadDigest(tries = 15): Promise<void> {
   if (!tries) throw new Error(t.notSignedYet)
   try {
     const notice = await api.get(url('/votes/{vote_id}/bundle/notice', props.vote))
@@ -29,7 +29,7 @@ async function readDigest(tries = 15): Promise<void> {
     if (!(error instanceof Problem && error.code === 'not_found')) throw error
     // A bundle is signed in the background, shortly after the count.
     await sleep(1000)
-    await readDigest(tries - 1)
+    await loadDigest(tries - 1)
   }
 }
 </script>
@@ -39,7 +39,7 @@ async function readDigest(tries = 15): Promise<void> {
     <VoteResult :vote="vote" :count="count" />
     <p v-if="!vote.outcome" class="soft">{{ t.notPublicYet }}</p>
     <div v-else class="wrap">
-      <PrintOut :label="t.printResult" :prepare="vote.void_reason ? undefined : readDigest">
+      <PrintOut :label="t.printResult" :prepare="vote.void_reason ? undefined : loadDigest">
         <section>
           <Letterhead />
           <h1>{{ t.resultOf(vote.title) }}</h1>
@@ -48,7 +48,7 @@ async function readDigest(tries = 15): Promise<void> {
           <p>{{ t.votedOn(formatFullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote))) : t.scanResult }}</SheetFoot>
+          <SheetFooter :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote))) : t.scanResult }}</SheetFooter>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>

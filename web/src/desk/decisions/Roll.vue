@@ -13,22 +13,22 @@ import { formatDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import { buildingOf } from '../people/found'
-import { find, inBuilding, isWithin, wholeRoll, type OnRoll } from './onRoll'
+import { find, loadBuildingRoll, isWithin, loadWholeRoll, type OnRoll } from './onRoll'
 import { t } from './words'
 
-/** Who may vote: looked through building by building, or searched by address and name; beside it candidates and mandates. */
+/** Browses the electoral roll by building, address or name, and lists candidates and proxies. */
 const props = defineProps<{ vote: VoteView }>()
 const building = ref('')
 const form = useForm({ draft: false, initial: { query: '' }, keepValues: true })
-const found = ref<OnRoll[] | null>(null)
+const rows = ref<OnRoll[] | null>(null)
 const hasMore = ref(false)
 const loading = useAction({ concurrent: true })
 
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
-/** A roll of this length is shown at once. */
-const SHORT = 50
-const isShort = (props.vote.roll!.count ?? 0) <= SHORT
-if (isShort) void loading.run(async () => void (found.value = await wholeRoll(props.vote)))
+/** A roll up to this size is shown in full. */
+const SHORT_ROLL_SIZE = 50
+const isShort = (props.vote.roll!.count ?? 0) <= SHORT_ROLL_SIZE
+if (isShort) void loading.run(async () => void (rows.value = await loadWholeRoll(props.vote)))
 
 function isInVotingArea(buildingCode: string): boolean {
   if (!props.vote.places?.length) return isWithin(buildingCode, props.vote.place)
@@ -43,13 +43,13 @@ const buildings = computed(() => places.value.filter(({ tier, code }) => tier ==
 async function search() {
   const matches = await find(props.vote, form.values.query.trim())
   building.value = ''
-  found.value = matches.items
+  rows.value = matches.items
   hasMore.value = matches.hasMore
 }
 
 async function loadBuilding() {
   if (!building.value) return
-  found.value = await inBuilding(props.vote, building.value)
+  rows.value = await loadBuildingRoll(props.vote, building.value)
   hasMore.value = false
   form.reset()
 }
@@ -70,11 +70,11 @@ watch(building, () => loading.run(loadBuilding))
     </div>
     <ErrorMessage v-if="loading.error" :error="loading.error" />
     <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
-    <p v-else-if="found && !found.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
-    <table v-else-if="found?.length">
-      <caption class="soft">{{ t.entries(found.length) }}</caption>
+    <p v-else-if="rows && !rows.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
+    <table v-else-if="rows?.length">
+      <caption class="soft">{{ t.entries(rows.length) }}</caption>
       <thead class="unseen"><tr><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
-      <tbody><tr v-for="each in found" :key="each.id"><th scope="row">{{ each.name }}</th><td>{{ each.electors }}</td></tr></tbody>
+      <tbody><tr v-for="each in rows" :key="each.id"><th scope="row">{{ each.name }}</th><td>{{ each.electors }}</td></tr></tbody>
     </table>
     <p v-if="hasMore" class="soft">{{ t.moreOnRoll }}</p>
     <template v-if="vote.candidates.length">

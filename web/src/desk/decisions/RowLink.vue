@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A link to another row of the list beside it. */
+/** A link that selects another matter on the committee's desk. */
 const props = defineProps<{ to: string }>()
 const follow = () => (location.hash = props.to)
 </script>

@@ -8,7 +8,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** 异议 that a resident makes in person, at the window or to the committee. */
+/** Records an objection (异议) that a resident makes in person. */
 const props = defineProps<{ to: 'assembly' | 'roll' | 'result'; id: string }>()
 const emit = defineEmits<{ taken: [] }>()
 const form = useForm({ draft: `objection ${props.id}`, initial: { text: '' } })
@@ -29,12 +29,12 @@ const target = computed(() =>
         done: t.objected,
       },
 )
-const isTaken = ref(false)
+const isRecorded = ref(false)
 
 async function submit() {
-  isTaken.value = false
+  isRecorded.value = false
   await form.post(target.value.path, { text: values.text })
-  isTaken.value = true
+  isRecorded.value = true
   emit('taken')
 }
 </script>
@@ -42,6 +42,6 @@ async function submit() {
 <template>
   <AppForm :form="form" :action="submit" :submit-label="assemblyWords.takeObjection" secondary>
     <TextField v-model="values.text" name="text" :label="target.label" required v-bind="target.limits" rows="3" />
-    <p v-if="isTaken" role="status">{{ target.done }}</p>
+    <p v-if="isRecorded" role="status">{{ target.done }}</p>
   </AppForm>
 </template>

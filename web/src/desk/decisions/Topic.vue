@@ -11,26 +11,30 @@ import './decisions.css'
 import { t } from './words'
 
 const NewHearing = defineAsyncComponent(() => import('./hearing/NewHearing.vue'))
-const Course = defineAsyncComponent(() => import('./Course.vue'))
-const Start = defineAsyncComponent(() => import('./start/Start.vue'))
+const TopicHistory = defineAsyncComponent(() => import('./TopicHistory.vue'))
+const NewMatter = defineAsyncComponent(() => import('./start/NewMatter.vue'))
 
 /** A topic: the committee admits it or not, prepares its hearing, and chooses how it is decided. */
 const props = defineProps<{ topic: TopicView }>()
-const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; begun: [procedure: Procedure, id: string] }>()
-const chosen = ref('')
-const correction = ref('')
-const offered = read(() => url('/topics/{topic_id}/actions', props.topic))
+const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; started: [procedure: Procedure, id: string] }>()
+const selectedStep = ref('')
+const selectedCorrection = ref('')
+const actionsQuery = read(() => url('/topics/{topic_id}/actions', props.topic))
 const isAdmitted = computed(() => props.topic.state === 'admitted')
 /** Once a topic is admitted, declining it is a correction and not its next step. */
 const steps = computed(() =>
-  (offered.answer.value?.actions ?? []).map(({ step }) => step).filter(step => !isAdmitted.value || step !== 'decline'),
+  (actionsQuery.answer.value?.actions ?? [])
+    .map(({ step }) => step)
+    .filter(step => !isAdmitted.value || step !== 'decline'),
 )
 const CORRECTIONS = [{ step: 'topic.correct_title' }, { step: 'topic.decline' }]
-const isToBeHeard = computed(() => steps.value.includes('hear'))
-const answers = computed(() => steps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })))
+const needsHearing = computed(() => steps.value.includes('hear'))
+const reviewActions = computed(() =>
+  steps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })),
+)
 
 async function refresh() {
-  await offered.refresh()
+  await actionsQuery.refresh()
   emit('changed')
 }
 </script>
@@ -46,21 +50,21 @@ async function refresh() {
     </header>
     <div class="now">
       <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
-      <Course :topic-id="topic.topic_id" />
+      <TopicHistory :topic-id="topic.topic_id" />
       <section v-if="steps.length" class="next" :aria-label="t.next">
         <p class="soft">{{ t.next }}</p>
-        <h3>{{ isToBeHeard ? t.prepare : t.judge }}</h3>
-        <NewHearing v-if="isToBeHeard" :topic="topic" @done="receipt => emit('drafted', receipt)" />
-        <Actions v-else v-model="chosen" :view="{ topic_id: topic.topic_id, actions: answers }" @done="refresh" />
+        <h3>{{ needsHearing ? t.prepare : t.judge }}</h3>
+        <NewHearing v-if="needsHearing" :topic="topic" @done="receipt => emit('drafted', receipt)" />
+        <Actions v-else v-model="selectedStep" :view="{ topic_id: topic.topic_id, actions: reviewActions }" @done="refresh" />
       </section>
       <section v-else-if="topic.may_be_decided && hasRole('committee')" class="next" :aria-label="t.next">
         <h3>{{ t.decide }}</h3>
-        <Start :topic="topic" @begun="(procedure, id) => emit('begun', procedure, id)" />
+        <NewMatter :topic="topic" @started="(procedure, id) => emit('started', procedure, id)" />
       </section>
       <details v-if="isAdmitted && hasRole('committee')">
         <summary>{{ t.correctTopic }}</summary>
         <p class="soft">{{ t.declineLater }}</p>
-        <Actions v-model="correction" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }" @done="refresh" />
+        <Actions v-model="selectedCorrection" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }" @done="refresh" />
       </details>
     </div>
   </article>

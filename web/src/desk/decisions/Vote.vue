@@ -12,105 +12,108 @@ import { formOf, type View } from '../../steps/form'
 import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import './decisions.css'
-import { givenFor, givenToCorrect } from './defaults'
-import Next from './Next.vue'
+import { voteStepDefaults, correctionDefaults } from './defaults'
+import NextStep from './NextStep.vue'
 import Objections from './Objections.vue'
-import Papers from './Papers.vue'
-import { pathOf } from './path'
-import Path from './Path.vue'
+import PaperBallotCounts from './PaperBallotCounts.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
 import RowLink from './RowLink.vue'
+import { voteStages } from './stages'
+import StageTimeline from './StageTimeline.vue'
 import TakeObjection from './TakeObjection.vue'
-import { isElection, kindOf, stateOf, t } from './words'
+import { isElection, kindOf, voteStateLabel, t } from './words'
 
-/** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
+/** A vote's page: its progress, next step, roll, objections and result. */
 const props = defineProps<{ voteId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const Prints = defineAsyncComponent(() => import('./vote/Prints.vue'))
-// Few votes need it, and it brings the phone's texts along.
+// Loaded lazily: few votes need it, and it imports the phone's word list.
 const DoubtedSubjects = defineAsyncComponent(() => import('../../decisions/vote/DoubtedSubjects.vue'))
-const Again = defineAsyncComponent(() => import('./vote/Again.vue'))
+const RepeatVote = defineAsyncComponent(() => import('./vote/RepeatVote.vue'))
 const Election = defineAsyncComponent(() => import('./election/Election.vue'))
 
-const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const offered = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
-const vote = found.answer
-const other = ref('')
+const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const actionsQuery = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
+const vote = voteQuery.answer
+const selectedStep = ref('')
 const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
-const count = computed(() => countOf(vote.value) ?? countOf(offered.answer.value?.preliminary))
-const action = computed(() => offered.answer.value?.actions.find(({ step }) => step === offered.answer.value!.next))
-/** The desk drafts questions alone: a draft that says more would lose it here. */
-const isOffered = ({ step, lacks, not_before }: DecisionAction) =>
+const count = computed(() => countOf(vote.value) ?? countOf(actionsQuery.answer.value?.preliminary))
+const nextAction = computed(() =>
+  actionsQuery.answer.value?.actions.find(({ step }) => step === actionsQuery.answer.value!.next),
+)
+/** The edit form only handles plain questions; it would drop the extra fields of an election or a repeat. */
+const isAvailable = ({ step, lacks, not_before }: DecisionAction) =>
   !lacks?.length &&
   (!not_before || step === 'correct_notice') &&
   (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
-const view = computed<View>(() => ({
+const nextStepView = computed<View>(() => ({
   vote_id: props.voteId,
-  version: offered.answer.value?.version,
-  rules: action.value?.rules,
-  given: action.value && givenFor(action.value, vote.value),
+  version: actionsQuery.answer.value?.version,
+  rules: nextAction.value?.rules,
+  given: nextAction.value && voteStepDefaults(nextAction.value, vote.value),
 }))
-/** An edit replaces the whole draft, so it repeats what its form does not ask for. */
-const keptByEdit = computed(() => ({ places: vote.value!.places ?? [], automatic: !!vote.value!.automatic }))
-const others = computed<View>(() => ({
-  ...view.value,
-  given: givenToCorrect(other.value, vote.value!),
-  ...(other.value === 'edit' && { fixed: keptByEdit.value }),
-  actions: offered.answer.value?.actions.filter(isOffered),
+/** An edit replaces the whole draft, so fields that its form lacks must be sent again. */
+const preservedFields = computed(() => ({ places: vote.value!.places ?? [], automatic: !!vote.value!.automatic }))
+const otherStepsView = computed<View>(() => ({
+  ...nextStepView.value,
+  given: correctionDefaults(selectedStep.value, vote.value!),
+  ...(selectedStep.value === 'edit' && { fixed: preservedFields.value }),
+  actions: actionsQuery.answer.value?.actions.filter(isAvailable),
 }))
-/** A draft whose words leave its subject open is edited first, so that the committee names the subject. */
-const clarification = computed(() =>
+/** If a draft's subject is unclear, the committee must first edit it to name one. */
+const clarifyAction = computed(() =>
   vote.value?.doubted_subjects?.length && !vote.value.topic_subject
-    ? offered.answer.value?.actions.find(each => each.step === 'edit' && isOffered(each))
+    ? actionsQuery.answer.value?.actions.find(each => each.step === 'edit' && isAvailable(each))
     : undefined,
 )
-/** An upheld objection to the roll is met by correcting the register, and making the roll again. */
-const newRoll = computed(() => remedy('roll_published', 'request_roll'))
-const recount = computed(() => remedy('published', 'recount'))
-const remedy = (state: string, step: string): DecisionAction | undefined =>
-  action.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === state
-    ? offered.answer.value?.actions.find(each => each.step === step && isOffered(each))
+/** After an upheld objection, the roll is compiled again or the ballots are recounted. */
+const newRollAction = computed(() => findRemedy('roll_published', 'request_roll'))
+const recountAction = computed(() => findRemedy('published', 'recount'))
+const findRemedy = (state: string, step: string): DecisionAction | undefined =>
+  nextAction.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === state
+    ? actionsQuery.answer.value?.actions.find(each => each.step === step && isAvailable(each))
     : undefined
-const shownAbove = computed(() => [
-  ...[action, clarification, recount].map(each => each.value?.step ?? ''),
+const stepsShownElsewhere = computed(() => [
+  ...[nextAction, clarifyAction, recountAction].map(each => each.value?.step ?? ''),
   'object',
   'answer_objection',
 ])
-const hasOthers = computed(() =>
-  others.value.actions?.some(({ step }) => formOf(step) && !shownAbove.value.includes(step)),
+const hasOtherSteps = computed(() =>
+  otherStepsView.value.actions?.some(({ step }) => formOf(step) && !stepsShownElsewhere.value.includes(step)),
 )
-const takesObjections = computed(() => others.value.actions?.some(({ step }) => step === 'object'))
-const rollIsOpen = ref(false)
-const until = computed(() => {
+const acceptsObjections = computed(() => otherStepsView.value.actions?.some(({ step }) => step === 'object'))
+const isRollOpen = ref(false)
+const scheduleText = computed(() => {
   const { state, opens_at, closes_at } = vote.value!
-  return state === 'noticed' ? opens_at : ['open', 'extended'].includes(state) ? closes_at : null
+  if (state === 'noticed' && opens_at) return t.votingFrom(formatDateTime(opens_at))
+  return ['open', 'extended'].includes(state) && closes_at ? t.until(formatDateTime(closes_at)) : ''
 })
 
-/** Time and other parts of the system move a vote too, people vote, and colleagues do what a step still lacks. */
+/** Polled, because deadlines, the server, voters and colleagues also change a vote. */
 const POLL_MS = 2500
-const polling = setInterval(() => {
-  const isMoving = vote.value && (action.value ? !!action.value.lacks?.length : vote.value.state in t.waiting)
-  const isCounted = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
-  // The two readings can fall on either side of a step.
-  const isBehind = vote.value?.state === 'roll_requested' || vote.value?.version !== offered.answer.value?.version
-  if ((isMoving || isCounted || (isBehind && offered.answer.value)) && !document.hidden) void refresh()
+const pollTimer = setInterval(() => {
+  const isWaiting = vote.value && (nextAction.value ? !!nextAction.value.lacks?.length : vote.value.state in t.waiting)
+  const isCounting = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
+  // The vote may have changed between the two requests.
+  const isStale = vote.value?.state === 'roll_requested' || vote.value?.version !== actionsQuery.answer.value?.version
+  if ((isWaiting || isCounting || (isStale && actionsQuery.answer.value)) && !document.hidden) void refresh()
 }, POLL_MS)
-onScopeDispose(() => clearInterval(polling))
+onScopeDispose(() => clearInterval(pollTimer))
 
 async function refresh() {
-  await Promise.all([found.refresh(), offered.refresh()])
+  await Promise.all([voteQuery.refresh(), actionsQuery.refresh()])
   emit('changed')
 }
 </script>
 
 <template>
-  <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
+  <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ kindOf(vote) }} · {{ stateOf(vote) }}</p>
+      <p class="soft">{{ kindOf(vote) }} · {{ voteStateLabel(vote) }}</p>
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
@@ -121,48 +124,48 @@ async function refresh() {
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
     <div class="now">
-      <template v-if="clarification">
+      <template v-if="clarifyAction">
         <p>{{ t.nameSubject }}</p>
-        <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote), fixed: keptByEdit }" @done="refresh" />
+        <NextStep :action="clarifyAction" form="edit" :view="{ ...nextStepView, given: correctionDefaults('edit', vote), fixed: preservedFields }" @done="refresh" />
       </template>
-      <template v-else-if="newRoll">
+      <template v-else-if="newRollAction">
         <p>{{ t.correctRegister }} <a href="/people">{{ t.openRegister }}</a></p>
-        <Next :action="newRoll" form="request_roll" :view="{ ...view, given: givenFor(newRoll, vote) }" @done="refresh" />
+        <NextStep :action="newRollAction" form="request_roll" :view="{ ...nextStepView, given: voteStepDefaults(newRollAction, vote) }" @done="refresh" />
       </template>
-      <Next v-else-if="recount" :action="recount" form="recount" :view="view" @done="refresh" />
-      <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
-      <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
-        <h3>{{ t.waiting[vote.state] ?? stateOf(vote) }}</h3>
-        <p v-if="until" class="day">{{ (vote.state === 'noticed' ? t.votingFrom : t.until)(formatDateTime(until)) }}</p>
+      <NextStep v-else-if="recountAction" :action="recountAction" form="recount" :view="nextStepView" @done="refresh" />
+      <NextStep v-else-if="nextAction && formOf(nextAction.step)" :action="nextAction" :form="nextAction.step" :view="nextStepView" @done="refresh" />
+      <section v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
+        <h3>{{ t.waiting[vote.state] ?? voteStateLabel(vote) }}</h3>
+        <p v-if="scheduleText" class="day">{{ scheduleText }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
-      <p v-if="action?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
+      <p v-if="nextAction?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
       <p v-if="vote.followed_by"><RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink></p>
-      <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')" :vote="vote" @begun="emit('changed')" />
-      <Papers v-if="vote.participated" :vote-id="voteId" />
+      <RepeatVote v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')" :vote="vote" @started="emit('changed')" />
+      <PaperBallotCounts v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />
-      <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />
-      <Objections v-if="vote.objections.length" :vote="vote" :version="offered.answer.value?.version" @answered="refresh" />
-      <details v-if="takesObjections">
+      <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="actionsQuery.answer.value?.actions ?? []" @changed="refresh" />
+      <Objections v-if="vote.objections.length" :vote="vote" :version="actionsQuery.answer.value?.version" @answered="refresh" />
+      <details v-if="acceptsObjections">
         <summary>{{ t.takeInPerson }}</summary>
         <TakeObjection :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />
       </details>
-      <details v-if="vote.roll?.count" @toggle="rollIsOpen = ($event.target as HTMLDetailsElement).open">
+      <details v-if="vote.roll?.count" @toggle="isRollOpen = ($event.target as HTMLDetailsElement).open">
         <summary>{{ t.roll(vote.roll.count) }}</summary>
-        <Roll v-if="rollIsOpen" :key="vote.roll.roll_id" :vote="vote" />
+        <Roll v-if="isRollOpen" :key="vote.roll.roll_id" :vote="vote" />
       </details>
-      <details v-if="offered.answer.value?.study">
+      <details v-if="actionsQuery.answer.value?.study">
         <summary>{{ t.study }}</summary>
-        <p>{{ offered.answer.value.study }}</p>
+        <p>{{ actionsQuery.answer.value.study }}</p>
       </details>
-      <details v-if="hasOthers" class="others">
+      <details v-if="hasOtherSteps" class="others">
         <summary>{{ t.others }}</summary>
-        <Actions v-model="other" :view="others" :without="shownAbove" @done="refresh" />
+        <Actions v-model="selectedStep" :view="otherStepsView" :without="stepsShownElsewhere" @done="refresh" />
       </details>
     </div>
-    <Path class="path" :stages="pathOf(vote)" :is-over="isOver" />
+    <StageTimeline class="path" :stages="voteStages(vote)" :is-over="isOver" />
   </article>
 </template>
 

@@ -9,19 +9,21 @@ import Objections from './Objections.vue'
 import TakeObjection from './TakeObjection.vue'
 import { publicationEnd } from './vote/publication'
 
-/** A vote at the window: the form for an objection, and those that this clerk has recorded, with their answers. */
+/** A clerk's view of a vote: the objection form, and the objections that this clerk has recorded. */
 const props = defineProps<{ voteId: string }>()
-const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const vote = found.answer
-const until = computed(() => (vote.value?.published_at ? publicationEnd(vote.value) : vote.value?.roll_objections_until))
+const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const vote = voteQuery.answer
+const objectionDeadline = computed(() =>
+  vote.value?.published_at ? publicationEnd(vote.value) : vote.value?.roll_objections_until,
+)
 </script>
 
 <template>
-  <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
+  <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
   <article v-else class="stack">
     <h2>{{ vote.title }}</h2>
-    <p v-if="until">{{ assemblyWords.objectUntil(formatDateTime(until)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
-    <TakeObjection :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="found.refresh()" />
+    <p v-if="objectionDeadline">{{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
+    <TakeObjection :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
     <Objections :vote="vote" />
   </article>
 </template>

@@ -2,7 +2,7 @@
 import type { WorkView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
 
-/** Work that a decision has led to: its case, and how far that has come. */
+/** Links to a case that resulted from a decision, and shows its state. */
 defineProps<{ work: WorkView }>()
 </script>
 

@@ -58,6 +58,7 @@ const zh = {
     closed: '整理并签署笔录',
     minutes_signed: '答复意见，公布报告',
   } as Record<string, string>,
+  otherLists: '楼院与代表',
   courtyards: '楼院里的事',
   decide: '选择怎样议决',
   openTopic: '查看议题',
@@ -267,6 +268,7 @@ const en: typeof zh = {
     closed: 'Have the minutes written and signed',
     minutes_signed: 'Answer the opinions and publish the report',
   },
+  otherLists: 'Other lists',
   courtyards: 'In the courtyards',
   decide: 'Choose how it is decided',
   openTopic: 'Open the topic',
@@ -425,5 +427,5 @@ export const t = bilingual(zh, en)
 
 export const isElection = ({ subject }: { subject: string }): boolean => ['election', 'run_off'].includes(subject)
 export const kindOf = (vote: { subject: string }): string => (isElection(vote) ? t.election : t.vote)
-export const stateOf = (vote: { subject: string; state: string }): string | undefined =>
+export const voteStateLabel = (vote: { subject: string; state: string }): string | undefined =>
   (isElection(vote) && t.electionStates[vote.state]) || t.states[vote.state]

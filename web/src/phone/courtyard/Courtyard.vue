@@ -12,15 +12,15 @@ import Consultation from './Consultation.vue'
 
 /** The consultations and small hearings of a community at `/courtyard/all`, and one of them by its id. */
 const { matters, reading } = readMatters()
-const chosen = computed(() => matters.value.find(each => each.id === id.value)?.view)
-loadMoreWhile(reading, () => id.value !== 'all' && !chosen.value)
+const selectedMatter = computed(() => matters.value.find(each => each.id === id.value)?.view)
+loadMoreWhile(reading, () => id.value !== 'all' && !selectedMatter.value)
 </script>
 
 <template>
-  <Frame :back="chosen ? '/courtyard/all' : '/'">
-    <h1 :class="{ unseen: chosen }">{{ t.title }}</h1>
-    <Consultation v-if="chosen && 'options' in chosen" :id="id" :key="id" />
-    <Summary v-else-if="chosen" :matter="chosen" />
+  <Frame :back="selectedMatter ? '/courtyard/all' : '/'">
+    <h1 :class="{ unseen: selectedMatter }">{{ t.title }}</h1>
+    <Consultation v-if="selectedMatter && 'options' in selectedMatter" :id="id" :key="id" />
+    <Summary v-else-if="selectedMatter" :matter="selectedMatter" />
     <Listing v-else :reading="reading" :empty="!matters.length" :nothing="t.nothing">
       <ul class="stack">
         <LinkCard v-for="each in matters" :key="each.id" :href="`/courtyard/${each.id}`" :title="each.view.title" :note="each.kind" :state="t.states[each.view.state]" :waits="each.view.state === 'open'" />

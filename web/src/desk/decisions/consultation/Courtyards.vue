@@ -8,8 +8,8 @@ import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
-import Begin from './Begin.vue'
-import Detail from './Detail.vue'
+import NewSmallMatter from './NewSmallMatter.vue'
+import SmallMatter from './SmallMatter.vue'
 import { t } from './words'
 
 /** The committee's consultations and small hearings. */
@@ -38,8 +38,8 @@ loadMoreWhile(reading, () => !!chosen.value && !isNew.value && !matter.value)
       </div>
       <Listing :reading="reading" :empty="!rows.length" :nothing="courtyardWords.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <Begin v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
-    <Detail v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />
+    <NewSmallMatter v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
+    <SmallMatter v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

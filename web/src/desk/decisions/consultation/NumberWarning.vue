@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import { personalNumbers } from './personalNumbers'
 import { t } from './words'
 
-/** Warns of a number in texts that will be public. It refuses nothing, since the number may be an office's. */
+/** Warns of phone or identity numbers in public text. It does not block sending: the number may be an office's. */
 const props = defineProps<{ texts: string[] }>()
-const found = computed(() => personalNumbers(props.texts.join('\n')))
+const numbers = computed(() => personalNumbers(props.texts.join('\n')))
 </script>
 
 <template>
-  <p v-if="found.length" class="warning" role="status">{{ t.hasNumber(found) }}</p>
+  <p v-if="numbers.length" class="warning" role="status">{{ t.hasNumber(numbers) }}</p>
 </template>
 
 <style scoped>

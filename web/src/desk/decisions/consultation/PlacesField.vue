@@ -8,17 +8,17 @@ import { account, places } from '../../../session/session'
 import PickField from '../../../steps/PickField.vue'
 import { nameOf } from '../../../words/words'
 
-/** Whom a small matter concerns. `earlier` may hold doorways, which are not offered otherwise. */
-const props = defineProps<{ earlier?: SmallHearingView['places'] }>()
-const chosen = defineModel<string[]>({ required: true })
+/** Selects the places that a matter concerns. `savedPlaces` may hold doorways, which are not offered otherwise. */
+const props = defineProps<{ savedPlaces?: SmallHearingView['places'] }>()
+const selectedCodes = defineModel<string[]>({ required: true })
 const { grids, buildings } = readOwnPlaces()
-const offered = computed(() => {
+const placeOptions = computed(() => {
   const community = places.value.filter(({ code }) => code === account.value?.community)
-  const all = [...(props.earlier ?? []), ...buildings.value, ...grids.value, ...community]
+  const all = [...(props.savedPlaces ?? []), ...buildings.value, ...grids.value, ...community]
   return [...new Map(all.map(each => [each.code, { key: each.code, name: nameOf(each), hint: '' }])).values()]
 })
 </script>
 
 <template>
-  <FormField v-slot="{ control }" name="places" :label="t.concerned"><PickField :id="control.id" v-model="chosen" :items="offered" :label="t.concerned" several /></FormField>
+  <FormField v-slot="{ control }" name="places" :label="t.concerned"><PickField :id="control.id" v-model="selectedCodes" :items="placeOptions" :label="t.concerned" several /></FormField>
 </template>

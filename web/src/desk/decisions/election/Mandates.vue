@@ -18,28 +18,28 @@ import type { Elector } from './electors'
 import { takesMandates } from './mandates'
 import { t } from './words'
 
-/** 委托投票: the list, and the forms that record a written mandate and take one back. */
+/** Lists, records and revokes written proxy mandates (委托投票). */
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const SIDES = ['giver', 'holder'] as const
-const found = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
-const mayGive = computed(() => takesMandates(props.vote))
+const mandatesQuery = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
+const canRecord = computed(() => takesMandates(props.vote))
 // No draft: the electors' names were revealed for this form only.
 const form = useForm({ draft: false, initial: { giver: null as Elector | null, holder: null as Elector | null } })
 const picked = form.values
-const scan = ref<HTMLInputElement>()
-const sending = useAction()
+const scanInput = ref<HTMLInputElement>()
+const revoking = useAction()
 
-async function changed() {
-  await found.refresh()
+async function refresh() {
+  await mandatesQuery.refresh()
   emit('changed')
 }
 
 async function recordMandate() {
   const { giver, holder } = picked
   if (!giver || !holder) throw new Error(t.pickBoth)
-  const file = scan.value!.files?.[0]
+  const file = scanInput.value!.files?.[0]
   await form.post(url('/votes/{vote_id}/mandates', props.vote), {
     giver: giver.account,
     holder: holder.account,
@@ -48,26 +48,26 @@ async function recordMandate() {
     ...(file && { sha256: await hashOf(file) }),
   })
   form.reset()
-  scan.value!.value = ''
-  await changed()
+  scanInput.value!.value = ''
+  await refresh()
 }
 
 async function revoke({ account, name }: Elector) {
   if (!confirm(t.reallyRevoke(name))) return
-  await sending.run(async () => {
+  await revoking.run(async () => {
     await api.post(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
-    await changed()
+    await refresh()
   })
 }
 </script>
 
 <template>
   <section class="election" :aria-label="t.mandates">
-    <ul v-if="found.answer.value?.items.length" class="people">
-      <li v-for="({ giver, holder }, place) in found.answer.value.items" :key="place">{{ t.mandate(giver, holder) }}</li>
+    <ul v-if="mandatesQuery.answer.value?.items.length" class="people">
+      <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">{{ t.mandate(giver, holder) }}</li>
     </ul>
     <p v-else class="soft">{{ t.noMandates }}</p>
-    <AppForm v-if="mayGive" :form="form" :action="recordMandate" :submit-label="t.give" secondary>
+    <AppForm v-if="canRecord" :form="form" :action="recordMandate" :submit-label="t.give" secondary>
       <p class="soft">{{ t.mandateHow }}</p>
       <template v-for="side in SIDES" :key="side">
         <p v-if="picked[side]" class="beside">
@@ -76,7 +76,7 @@ async function revoke({ account, name }: Elector) {
         </p>
         <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
       </template>
-      <FormField v-slot="{ control }" :label="t.scan"><input ref="scan" type="file" v-bind="control"></FormField>
+      <FormField v-slot="{ control }" :label="t.scan"><input ref="scanInput" type="file" v-bind="control"></FormField>
       <template #buttons>
         <PrintOut :label="t.printMandate">
           <section>
@@ -92,8 +92,8 @@ async function revoke({ account, name }: Elector) {
         </PrintOut>
       </template>
     </AppForm>
-    <ErrorMessage :error="sending.error" />
-    <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
+    <ErrorMessage :error="revoking.error" />
+    <ElectorField v-if="mandatesQuery.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
   </section>
 </template>
 

@@ -10,11 +10,11 @@ import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
-import { markOf } from './labels'
+import { namesakeNote } from './namesakes'
 import { otherPostWarning } from './posts'
 import { t } from './words'
 
-/** 提名: the list of candidates. It stays on this device after it is published, so that it can be corrected. */
+/** Nominates candidates (提名). The list stays on this device after publication, so that it can be corrected. */
 const props = defineProps<{
   vote: VoteView
   /** The other elections of the same committee. */
@@ -29,58 +29,67 @@ interface Nominee extends Elector {
   mark?: string
 }
 
-const FEWEST_NOMINATORS = 10
+const MIN_NOMINATORS = 10
 const form = useForm({ draft: `candidates ${props.vote.vote_id}`, initial: { nominees: [] as Nominee[] } })
 const nominees = computed(() => form.values.nominees)
 const isRunOff = props.vote.subject === 'run_off'
-const twice = ref('')
+const duplicateMessage = ref('')
 const { repeats } = props.vote
-const before = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
-const stoodBefore = computed(() => before?.value?.candidates.filter(each => !each.withdrawn) ?? [])
-const warningsOf = (people: { name: string }[]): string[] =>
+const previousRound = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
+const previousCandidates = computed(() => previousRound?.value?.candidates.filter(each => !each.withdrawn) ?? [])
+const otherPostWarnings = (people: { name: string }[]): string[] =>
   people.flatMap(each => otherPostWarning(each, props.others) || [])
 
-function add<Person extends Elector>(list: Person[], person: Person) {
-  twice.value = list.some(({ account }) => account === person.account) ? t.twice(person.name) : ''
-  if (!twice.value) list.push(person)
+function addUnlessListed<Person extends Elector>(list: Person[], person: Person) {
+  duplicateMessage.value = list.some(({ account }) => account === person.account) ? t.twice(person.name) : ''
+  if (!duplicateMessage.value) list.push(person)
 }
 
 /** Ballots list candidates in the order of their codes. */
-const codeOf = (index: number): string => `c${String(index + 1).padStart(2, '0')}`
-const hasNamesake = (person: Nominee): boolean => nominees.value.some(each => each !== person && each.name === person.name)
-const markFor = (person: Nominee): string => person.mark ?? markOf(person, nominees.value, t.born)
-const labelOf = (person: Nominee): string =>
-  hasNamesake(person) && markFor(person).trim() ? t.namesake(person.name, markFor(person).trim()) : person.name
+const candidateCode = (index: number): string => `c${String(index + 1).padStart(2, '0')}`
+const hasNamesake = (person: Nominee): boolean =>
+  nominees.value.some(each => each !== person && each.name === person.name)
+const distinguishingNote = (person: Nominee): string => person.mark ?? namesakeNote(person, nominees.value, t.born)
+const ballotName = (person: Nominee): string =>
+  hasNamesake(person) && distinguishingNote(person).trim()
+    ? t.namesake(person.name, distinguishingNote(person).trim())
+    : person.name
 watch(
   () => nominees.value.length,
   () => (form.error = ''),
 )
-const candidates = () =>
+const buildCandidates = () =>
   nominees.value.map((each, index) => ({
-    code: codeOf(index),
-    name: labelOf(each),
+    code: candidateCode(index),
+    name: ballotName(each),
     account: each.account,
     nominated_by: each.by!,
     nominators: each.by === 'electors' ? each.nominators.map(({ account }) => account) : [],
   }))
 
-function lack(): string {
+function validationError(): string {
   if (nominees.value.length <= props.vote.seats) return t.tooFew(props.vote.seats)
-  const ambiguous = nominees.value.find((person, at, all) => all.findIndex(each => labelOf(each) === labelOf(person)) < at)
+  const ambiguous = nominees.value.find(
+    (person, at, all) => all.findIndex(each => ballotName(each) === ballotName(person)) < at,
+  )
   if (ambiguous) return t.alike(ambiguous.name)
   const unattributed = nominees.value.find(({ by }) => !by)
-  if (unattributed) return t.whoNominated(labelOf(unattributed))
-  const undersupported = nominees.value.find(({ by, nominators }) => by === 'electors' && nominators.length < FEWEST_NOMINATORS)
-  return undersupported ? t.tooFewNominators(undersupported.name, FEWEST_NOMINATORS - undersupported.nominators.length) : ''
+  if (unattributed) return t.whoNominated(ballotName(unattributed))
+  const undersupported = nominees.value.find(
+    ({ by, nominators }) => by === 'electors' && nominators.length < MIN_NOMINATORS,
+  )
+  return undersupported
+    ? t.tooFewNominators(undersupported.name, MIN_NOMINATORS - undersupported.nominators.length)
+    : ''
 }
 
 /** An empty list carries over the candidates of the previous round. */
-async function publish(list: ReturnType<typeof candidates>) {
+async function publish(list: ReturnType<typeof buildCandidates>) {
   try {
     await api.post(url('/votes/{vote_id}/candidates', props.vote), { candidates: list })
   } catch (error) {
     if (!(error instanceof Problem)) throw error
-    const rejected = (list.length ? list : stoodBefore.value).find(({ code }) => code === error.faults.candidate)
+    const rejected = (list.length ? list : previousCandidates.value).find(({ code }) => code === error.faults.candidate)
     throw rejected ? new Error(t.about(rejected.name, error.message)) : error
   }
   emit('done')
@@ -89,9 +98,9 @@ async function publish(list: ReturnType<typeof candidates>) {
 }
 
 function submit() {
-  const error = isRunOff ? '' : lack()
+  const error = isRunOff ? '' : validationError()
   if (error) throw new Error(error)
-  return publish(candidates())
+  return publish(buildCandidates())
 }
 </script>
 
@@ -99,9 +108,9 @@ function submit() {
   <AppForm :form="form" :action="submit" :submit-label="t.publishCandidates">
     <p v-if="isRunOff">{{ t.runOffCandidates }}</p>
     <template v-else>
-      <template v-if="stoodBefore.length && !vote.candidates.length">
-        <p>{{ t.stoodBefore(stoodBefore.map(each => each.name)) }}</p>
-        <p v-for="(warning, at) in warningsOf(stoodBefore)" :key="at" class="warning" role="note">{{ warning }}</p>
+      <template v-if="previousCandidates.length && !vote.candidates.length">
+        <p>{{ t.stoodBefore(previousCandidates.map(each => each.name)) }}</p>
+        <p v-for="(warning, at) in otherPostWarnings(previousCandidates)" :key="at" class="warning" role="note">{{ warning }}</p>
         <div><button type="button" class="button" :disabled="form.busy" @click="form.submit(() => publish([]))">{{ t.keep }}</button></div>
       </template>
       <p class="soft">{{ vote.candidates.length ? t.replaces : t.nominationHow(vote.seats) }}</p>
@@ -112,7 +121,7 @@ function submit() {
             <button type="button" class="button plain last" @click="nominees.splice(index, 1)">{{ t.remove }}</button>
           </div>
           <p v-if="otherPostWarning(each, others)" class="warning" role="status">{{ otherPostWarning(each, others) }}</p>
-          <TextField v-if="hasNamesake(each)" :model-value="markFor(each)" :label="t.mark" :hint="t.onBallot(labelOf(each))" @update:model-value="each.mark = $event" />
+          <TextField v-if="hasNamesake(each)" :model-value="distinguishingNote(each)" :label="t.mark" :hint="t.onBallot(ballotName(each))" @update:model-value="each.mark = $event" />
           <div class="beside">
             <label v-for="(name, by) in t.nominatedBy" :key="by"><input v-model="each.by" type="radio" :name="`by ${index}`" :value="by"> {{ name }}</label>
           </div>
@@ -120,12 +129,12 @@ function submit() {
             <div class="beside">
               <button v-for="(person, at) in each.nominators" :key="person.account" type="button" class="button plain" @click="each.nominators.splice(at, 1)">{{ t.without(person.name, person.home) }}</button>
             </div>
-            <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addNominator(each.nominators.length)" :reason="t.reasons.candidate" @pick="add(each.nominators, $event)" />
+            <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addNominator(each.nominators.length)" :reason="t.reasons.candidate" @pick="addUnlessListed(each.nominators, $event)" />
           </template>
         </li>
       </ol>
-      <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="add(nominees, { ...$event, nominators: [] })" />
-      <p v-if="twice" role="status">{{ twice }}</p>
+      <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="addUnlessListed(nominees, { ...$event, nominators: [] })" />
+      <p v-if="duplicateMessage" role="status">{{ duplicateMessage }}</p>
     </template>
   </AppForm>
 </template>

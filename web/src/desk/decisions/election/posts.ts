@@ -3,36 +3,36 @@ import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { CandidateView, VoteSummary, VoteView } from '../../../api/types'
 import { now, DAY_MS } from '../../../time/clock'
-import { withEnding } from '../vote/titles'
+import { withSuffix } from '../vote/titles'
 import { POST_ENDINGS, t } from './words'
 
 /** Each post has a ballot of its own, and so is an election of its own. Only its title names the post. */
 export const POSTS = ['director', 'deputies', 'members'] as const
 export type Post = (typeof POSTS)[number] | 'all'
-export const OF_REPRESENTATIVES = /代表|representative/i
+export const REPRESENTATIVES_TITLE = /代表|representative/i
 
 /** A term lasts five years, so elections within a year of each other are taken to fill the same committee. */
 const SAME_COMMITTEE_MS = 365 * DAY_MS
 const NAMESAKE_MARK = /\s*[（(].*[）)]$/
 
-const endingIn = (title: string) => POST_ENDINGS.find(({ ending }) => title.includes(ending))
+const findPostSuffix = (title: string) => POST_ENDINGS.find(({ ending }) => title.includes(ending))
 
-export const postOf = ({ title }: { title: string }): Post => (endingIn(title)?.post ?? 'all') as Post
+export const parsePost = ({ title }: { title: string }): Post => (findPostSuffix(title)?.post ?? 'all') as Post
 
 /** Return a title without its post and its round. */
 export function withoutPost(title: string): string {
-  const found = endingIn(title)
+  const found = findPostSuffix(title)
   return found ? title.slice(0, title.indexOf(found.ending)) : title
 }
 
 export const withPost = (title: string, post: Post, round = ''): string =>
-  post === 'all' ? withoutPost(title) : withEnding(withoutPost(title), t.postEnding(t.posts[post]) + round)
+  post === 'all' ? withoutPost(title) : withSuffix(withoutPost(title), t.postEnding(t.posts[post]) + round)
 
-const mayFillCommittee = (vote: VoteSummary): boolean =>
+const mayBeCommitteeElection = (vote: VoteSummary): boolean =>
   ['election', 'run_off'].includes(vote.subject) &&
   vote.state !== 'voided' &&
   vote.place === vote.community &&
-  (postOf(vote) !== 'all' || !OF_REPRESENTATIVES.test(vote.title))
+  (parsePost(vote) !== 'all' || !REPRESENTATIVES_TITLE.test(vote.title))
 
 async function fetchElections(community: string, aroundMs: number): Promise<VoteView[]> {
   const msBefore = ({ drafted_at }: VoteSummary): number => aroundMs - Date.parse(drafted_at)
@@ -42,8 +42,8 @@ async function fetchElections(community: string, aroundMs: number): Promise<Vote
     page = await api.get(url('/votes', { community, limit: 100, cursor: page.next_cursor }))
     votes.push(...page.items)
   }
-  const wanted = votes.filter(each => mayFillCommittee(each) && Math.abs(msBefore(each)) < SAME_COMMITTEE_MS)
-  const found = await Promise.all(wanted.map(each => api.get(url('/votes/{vote_id}', each))))
+  const related = votes.filter(each => mayBeCommitteeElection(each) && Math.abs(msBefore(each)) < SAME_COMMITTEE_MS)
+  const found = await Promise.all(related.map(each => api.get(url('/votes/{vote_id}', each))))
   return found.filter(({ office }) => office === 'committee').reverse()
 }
 
@@ -52,18 +52,19 @@ export const readElections = (community: string, aroundMs = now()): Reading<Vote
   readAddress(() => 'committee elections', { ask: () => fetchElections(community, aroundMs), isPrivate: true })
 
 /** Return the rounds that fill seats of a post, including those for all members together. */
-export const overlapping = (post: Post, elections: VoteView[]): VoteView[] =>
-  elections.filter(each => post === 'all' || [post, 'all'].includes(postOf(each)))
+export const roundsForPost = (post: Post, elections: VoteView[]): VoteView[] =>
+  elections.filter(each => post === 'all' || [post, 'all'].includes(parsePost(each)))
 
-export const winnersOf = ({ candidates, elected }: VoteView): CandidateView[] =>
+export const seatedWinners = ({ candidates, elected }: VoteView): CandidateView[] =>
   candidates.filter(({ code, withdrawn }) => !withdrawn && elected?.elected.includes(code))
 
-/** Return how many seats winners have given up in these rounds, oldest first, that no later election is filling. */
+/** Count the seats that winners gave up and no later election fills. `rounds` is ordered oldest first. */
 export function vacatedSeats(rounds: VoteView[]): number {
   let seats = 0
   for (const round of rounds) {
     if (round.subject === 'election' && !round.repeats) seats = Math.max(0, seats - round.seats)
-    if (round.state === 'certified' && round.elected) seats += round.elected.elected.length - winnersOf(round).length
+    if (round.state === 'certified' && round.elected)
+      seats += round.elected.elected.length - seatedWinners(round).length
   }
   return seats
 }
@@ -71,27 +72,29 @@ export function vacatedSeats(rounds: VoteView[]): number {
 /** Published candidates have no id, so they are compared by name. */
 const bareName = ({ name }: { name: string }): string => name.replace(NAMESAKE_MARK, '')
 
-/** Return a warning if somebody of this name has won one of the other elections, or still stands in one. */
+/** Return a warning if someone of this name has won, or is running in, one of the other elections. */
 export function otherPostWarning(person: { name: string }, others: VoteView[]): string {
   const name = bareName(person)
   const isAmong = (all: readonly CandidateView[]) => all.some(each => !each.withdrawn && bareName(each) === name)
-  const won = others.find(each => isAmong(winnersOf(each)))
-  if (won) return t.electedElsewhere(name, t.holders[postOf(won)])
-  const open = others.find(each => !each.elected && each.state !== 'failed_quorum' && isAmong(each.candidates))
-  return open ? t.standsElsewhere(name, t.holders[postOf(open)]) : ''
+  const won = others.find(each => isAmong(seatedWinners(each)))
+  if (won) return t.electedElsewhere(name, t.holders[parsePost(won)])
+  const running = others.find(each => !each.elected && each.state !== 'failed_quorum' && isAmong(each.candidates))
+  return running ? t.standsElsewhere(name, t.holders[parsePost(running)]) : ''
 }
 
 /** Return the names that were elected to more than one post. */
 export function electedTwice(elections: VoteView[]): string[] {
-  const seats = elections.flatMap(vote => winnersOf(vote).map(each => ({ name: bareName(each), post: postOf(vote) })))
-  const doubled = seats.filter(one => seats.some(({ name, post }) => name === one.name && post !== one.post))
-  return [...new Set(doubled.map(({ name }) => name))]
+  const seats = elections.flatMap(vote =>
+    seatedWinners(vote).map(each => ({ name: bareName(each), post: parsePost(vote) })),
+  )
+  const duplicates = seats.filter(seat => seats.some(({ name, post }) => name === seat.name && post !== seat.post))
+  return [...new Set(duplicates.map(({ name }) => name))]
 }
 
 /** Return another election in which an objection to the roll was upheld after this one's roll was made. */
-export function withLaterObjection({ roll }: VoteView, others: VoteView[]): VoteView | undefined {
-  const madeMs = Date.parse(roll?.answered_at ?? '')
+export function findElectionWithLaterObjection({ roll }: VoteView, others: VoteView[]): VoteView | undefined {
+  const compiledAtMs = Date.parse(roll?.answered_at ?? '')
   return others.find(({ objections }) =>
-    objections.some(each => each.about === 'roll' && each.upheld && Date.parse(each.answered_at ?? '') > madeMs),
+    objections.some(each => each.about === 'roll' && each.upheld && Date.parse(each.answered_at ?? '') > compiledAtMs),
   )
 }

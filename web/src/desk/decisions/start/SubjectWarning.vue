@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import { api } from '../../../api/client'
+import { useSearch } from '../../../api/search'
 import type { SubjectView } from '../../../api/types'
 import { nameOf } from '../../../words/words'
 import { t } from './words'
 
-/** Warns, while a question is typed, of the subjects that its notice would be marked with. */
+/** Warns if the typed text suggests a subject with stricter rules, which the public notice would point out. */
 const props = defineProps<{
   text: string
   subject: string | null
@@ -13,30 +14,18 @@ const props = defineProps<{
   isMet?: (subject: SubjectView) => boolean
 }>()
 
-const PAUSE_MS = 400
-const found = shallowRef<readonly SubjectView[]>([])
-const shown = computed(() => found.value.filter(each => !props.isMet?.(each)))
-
-watch(
-  [() => props.text, () => props.subject],
-  ([text, subject], _, onCleanup) => {
-    let isCurrent = true
-    const timer = setTimeout(async () => {
-      const answer = await api.post('/topics/subjects/search', { text, subject }).catch(() => null)
-      if (isCurrent && answer) found.value = answer.items
-    }, PAUSE_MS)
-    onCleanup(() => {
-      isCurrent = false
-      clearTimeout(timer)
-    })
-  },
-  { immediate: true },
+const DEBOUNCE_MS = 400
+const { answer: suggested } = useSearch(
+  () => `${props.subject} ${props.text}`,
+  () => api.post('/topics/subjects/search', { text: props.text, subject: props.subject }),
+  DEBOUNCE_MS,
 )
+const unmetSubjects = computed(() => suggested.value?.items.filter(each => !props.isMet?.(each)) ?? [])
 </script>
 
 <template>
-  <div v-if="shown.length" role="status">
-    <p v-for="each in shown" :key="each.code" class="warning">{{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}</p>
+  <div v-if="unmetSubjects.length" role="status">
+    <p v-for="each in unmetSubjects" :key="each.code" class="warning">{{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}</p>
     <p class="soft">{{ t.doubtedHow }}</p>
   </div>
 </template>

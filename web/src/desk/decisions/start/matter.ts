@@ -21,10 +21,10 @@ export const PROCEDURES = [
 ] as const
 export type Procedure = (typeof PROCEDURES)[number]
 
-/** Chosen among the subjects, though it is none of a topic. */
+/** An extra option in the list of subjects. The server has no such subject. */
 export const ELECTION = 'election'
 /** Listed subjects that the neighbours of one courtyard can settle by agreement. */
-const AMONG_NEIGHBOURS = ['animals', 'public_space', 'parking']
+const COURTYARD_SUBJECTS = ['animals', 'public_space', 'parking']
 
 interface Circumstances {
   subject: Pick<SubjectView, 'code' | 'hearing' | 'of_owners'>
@@ -32,17 +32,17 @@ interface Circumstances {
   isHeard: boolean
 }
 
-export function proposal({ subject, isEverybody, isHeard }: Circumstances): Procedure {
+export function suggestProcedure({ subject, isEverybody, isHeard }: Circumstances): Procedure {
   if (subject.code === ELECTION) return 'election'
   if (subject.hearing && !isHeard)
-    return !isEverybody && AMONG_NEIGHBOURS.includes(subject.code) ? 'small_hearing' : 'hearing'
+    return !isEverybody && COURTYARD_SUBJECTS.includes(subject.code) ? 'small_hearing' : 'hearing'
   if (subject.of_owners) return 'vote'
   if (isEverybody) return 'assembly'
   return subject.hearing || subject.code === 'pact' ? 'vote' : 'consultation'
 }
 
-/** Return why a procedure is not open to a matter, or nothing if it is. */
-export function obstacle(
+/** Return why a procedure cannot be used for a matter, if there is a reason. */
+export function findObstacle(
   procedure: Procedure,
   { subject, isHeard }: Circumstances,
 ): 'hearingFirst' | 'ownersOnly' | 'noHearing' | 'notElection' | undefined {

@@ -23,13 +23,13 @@ import { t } from './words'
 /** One form for draft, rule, roll and notice, with a preview of who votes and when. */
 const props = defineProps<{
   matter: Matter
-  /** The vote that decided nothing, and is held again. */
+  /** The vote to repeat, after it missed its quorum. */
   repeats?: VoteView
 }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
 const DAYS_OPEN = 3
-const FEWEST_FOR_SECRECY = 10
+const MIN_SECRET_ROLL = 10
 const ELECTORATES = {
   households: { kind: 'households', rule: 'CN-2026.residents' },
   adults: { kind: 'adults', rule: 'CN-2026.residents' },
@@ -42,9 +42,9 @@ const community = account.value!.community!
 const places = computed(() => (props.matter.places.includes(community) ? [] : props.matter.places))
 const subjects = read(() => '/topics/subjects').answer
 const rules = read(() => '/decision-rules').answer
-const sizes = read(() => url('/rolls/preview', { places: places.value.join(',') || community })).answer
+const rollSizes = read(() => url('/rolls/preview', { places: places.value.join(',') || community })).answer
 
-const before = (Object.keys(ELECTORATES) as Electorate[]).find(
+const previousElectorate = (Object.keys(ELECTORATES) as Electorate[]).find(
   each =>
     ELECTORATES[each].kind === props.repeats?.roll_kind && ELECTORATES[each].rule === props.repeats.rule_data?.code,
 )
@@ -57,7 +57,7 @@ const form = useForm({
     title,
     question: props.repeats ? text : title,
     background: props.repeats || text === title ? '' : text,
-    electorate: before ?? 'households',
+    electorate: previousElectorate ?? 'households',
     isSecret: props.repeats?.mode !== 'open',
     important: !!props.repeats?.important,
     study: { studied_on: localDay(), text: '' },
@@ -66,30 +66,32 @@ const form = useForm({
   },
 })
 const { values } = form
-const offered = computed<Electorate[]>(() => {
+const allowedElectorates = computed<Electorate[]>(() => {
   const subject = subjects.value?.items.find(({ code }) => code === props.matter.subject)
   if (!subject?.of_owners) return ['households', 'adults', 'owners', 'major']
   return subject.major ? ['major'] : ['owners', 'major']
 })
 const electorate = computed({
-  get: () => (offered.value.includes(values.electorate) ? values.electorate : offered.value[0]!),
+  get: () => (allowedElectorates.value.includes(values.electorate) ? values.electorate : allowedElectorates.value[0]!),
   set: selected => (values.electorate = selected),
 })
-const chosen = computed(() => ELECTORATES[electorate.value])
-const rule = computed(() => rules.value?.items.find(({ rule }) => rule.code === chosen.value.rule)?.rule)
-const size = computed(() => sizes.value?.[chosen.value.kind])
-const isSecret = computed(() => values.isSecret && chosen.value.kind !== 'owners')
-const wording = computed(() => withBackground(withBackground(values.title, values.question), values.background))
-const isLeftToOwners = ({ of_owners, major }: SubjectView): boolean =>
-  !!of_owners && (major ? electorate.value === 'major' : chosen.value.kind === 'owners')
-const obstacle = computed(() => {
-  if (size.value === 0) return t.nobody
-  return isSecret.value && (size.value ?? FEWEST_FOR_SECRECY) < FEWEST_FOR_SECRECY ? t.tooFew : ''
+const electorateRules = computed(() => ELECTORATES[electorate.value])
+const rule = computed(() => rules.value?.items.find(({ rule }) => rule.code === electorateRules.value.rule)?.rule)
+const rollSize = computed(() => rollSizes.value?.[electorateRules.value.kind])
+const isSecret = computed(() => values.isSecret && electorateRules.value.kind !== 'owners')
+const fullText = computed(() => withBackground(withBackground(values.title, values.question), values.background))
+const meetsOwnersRule = ({ of_owners, major }: SubjectView): boolean =>
+  !!of_owners && (major ? electorate.value === 'major' : electorateRules.value.kind === 'owners')
+const rollError = computed(() => {
+  if (rollSize.value === 0) return t.nobody
+  return isSecret.value && (rollSize.value ?? MIN_SECRET_ROLL) < MIN_SECRET_ROLL ? t.tooFew : ''
 })
 
 const noticeDays = computed(() => rule.value?.notice_days ?? 0)
 const opens = withDefault(values, 'opens', () => (rule.value ? `${localDay(noticeDays.value + 1)}T08:00` : ''))
-const closes = withDefault(values, 'closes', () => (rule.value ? `${localDay(noticeDays.value + DAYS_OPEN)}T18:00` : ''))
+const closes = withDefault(values, 'closes', () =>
+  rule.value ? `${localDay(noticeDays.value + DAYS_OPEN)}T18:00` : '',
+)
 
 async function announce() {
   const { title, question, background, important, study } = values
@@ -100,7 +102,7 @@ async function announce() {
     // The title heads every ballot and notice, so it is not repeated.
     text: withBackground(question === title ? '' : question, background) || title,
     important,
-    roll_kind: chosen.value.kind,
+    roll_kind: electorateRules.value.kind,
     mode: isSecret.value ? ('secret' as const) : ('open' as const),
     topic_id: topic_id ?? null,
     topic_subject: props.matter.subject || null,
@@ -108,18 +110,21 @@ async function announce() {
     automatic: true,
   }
   const period = { opens_at: toTimestamp(opens.value), closes_at: toTimestamp(closes.value) }
-  emit('done', await announceVote(form, { draft, rule: chosen.value.rule, study: important ? study : null, period }))
+  emit(
+    'done',
+    await announceVote(form, { draft, rule: electorateRules.value.rule, study: important ? study : null, period }),
+  )
 }
 </script>
 
 <template>
-  <AppForm :form="form" :action="announce" :submit-label="form.busy ? t.announcing : t.announce" :disabled="!!obstacle">
+  <AppForm :form="form" :action="announce" :submit-label="form.busy ? t.announcing : t.announce" :disabled="!!rollError">
     <TextField v-model="values.title" name="title" :label="t.title" required v-bind="DraftVoteLimits.title" />
     <TextField v-model="values.question" :label="t.text" rows="2" required v-bind="DraftVoteLimits.text" />
     <TextField v-if="!repeats" v-model="values.background" :label="t.background" rows="3" v-bind="DraftVoteLimits.text" />
-    <SelectField v-model="electorate" :label="t.who" :options="offered.map(value => ({ value, label: t.electorates[value] }))" />
-    <SubjectWarning :text="wording" :subject="matter.subject || null" :is-met="isLeftToOwners" />
-    <CheckboxField v-if="chosen.kind !== 'owners'" v-model="values.isSecret" :label="t.secret" />
+    <SelectField v-model="electorate" :label="t.who" :options="allowedElectorates.map(value => ({ value, label: t.electorates[value] }))" />
+    <SubjectWarning :text="fullText" :subject="matter.subject || null" :is-met="meetsOwnersRule" />
+    <CheckboxField v-if="electorateRules.kind !== 'owners'" v-model="values.isSecret" :label="t.secret" />
     <CheckboxField v-model="values.important" :label="t.important" />
     <template v-if="values.important">
       <TextField v-model="values.study.studied_on" :label="t.studiedOn" type="date" required :max="localDay()" />
@@ -128,10 +133,10 @@ async function announce() {
     <TextField v-model="opens" :label="t.opens" type="datetime-local" required :min="toLocalMinute(now() + noticeDays * DAY_MS)" />
     <TextField v-model="closes" :label="t.closes" type="datetime-local" required :min="opens" />
     <section class="card" :aria-label="t.preview" aria-live="polite">
-      <p v-if="size !== undefined"><strong>{{ t[chosen.kind](size) }}</strong></p>
-      <p v-if="rule">{{ turnoutNeeded(rule, chosen.kind, size) }} {{ supportNeeded(rule, chosen.kind) }}</p>
+      <p v-if="rollSize !== undefined"><strong>{{ t[electorateRules.kind](rollSize) }}</strong></p>
+      <p v-if="rule">{{ turnoutNeeded(rule, electorateRules.kind, rollSize) }} {{ supportNeeded(rule, electorateRules.kind) }}</p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>
-    <ErrorMessage :error="obstacle" />
+    <ErrorMessage :error="rollError" />
   </AppForm>
 </template>

@@ -8,16 +8,16 @@ import { canPrint } from '../../../lib/capabilities'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import { formatDate, formatDateTime } from '../../../time/format'
-import { wholeRoll, type OnRoll } from '../onRoll'
+import { loadWholeRoll, type OnRoll } from '../onRoll'
 import { optionName } from '../papers/choices'
-import SheetFoot from './SheetFoot.vue'
+import SheetFooter from './SheetFooter.vue'
 import { t } from './words'
 
-/** What a vote needs on paper: notice, roll and ballots. Named ballots are printed for each entry of the roll. */
+/** Prints a vote's notice, roll and ballots. An open vote gets a named ballot for each roll entry. */
 const props = defineProps<{ vote: VoteView }>()
-const IN_ONE_COLUMN = 10
+const MAX_SINGLE_COLUMN_OPTIONS = 10
 const roll = shallowRef<OnRoll[]>([])
-const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
+const loadRoll = async () => void (roll.value = await loadWholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
 const ballots = computed(() => (isNamed.value ? roll.value : [null]))
 const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), formatDateTime(props.vote.closes_at!)))
@@ -36,10 +36,10 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
         <Turnout :vote="vote" />
-        <SheetFoot :vote="vote">{{ t.howToVote }}</SheetFoot>
+        <SheetFooter :vote="vote">{{ t.howToVote }}</SheetFooter>
       </section>
     </PrintOut>
-    <PrintOut :label="t.printRoll" :prepare="readRoll">
+    <PrintOut :label="t.printRoll" :prepare="loadRoll">
       <section>
         <Letterhead />
         <h1>{{ t.rollOf(vote.title) }}</h1>
@@ -47,20 +47,20 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <p v-if="vote.roll_objections_until">{{ t.mayObject(formatDateTime(vote.roll_objections_until)) }}</p>
         <table class="names">
           <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
-          <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
+          <tbody><tr v-for="(each, index) in roll" :key="each.id"><td>{{ index + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
         </table>
         <Issuer :community="vote.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="vote.opens_at" :label="t.printBallots" :prepare="isNamed ? readRoll : undefined">
+    <PrintOut v-if="vote.opens_at" :label="t.printBallots" :prepare="isNamed ? loadRoll : undefined">
       <section v-for="each in ballots" :key="each?.id ?? ''">
         <Letterhead />
         <h1>{{ t.ballotOf(vote.title) }}</h1>
         <p v-if="each"><strong>{{ each.name }}</strong></p>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
-        <ol class="boxes" :class="{ many: vote.options.length > IN_ONE_COLUMN }">
-          <li v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</li>
+        <ol class="boxes" :class="{ many: vote.options.length > MAX_SINGLE_COLUMN_OPTIONS }">
+          <li v-for="(option, index) in vote.options" :key="option">{{ t.box(index + 1, optionName(vote, option)) }}</li>
         </ol>
         <p v-if="each">{{ t.namedHow }}</p>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>

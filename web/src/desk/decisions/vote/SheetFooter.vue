@@ -5,13 +5,13 @@ import Issuer from '../../../print/Issuer.vue'
 import QrCode from '../../../ui/QrCode.vue'
 import { t } from './words'
 
-/** The end of a vote's posted sheet, kept on one page: its QR code, what is said about it, and the issuer. */
+/** The footer of a vote's printed sheet: QR code, caption and issuer, kept on one page. */
 const props = defineProps<{
   vote: VoteView
-  /** The digest of a result. A second code carries it to the page that recounts. */
+  /** The result's digest. A second QR code passes it to the recount page. */
   digest?: string
 }>()
-const recount = computed(() => `/recount/${props.vote.vote_id}#${props.digest}`)
+const recountPath = computed(() => `/recount/${props.vote.vote_id}#${props.digest}`)
 </script>
 
 <template>
@@ -19,7 +19,7 @@ const recount = computed(() => `/recount/${props.vote.vote_id}#${props.digest}`)
     <QrCode :to="`/public/votes/${vote.vote_id}`" />
     <p><slot /></p>
     <Issuer :community="vote.community" />
-    <a v-if="digest" :href="recount"><QrCode :to="recount" />{{ t.scanToRecount }}</a>
+    <a v-if="digest" :href="recountPath"><QrCode :to="recountPath" />{{ t.scanToRecount }}</a>
   </div>
 </template>
 

@@ -6,9 +6,9 @@ import { createOrResume, redraft, runSteps, type Steps, type VoteDraft, type Vot
 export type ElectionDraft = Omit<VoteDraft, 'mode' | 'automatic'>
 
 export const ELECTION_RULE = 'CN-2026.election'
-export const MOST_SEATS = { committee: 9, representatives: 40 }
-export const USUAL_DAYS = 30
-export const MOST_DAYS = 90
+export const MAX_SEATS = { committee: 9, representatives: 40 }
+export const DEFAULT_DAYS_AHEAD = 30
+export const MAX_DAYS_AHEAD = 90
 
 const stepsUntilRoll = (rule: string, electionDay: string): Steps => ({
   draft: vote => api.post(url('/votes/{vote_id}/rule', vote), { rule }),
@@ -16,13 +16,13 @@ const stepsUntilRoll = (rule: string, electionDay: string): Steps => ({
 })
 
 /** Draft an election, bind its rule, request its roll as of election day, and return its id. */
-export function begin(form: VoteForm, draft: ElectionDraft, rule: string, day: string): Promise<string> {
+export function startElection(form: VoteForm, draft: ElectionDraft, rule: string, day: string): Promise<string> {
   const plan = { draft: { ...draft, mode: 'secret' as const, automatic: true }, rule, day }
   return createOrResume(form, plan, stepsUntilRoll(rule, day))
 }
 
 /** Change an election's seats, day or wording before its notice. Its roll is compiled and published again. */
-export async function correct(
+export async function correctElection(
   vote: VoteView,
   changed: Pick<VoteView, 'title' | 'text' | 'seats'>,
   day: string,

@@ -13,30 +13,45 @@ import TextField from '../../../forms/TextField.vue'
 import { account } from '../../../session/session'
 import ActionForm from '../../../steps/ActionForm.vue'
 import { nameOf } from '../../../words/words'
-import Concerned from './Concerned.vue'
-import { ELECTION, obstacle, PROCEDURES, proposal, withBackground, type Matter, type Procedure, emptySelection } from './matter'
+import {
+  ELECTION,
+  findObstacle,
+  PROCEDURES,
+  suggestProcedure,
+  withBackground,
+  type Matter,
+  type Procedure,
+  emptySelection,
+} from './matter'
+import ScopeField from './ScopeField.vue'
 import { t } from './words'
 
-const Begin = defineAsyncComponent(() => import('../consultation/Begin.vue'))
+const NewSmallMatter = defineAsyncComponent(() => import('../consultation/NewSmallMatter.vue'))
 const Convene = defineAsyncComponent(() => import('../assembly/Convene.vue'))
-const Elect = defineAsyncComponent(() => import('../election/Elect.vue'))
+const NewElection = defineAsyncComponent(() => import('../election/NewElection.vue'))
 const NewVote = defineAsyncComponent(() => import('../vote/NewVote.vue'))
 const SubjectWarning = defineAsyncComponent(() => import('./SubjectWarning.vue'))
 
 /** Asks what a matter is about and whom it concerns, proposes a procedure, and leads to its first form. */
 const props = defineProps<{ topic?: TopicView }>()
-const emit = defineEmits<{ begun: [procedure: Procedure, id: string] }>()
+const emit = defineEmits<{ started: [procedure: Procedure, id: string] }>()
 
 const community = account.value!.community!
 const { title = '', text = '', subject = '', topic_id = '' } = props.topic ?? {}
 const form = useForm({
   draft: topic_id ? `matter ${topic_id}` : inThisTab('matter '),
-  initial: { title, text, subject, selection: { ...emptySelection(), isEverybody: true }, procedure: null as Procedure | null },
+  initial: {
+    title,
+    text,
+    subject,
+    selection: { ...emptySelection(), isEverybody: true },
+    procedure: null as Procedure | null,
+  },
 })
 const { values } = form
 const places = ref<string[]>([])
 const subjects = read(() => '/topics/subjects').answer
-const isBegun = ref(false)
+const showsProcedureForm = ref(false)
 
 const circumstances = computed(() => {
   const code = values.subject
@@ -44,12 +59,14 @@ const circumstances = computed(() => {
     code === ELECTION
       ? { code, hearing: false, of_owners: false }
       : subjects.value?.items.find(each => each.code === code)
-  return selected && { subject: selected, isEverybody: places.value.includes(community), isHeard: !!props.topic?.hearing_id }
+  return (
+    selected && { subject: selected, isEverybody: places.value.includes(community), isHeard: !!props.topic?.hearing_id }
+  )
 })
-const proposed = computed(() => circumstances.value && proposal(circumstances.value))
+const suggestedProcedure = computed(() => circumstances.value && suggestProcedure(circumstances.value))
 const procedureOptions = computed(() =>
   PROCEDURES.filter(each => !props.topic || !['topic', 'hearing', 'election'].includes(each)).map(value => {
-    const reason = circumstances.value && obstacle(value, circumstances.value)
+    const reason = circumstances.value && findObstacle(value, circumstances.value)
     return { value, isDisabled: !!reason, hint: reason ? t.obstacles[reason] : t.reasons[value] }
   }),
 )
@@ -57,7 +74,7 @@ const isAllowed = (candidate?: Procedure | null): boolean =>
   procedureOptions.value.some(({ value, isDisabled }) => value === candidate && !isDisabled)
 /** The user's choice, unless the subject rules it out; otherwise the suggestion. */
 const procedure = computed({
-  get: () => [values.procedure, proposed.value].find(isAllowed) ?? null,
+  get: () => [values.procedure, suggestedProcedure.value].find(isAllowed) ?? null,
   set: selected => (values.procedure = selected),
 })
 const matter = computed<Matter>(() => {
@@ -70,9 +87,9 @@ const voteDefaults = computed(() => {
 })
 
 function finish(createdId: string) {
-  emit('begun', procedure.value!, createdId)
+  emit('started', procedure.value!, createdId)
   form.reset()
-  isBegun.value = false
+  showsProcedureForm.value = false
 }
 
 const beginsAsTopic = computed(() => procedure.value === 'topic' || procedure.value === 'hearing')
@@ -81,7 +98,7 @@ let raisedTopicId = ''
 async function submit() {
   if (!places.value.length && values.subject !== ELECTION) throw new FieldErrors({ places: t.needsPlaces })
   if (!beginsAsTopic.value) {
-    isBegun.value = true
+    showsProcedureForm.value = true
     return false
   }
   const { title, text, subject } = values
@@ -94,7 +111,7 @@ async function submit() {
 
 <template>
   <div class="stack">
-    <AppForm v-show="!isBegun" :form="form" :action="submit" :submit-label="beginsAsTopic ? t.publish : t.next" :aria-label="t.start">
+    <AppForm v-show="!showsProcedureForm" :form="form" :action="submit" :submit-label="beginsAsTopic ? t.publish : t.next" :aria-label="t.start">
       <template v-if="!topic">
         <h2>{{ t.start }}</h2>
         <TextField v-model="values.title" name="title" :label="t.title" required v-bind="RaiseTopicLimits.title" />
@@ -104,23 +121,23 @@ async function submit() {
           <option :value="ELECTION">{{ t.election }}</option>
           <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </SelectField>
-        <SubjectWarning v-if="!isBegun && values.subject && values.subject !== ELECTION" :text="withBackground(values.title, values.text)" :subject="values.subject" :is-met="({ code }) => code === values.subject" />
+        <SubjectWarning v-if="!showsProcedureForm && values.subject && values.subject !== ELECTION" :text="withBackground(values.title, values.text)" :subject="values.subject" :is-met="({ code }) => code === values.subject" />
       </template>
-      <Concerned v-show="values.subject !== ELECTION" v-model="values.selection" @resolved="places = $event" />
+      <ScopeField v-show="values.subject !== ELECTION" v-model="values.selection" @resolved="places = $event" />
       <FormField v-slot="{ control }" :label="t.procedure" group>
         <label v-for="{ value, isDisabled, hint } in procedureOptions" :key="value" class="tick">
           <input v-model="procedure" type="radio" :name="control.id" :value="value" :disabled="isDisabled" required>
-          <span>{{ t.procedures[value] }} <strong v-if="value === proposed">{{ t.proposed }}</strong><small v-if="isDisabled || value === procedure" class="soft">{{ hint }}</small></span>
+          <span>{{ t.procedures[value] }} <strong v-if="value === suggestedProcedure">{{ t.proposed }}</strong><small v-if="isDisabled || value === procedure" class="soft">{{ hint }}</small></span>
         </label>
       </FormField>
     </AppForm>
-    <template v-if="isBegun">
-      <div><button type="button" class="button plain" @click="isBegun = false">{{ t.back }}</button></div>
+    <template v-if="showsProcedureForm">
+      <div><button type="button" class="button plain" @click="showsProcedureForm = false">{{ t.back }}</button></div>
       <NewVote v-if="procedure === 'vote'" :matter="matter" @done="finish" />
       <Convene v-else-if="procedure === 'assembly'" :matter="matter" @done="finish" />
-      <Elect v-else-if="procedure === 'election'" :matter="matter" @done="finish" />
-      <ActionForm v-else-if="procedure === 'draft'" :view="{ given: voteDefaults }" step="draft" @done="finish(($event as VoteReceipt).vote_id)" @cancel="isBegun = false" />
-      <Begin v-else :matter="matter" :is-hearing="procedure === 'small_hearing'" @done="finish" />
+      <NewElection v-else-if="procedure === 'election'" :matter="matter" @done="finish" />
+      <ActionForm v-else-if="procedure === 'draft'" :view="{ given: voteDefaults }" step="draft" @done="finish(($event as VoteReceipt).vote_id)" @cancel="showsProcedureForm = false" />
+      <NewSmallMatter v-else :matter="matter" :is-hearing="procedure === 'small_hearing'" @done="finish" />
     </template>
   </div>
 </template>

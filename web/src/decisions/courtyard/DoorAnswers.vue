@@ -13,7 +13,7 @@ import { nameOf } from '../../words/words'
 import { readOwnPlaces } from './buildings'
 import { t } from './words'
 
-/** Staff enter what a household has said at its door. */
+/** Lets staff record the answers that they collect door to door. */
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ entered: [] }>()
 const { buildings } = readOwnPlaces()
@@ -26,17 +26,17 @@ watchEffect(() => {
   const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
-const earlier = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))
+const savedAnswer = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))
 
 /** A null option deletes the household's recorded answer. */
-async function enter(option: number | null) {
+async function recordAnswer(option: number | null) {
   const path = url('/consultations/{consultation_id}/door-answers', props.consultation)
   await sending.run(() => api.post(path, { household: home.value!.code, option }))
   await answers.refresh()
   emit('entered')
 }
 
-function next() {
+function nextHousehold() {
   home.value = null
   sending.error = ''
 }
@@ -47,13 +47,13 @@ function next() {
     <h3>{{ t.door }}</h3>
     <template v-if="home">
       <p><strong>{{ nameOf(home) }}</strong></p>
-      <p v-if="earlier" role="status">{{ earlier.at_door ? t.entered(consultation.options[earlier.option!]!.text) : t.itself }}</p>
-      <template v-if="!earlier || earlier.at_door">
-        <button v-for="(each, at) in consultation.options" :key="at" type="button" class="button" :disabled="sending.busy" @click="enter(at)">{{ each.text }}</button>
-        <button v-if="earlier" type="button" class="button plain" :disabled="sending.busy" @click="enter(null)">{{ t.takeBack }}</button>
+      <p v-if="savedAnswer" role="status">{{ savedAnswer.at_door ? t.entered(consultation.options[savedAnswer.option!]!.text) : t.itself }}</p>
+      <template v-if="!savedAnswer || savedAnswer.at_door">
+        <button v-for="(each, index) in consultation.options" :key="index" type="button" class="button" :disabled="sending.busy" @click="recordAnswer(index)">{{ each.text }}</button>
+        <button v-if="savedAnswer" type="button" class="button plain" :disabled="sending.busy" @click="recordAnswer(null)">{{ t.takeBack }}</button>
       </template>
       <ErrorMessage :error="sending.error" />
-      <button type="button" class="button main" @click="next">{{ t.next }}</button>
+      <button type="button" class="button main" @click="nextHousehold">{{ t.next }}</button>
     </template>
     <template v-else>
       <SelectField v-model="building" :label="t.building" :options="buildings.map(each => ({ value: each.code, label: nameOf(each) }))" />

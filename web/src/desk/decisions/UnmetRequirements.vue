@@ -2,7 +2,7 @@
 import type { DecisionLack } from '../../api/types'
 import { t } from './words'
 
-/** What a step still needs, with numbers where it is counted. */
+/** Lists a step's unmet requirements, with counts where they apply. */
 defineProps<{ lacks: DecisionLack[] }>()
 </script>
 

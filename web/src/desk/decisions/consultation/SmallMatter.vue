@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { ConsultationView, SmallHearingView } from '../../../api/types'
-import Door from '../../../decisions/courtyard/Door.vue'
+import DoorAnswers from '../../../decisions/courtyard/DoorAnswers.vue'
 import { isConsultation } from '../../../decisions/courtyard/matters'
 import Summary from '../../../decisions/courtyard/Summary.vue'
 import { t as courtyardWords } from '../../../decisions/courtyard/words'
@@ -12,11 +12,11 @@ import PrintOut from '../../../print/PrintOut.vue'
 import { categories } from '../../../session/session'
 import ActionMenu from '../../../ui/ActionMenu.vue'
 import { nameOf } from '../../../words/words'
-import Correct from './Correct.vue'
-import Record from './Record.vue'
+import CorrectionForm from './CorrectionForm.vue'
+import RecordForm from './RecordForm.vue'
 import { t } from './words'
 
-/** A consultation or a small hearing as its committee sees it: the link, the print-outs, and what can be done. */
+/** The committee's view of a consultation or a small hearing, with its link, print-outs and actions. */
 const props = defineProps<{ id: string; matter: ConsultationView | SmallHearingView }>()
 const emit = defineEmits<{ changed: [] }>()
 type Step = 'record' | 'door' | 'correct' | 'end' | 'cancel'
@@ -32,16 +32,18 @@ const menuSteps = computed(
     })[props.matter.state],
 )
 const toggleStep = (name: Step) => (step.value = step.value === name ? '' : name)
-/** A passer-by reads the public page without signing in; only an answer needs an account. */
-const page = computed(() => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`)
-const path = computed(() => (isConsultation(props.matter) ? `/courtyard/${props.id}` : page.value))
-const link = computed(() => location.origin + path.value)
+/** The public page needs no account; answering a consultation does. */
+const publicPath = computed(
+  () => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`,
+)
+const sharePath = computed(() => (isConsultation(props.matter) ? `/courtyard/${props.id}` : publicPath.value))
+const shareUrl = computed(() => location.origin + sharePath.value)
 const sheets = computed(() => [
   ...(['open', 'announced'].includes(props.matter.state) ? [{ label: t.printNotice, isPoster: true }] : []),
   ...(props.matter.state === 'announced' ? [] : [{ label: t.printResult, isPoster: false }]),
 ])
 
-const categoryOf = (code: string): string => nameOf(categories.value.find(each => each.code === code))
+const categoryName = (code: string): string => nameOf(categories.value.find(each => each.code === code))
 
 function finish() {
   step.value = ''
@@ -53,10 +55,10 @@ function finish() {
   <article class="stack">
     <Summary :matter="matter" />
     <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
-      <p v-for="each in matter.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryOf(each.category)) }}</a></p>
+      <p v-for="each in matter.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryName(each.category)) }}</a></p>
       <p class="soft">{{ t.wrongWork }} <DistrictPhones /></p>
     </section>
-    <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
+    <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="shareUrl" @focus="($event.target as HTMLInputElement).select()"></label>
     <div class="wrap">
       <button v-if="matter.state === 'announced'" type="button" class="button" :class="{ main: !step }" :aria-expanded="step === 'record'" @click="toggleStep('record')">{{ t.record }}</button>
       <button v-if="matter.state === 'open'" type="button" class="button" :aria-expanded="step === 'door'" @click="toggleStep('door')">{{ courtyardWords.door }}</button>
@@ -64,15 +66,15 @@ function finish() {
         <section>
           <Letterhead />
           <Summary :matter="matter" :is-poster="isPoster" />
-          <Closing :to="isPoster ? path : page" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
+          <Closing :to="isPoster ? sharePath : publicPath" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
         </section>
       </PrintOut>
       <ActionMenu v-if="matter.state !== 'cancelled'">
         <button v-for="(label, name) in menuSteps" :key="name" type="button" class="button" :aria-expanded="step === name" @click="toggleStep(name)">{{ label }}</button>
       </ActionMenu>
     </div>
-    <Record v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
-    <Door v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
-    <Correct v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
+    <RecordForm v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
+    <DoorAnswers v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
+    <CorrectionForm v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
   </article>
 </template>

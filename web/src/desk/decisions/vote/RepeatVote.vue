@@ -5,9 +5,9 @@ import NewVote from './NewVote.vue'
 import { repeatTitle } from './titles'
 import { t } from './words'
 
-/** Says what can follow a vote in which too few took part, and holds it again. */
+/** Offers to repeat a vote that missed its quorum. */
 const props = defineProps<{ vote: VoteView }>()
-const emit = defineEmits<{ begun: [] }>()
+const emit = defineEmits<{ started: [] }>()
 const { title, text, topic_subject, topic_id, place, places } = props.vote
 const matter = {
   title: repeatTitle(title),
@@ -18,8 +18,8 @@ const matter = {
 }
 const isOpen = ref(false)
 
-function begun(id: string) {
-  emit('begun')
+function openNewVote(id: string) {
+  emit('started')
   location.hash = id
 }
 </script>
@@ -27,7 +27,7 @@ function begun(id: string) {
 <template>
   <section v-if="!vote.followed_by || isOpen" class="stack">
     <p>{{ t.decidedNothing }}</p>
-    <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="begun" />
+    <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="openNewVote" />
     <div v-else><button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button></div>
   </section>
 </template>

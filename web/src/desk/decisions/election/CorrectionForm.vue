@@ -7,18 +7,18 @@ import AppForm from '../../../forms/AppForm.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
 import { localDay } from '../../../time/calendar'
-import { correct, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
-import { postOf, withPost } from './posts'
+import { correctElection, ELECTION_RULE, MAX_DAYS_AHEAD, MAX_SEATS, DEFAULT_DAYS_AHEAD } from './commands'
+import { parsePost, withPost } from './posts'
 import { t } from './words'
 
-/** Corrects the seats, the day or the words of an election before its notice. */
+/** Corrects an election's seats, day or wording before its notice. */
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ changed: []; done: [] }>()
 
 const { vote_id, title, text, seats, roll } = props.vote
 const form = useForm({
   draft: `correct-election ${vote_id}`,
-  initial: { title, text, seats, day: roll?.as_of ?? localDay(USUAL_DAYS) },
+  initial: { title, text, seats, day: roll?.as_of ?? localDay(DEFAULT_DAYS_AHEAD) },
 })
 const { values } = form
 const rules = read(() => '/decision-rules' as const).answer
@@ -26,9 +26,9 @@ const rollDays = computed(() => rules.value?.items.find(({ rule }) => rule.code 
 
 async function submit() {
   // Only the title records the post, so put it back if it was deleted.
-  const title = postOf(values) === 'all' ? withPost(values.title.trim(), postOf(props.vote)) : values.title.trim()
+  const title = parsePost(values) === 'all' ? withPost(values.title.trim(), parsePost(props.vote)) : values.title.trim()
   const changes = { title, text: values.text.trim(), seats: values.seats }
-  await correct(props.vote, changes, values.day).finally(() => emit('changed'))
+  await correctElection(props.vote, changes, values.day).finally(() => emit('changed'))
   emit('done')
 }
 </script>
@@ -38,7 +38,7 @@ async function submit() {
     <p>{{ t.correctionHow(rollDays) }}</p>
     <TextField v-model="values.title" name="title" :label="t.title" v-bind="DraftVoteLimits.title" required />
     <TextField v-model="values.text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
-    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" min="1" :max="MOST_SEATS[vote.office ?? 'committee']" required />
-    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay(rollDays + 1)" :max="localDay(MOST_DAYS)" required />
+    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" min="1" :max="MAX_SEATS[vote.office ?? 'committee']" required />
+    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay(rollDays + 1)" :max="localDay(MAX_DAYS_AHEAD)" required />
   </AppForm>
 </template>

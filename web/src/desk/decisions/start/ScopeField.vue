@@ -14,13 +14,13 @@ import { nameOf } from '../../../words/words'
 import type { PlaceSelection } from './matter'
 import { t } from './words'
 
-/** Whom a matter concerns: everybody, or any grids, estates, buildings and doorways. */
+/** Selects whom a matter concerns: everybody, or some grids, estates, buildings and doorways. */
 defineProps<{ partsOnly?: boolean }>()
 const emit = defineEmits<{ resolved: [placeCodes: string[]] }>()
 const selection = defineModel<PlaceSelection>({ required: true })
 
-/** An estate is no place of its own: its buildings share the name before their number. */
-const NUMBER = /[A-Za-z\d一二三四五六七八九十-]+(号楼|栋|幢|号|楼)$/
+/** Estates are not stored as places. They are derived from building names that differ only in this suffix. */
+const BUILDING_NUMBER = /[A-Za-z\d一二三四五六七八九十-]+(号楼|栋|幢|号|楼)$/
 const id = useId()
 const { grids, buildings } = readOwnPlaces()
 const doorways = reactive(new Map<string, PlaceView[]>())
@@ -29,12 +29,12 @@ const loading = useAction({ concurrent: true })
 const estates = computed(() => {
   const codesByEstate = new Map<string, string[]>()
   for (const { code, name_zh } of buildings.value) {
-    const name = name_zh.replace(NUMBER, '')
+    const name = name_zh.replace(BUILDING_NUMBER, '')
     if (name && name !== name_zh) codesByEstate.set(name, [...(codesByEstate.get(name) ?? []), code])
   }
   return new Map([...codesByEstate].filter(([, codes]) => codes.length > 1))
 })
-const offered = computed(() => [
+const placeOptions = computed(() => [
   ...[...grids.value, ...buildings.value].map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
   ...[...estates.value.keys()].map(name => ({ key: name, name, hint: '' })),
 ])
@@ -45,7 +45,8 @@ async function loadDoorways(parent: string) {
   doorways.set(parent, (await api.get(url('/reference/places', { parent, tier: 'doorway' }))).items)
 }
 watch(pickedBuildings, all => all.forEach(({ code }) => loading.run(() => loadDoorways(code))))
-const doorwayOptions = (building: string) => (doorways.get(building) ?? []).map(each => ({ value: each.code, label: nameOf(each) }))
+const doorwayOptions = (building: string) =>
+  (doorways.get(building) ?? []).map(each => ({ value: each.code, label: nameOf(each) }))
 
 function toPlaceCodes(key: string): string[] {
   const selectedDoorways = selection.value.doorways[key]
@@ -63,7 +64,7 @@ watchEffect(() => {
     <label v-if="!partsOnly" class="tick"><input v-model="selection.isEverybody" type="radio" :name="id" :value="false">{{ t.some }}</label>
     <template v-if="!selection.isEverybody">
       <label :for="`${id}places`">{{ t.places }}</label>
-      <PickField :id="`${id}places`" v-model="selection.keys" :items="offered" :label="t.places" several />
+      <PickField :id="`${id}places`" v-model="selection.keys" :items="placeOptions" :label="t.places" several />
       <template v-for="building in pickedBuildings" :key="building.code">
         <ChoiceField v-if="doorwayOptions(building.code).length > 1" :model-value="selection.doorways[building.code] ?? []" :label="t.doorways(nameOf(building))" :options="doorwayOptions(building.code)" list @update:model-value="selection.doorways[building.code] = $event" />
       </template>

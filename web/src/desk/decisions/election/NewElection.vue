@@ -13,19 +13,19 @@ import { localDay, addDays } from '../../../time/calendar'
 import { formatDate } from '../../../time/format'
 import { nameOf } from '../../../words/words'
 import RowLink from '../RowLink.vue'
-import Concerned from '../start/Concerned.vue'
 import { emptySelection } from '../start/matter'
+import ScopeField from '../start/ScopeField.vue'
 import { withDefault } from '../start/withDefault'
 import { NOT_SENT } from '../vote/announcing'
-import { begin, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
+import { startElection, ELECTION_RULE, MAX_DAYS_AHEAD, MAX_SEATS, DEFAULT_DAYS_AHEAD } from './commands'
 import './election.css'
-import { OF_REPRESENTATIVES, overlapping, readElections, withoutPost, withPost, type Post } from './posts'
+import { REPRESENTATIVES_TITLE, roundsForPost, readElections, withoutPost, withPost, type Post } from './posts'
 import { t } from './words'
 
-/** The first form of an election of the committee or of representatives, with the days that the law sets. */
+/** Starts an election of the committee or of representatives, and previews its legal timetable. */
 const props = defineProps<{
   matter?: { title: string; text: string; places: string[] }
-  /** The election for another post of the same committee, the post to elect now, and its seats if this is a by-election. */
+  /** Set when started from a related election: that `vote`, the `post` to fill, and the seats of a by-election. */
   follows?: { vote: VoteView; post: Post; vacated: number }
 }>()
 const emit = defineEmits<{ done: [id: string] }>()
@@ -35,22 +35,22 @@ const CUSTOM_GROUP = 'some'
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
 const { matter, follows } = props
-const earlier = follows?.vote
-const vacated = follows?.vacated
+const relatedVote = follows?.vote
+const vacatedSeats = follows?.vacated
 
 const form = useForm({
   draft: `new-election ${follows ? `${follows.vote.vote_id} ${follows.post}` : (matter?.title ?? '')}`,
   initial: {
     ...NOT_SENT,
-    office: OF_REPRESENTATIVES.test(matter?.title ?? '') ? ('representatives' as const) : ('committee' as const),
+    office: REPRESENTATIVES_TITLE.test(matter?.title ?? '') ? ('representatives' as const) : ('committee' as const),
     post: follows?.post ?? 'director',
     group: groups.value.find(({ code }) => matter?.places.includes(code))?.code ?? community,
     selection: emptySelection(),
-    title: earlier ? withoutPost(earlier.title) : matter?.title || null,
-    text: earlier?.text || matter?.text || null,
-    seats: vacated || null,
-    rollKind: earlier?.roll_kind === 'households' ? ('households' as const) : ('adults' as const),
-    day: sharedDay() ?? localDay(USUAL_DAYS),
+    title: relatedVote ? withoutPost(relatedVote.title) : matter?.title || null,
+    text: relatedVote?.text || matter?.text || null,
+    seats: vacatedSeats || null,
+    rollKind: relatedVote?.roll_kind === 'households' ? ('households' as const) : ('adults' as const),
+    day: sharedDay() ?? localDay(DEFAULT_DAYS_AHEAD),
   },
 })
 const { values } = form
@@ -60,25 +60,25 @@ const customPlaces = ref<string[]>([])
 const title = withDefault(values, 'title', () => t.titles[values.office])
 const text = withDefault(values, 'text', () => t.texts[values.office])
 const seats = withDefault(values, 'seats', () => DEFAULT_SEATS[isCommittee.value ? values.post : 'all'])
-const maxSeats = computed(() => (isCommittee.value && values.post === 'director' ? 1 : MOST_SEATS[values.office]))
+const maxSeats = computed(() => (isCommittee.value && values.post === 'director' ? 1 : MAX_SEATS[values.office]))
 
 /** Return the day of the other post's election, if there is still time to publish a roll. */
 function sharedDay(): string | undefined {
-  const day = earlier?.roll?.as_of
-  return day && earlier.rule_data && day > localDay(earlier.rule_data.roll_days) ? day : undefined
+  const day = relatedVote?.roll?.as_of
+  return day && relatedVote.rule_data && day > localDay(relatedVote.rule_data.roll_days) ? day : undefined
 }
 
 const elections = readElections(community)
 const duplicate = computed(() => {
   // On a retry, the existing election is the one that this form created.
   const isRetry = values.voteId || values.sentPlan
-  if (!isCommittee.value || vacated || isRetry) return undefined
-  return overlapping(values.post, elections.answer.value ?? []).pop()
+  if (!isCommittee.value || vacatedSeats || isRetry) return undefined
+  return roundsForPost(values.post, elections.answer.value ?? []).pop()
 })
 
 const rules = read(() => '/decision-rules' as const).answer
 const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)
-const dates = computed(() => {
+const timetable = computed(() => {
   if (!rule.value || !values.day) return []
   const { objection_days, publication_days } = rule.value
   return [
@@ -94,7 +94,7 @@ async function submit() {
   if (isCommittee.value) await elections.refresh()
   if (duplicate.value && !confirm(t.reallyBegin(duplicate.value.title))) return false
   const baseTitle = title.value.trim()
-  const suffix = vacated ? t.byElectionEnding : ''
+  const suffix = vacatedSeats ? t.byElectionEnding : ''
   const draft = {
     subject: 'election' as const,
     place: isCommittee.value || isCustomGroup.value ? community : values.group,
@@ -105,7 +105,7 @@ async function submit() {
     seats: seats.value,
     roll_kind: values.rollKind,
   }
-  emit('done', await begin(form, draft, ELECTION_RULE, values.day))
+  emit('done', await startElection(form, draft, ELECTION_RULE, values.day))
 }
 </script>
 
@@ -119,15 +119,15 @@ async function submit() {
       <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       <option :value="CUSTOM_GROUP">{{ t.someBuildings }}</option>
     </SelectField>
-    <Concerned v-if="isCustomGroup" v-model="values.selection" parts-only @resolved="customPlaces = $event" />
+    <ScopeField v-if="isCustomGroup" v-model="values.selection" parts-only @resolved="customPlaces = $event" />
     <TextField v-model="title" name="title" :label="t.title" v-bind="DraftVoteLimits.title" required />
     <TextField v-model="text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
     <TextField v-model="seats" name="seats" :label="t.seats" type="number" min="1" :max="maxSeats" required />
     <ChoiceField v-model="values.rollKind" :label="t.whoVotes" :options="t.kinds" list />
-    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay((rule?.roll_days ?? 0) + 1)" :max="localDay(MOST_DAYS)" required />
+    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay((rule?.roll_days ?? 0) + 1)" :max="localDay(MAX_DAYS_AHEAD)" required />
     <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
     <ol class="people" :aria-label="t.timetable">
-      <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
+      <li v-for="[name, at] in timetable" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
     </ol>
   </AppForm>
 </template>

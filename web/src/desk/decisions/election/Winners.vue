@@ -10,12 +10,12 @@ import { t } from './words'
 
 const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue'))
 
-/** 当选名单: those whom an election has elected, after those of the rounds before it. */
+/** Lists the winners (当选名单) of an election, including its earlier rounds. */
 const props = defineProps<{ vote: VoteView }>()
 const members = ref<{ name: string; ballots: number; withdrawn: boolean }[]>([])
 const loading = useAction()
 
-const electedIn = ({ elected, candidates, totals }: VoteView) =>
+const roundWinners = ({ elected, candidates, totals }: VoteView) =>
   (elected?.elected ?? []).map(code => {
     const { name, withdrawn } = candidates.find(each => each.code === code)!
     return { name, ballots: totals?.options[code] ?? 0, withdrawn: !!withdrawn }
@@ -25,7 +25,7 @@ void loading.run(async () => {
   const rounds = [props.vote]
   while (rounds[0]!.run_off_of)
     rounds.unshift(await api.get(url('/votes/{vote_id}', { vote_id: rounds[0]!.run_off_of })))
-  members.value = rounds.flatMap(electedIn)
+  members.value = rounds.flatMap(roundWinners)
 })
 </script>
 
@@ -34,7 +34,7 @@ void loading.run(async () => {
   <section v-else-if="members.length" class="election" :aria-label="t.members">
     <h3>{{ t.members }}</h3>
     <ol class="people">
-      <li v-for="(each, place) in members" :key="place">
+      <li v-for="(each, index) in members" :key="index">
         <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
       </li>
     </ol>

@@ -10,7 +10,7 @@ import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
 
-/** The one form that begins a consultation or announces a small hearing, filled in from a matter if there is one. */
+/** Starts a consultation or announces a small hearing, prefilled from `matter` if given. */
 const props = defineProps<{ isHearing?: boolean; matter?: Matter }>()
 const emit = defineEmits<{ done: [id: string] }>()
 const MIN_OPTIONS = 2

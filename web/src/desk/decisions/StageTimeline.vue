@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { formatDate } from '../../time/format'
-import type { Passed } from './path'
+import type { Stage } from './stages'
 import { t } from './words'
 
-/** The stages of a vote or a hearing, from top to bottom: those that are done with their day, then what is to come. */
-const props = defineProps<{ stages: Passed[]; isOver: boolean }>()
-const next = computed(() => (props.isOver ? -1 : props.stages.findIndex(({ at }) => !at)))
+/** A timeline of the completed and upcoming stages of a vote or hearing. */
+const props = defineProps<{ stages: Stage[]; isOver: boolean }>()
+const currentIndex = computed(() => (props.isOver ? -1 : props.stages.findIndex(({ at }) => !at)))
 </script>
 
 <template>
   <ol :aria-label="t.path">
-    <li v-for="({ stage, at }, index) in stages" :key="stage" :class="{ done: at, current: index === next }" :aria-current="index === next ? 'step' : undefined">
+    <li v-for="({ stage, at }, index) in stages" :key="stage" :class="{ done: at, current: index === currentIndex }" :aria-current="index === currentIndex ? 'step' : undefined">
       <span>{{ t.stages[stage] }}</span>
       <time v-if="at" :datetime="at">{{ formatDate(at) }}</time>
-      <span v-else-if="index === next" class="soft">{{ t.now }}</span>
+      <span v-else-if="index === currentIndex" class="soft">{{ t.now }}</span>
     </li>
   </ol>
 </template>

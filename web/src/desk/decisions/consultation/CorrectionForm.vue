@@ -12,7 +12,7 @@ import NumberWarning from './NumberWarning.vue'
 import PlacesField from './PlacesField.vue'
 import { t } from './words'
 
-/** Correct, end or cancel a consultation or a small hearing, with a reason that everybody reads. */
+/** Corrects, ends or cancels a consultation or a small hearing. The reason is published. */
 const { matter, step } = defineProps<{
   matter: ConsultationView | SmallHearingView
   step: 'correct' | 'end' | 'cancel'
@@ -62,7 +62,7 @@ async function publish() {
       <TextField v-model="values.title" name="title" :label="t.about" required v-bind="limits.title" />
       <TextField v-model="values.text" name="text" :label="t.text" v-bind="limits.text" rows="3" />
       <p v-if="isConsultation(matter)" class="soft">{{ t.fixedOnceAsked }}</p>
-      <PlacesField v-else v-model="values.places" :earlier="matter.places" />
+      <PlacesField v-else v-model="values.places" :saved-places="matter.places" />
       <TextField v-if="!isConsultation(matter)" v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
       <TextField v-model="values.at" :label="!isConsultation(matter) ? t.when : t.until" type="datetime-local" required />
     </template>

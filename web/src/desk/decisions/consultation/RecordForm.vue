@@ -13,7 +13,7 @@ import WorkField from '../../../steps/WorkField.vue'
 import NumberWarning from './NumberWarning.vue'
 import { t } from './words'
 
-/** The one form that records a small hearing, or corrects its record. */
+/** Records a small hearing's result, or corrects the record. */
 const props = defineProps<{ hearing: SmallHearingView }>()
 const emit = defineEmits<{ done: [] }>()
 const { heard, agreement, attended, small_hearing_id: id, state } = props.hearing

@@ -9,7 +9,7 @@ import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import { t } from './words'
 
-/** A resident answers in two taps: an option, and the button. */
+/** A resident's form for answering a consultation. */
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ answered: [] }>()
 const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation))
