@@ -89,6 +89,7 @@ def test_the_hens_take_three_forms(
         lambda: people.committee.get(hearing).json()["work"], lambda found: found[0]["number"]
     )
     assert people.committee.get(f"/cases/{work['case_id']}").json()["text"] == WORK
+    page.get_by_text("其他操作").click()
     page.get_by_role("button", name="更正通知").click()
     pick(page, "范围", "四矿小区12号楼")
     publish(page, 原因="12号楼也来了人")
