@@ -50,7 +50,7 @@ const toPercent = (households: number): number => Math.round((100 * households) 
     </template>
     <p class="soft">{{ isConsultation(matter) ? t.notAVote : t.notFormal }}</p>
     <details v-for="(each, at) in matter.amendments" :key="at">
-      <summary>{{ t.corrected(formatDateTime(each.at), each.reason) }}<span class="hint">{{ t.showEarlier }}</span></summary>
+      <summary>{{ t.corrected(formatDateTime(each.at), each.reason) }}<span class="unprinted">{{ t.showEarlier }}</span></summary>
       <p v-for="(text, line) in each.earlier.filter(Boolean)" :key="line">{{ text }}</p>
       <p v-if="!each.earlier.length">{{ t.erased }}</p>
       <p>{{ formatDateTime(each.earlier_time) }}</p>
@@ -106,9 +106,6 @@ progress {
   }
   summary {
     display: block;
-  }
-  .hint {
-    display: none;
   }
 }
 </style>

@@ -18,6 +18,7 @@ import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
+import './decisions.css'
 import RowLink from './RowLink.vue'
 import type { Procedure } from './start/matter'
 import { kindOf, voteStateLabel, t } from './words'
@@ -199,8 +200,8 @@ async function openNewMatter(procedure: Procedure, id: string) {
     <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
       <h2>{{ t.toDo }}</h2>
       <Listing :reading="{ ...(unloadedList ?? votes), ...paging }" :empty="!tasks.length" :nothing="t.nothingToDo">
-        <ul v-if="tasks.length">
-          <li v-for="{ key, name, hint, task } in tasks" :key="key" class="task">
+        <ul v-if="tasks.length" class="ruled-list">
+          <li v-for="{ key, name, hint, task } in tasks" :key="key">
             <strong>{{ task }}</strong>
             <p><RowLink :to="key">{{ name }}</RowLink> <span class="soft">{{ hint }}</span></p>
           </li>
@@ -225,9 +226,5 @@ async function openNewMatter(procedure: Procedure, id: string) {
 }
 .start {
   flex: 1;
-}
-.task {
-  padding: var(--gap-4) 0;
-  border-top: 1px solid var(--line);
 }
 </style>

@@ -8,6 +8,7 @@ import ActionForm from '../../steps/ActionForm.vue'
 import { t as stepWords } from '../../steps/words'
 import { formatDateTime } from '../../time/format'
 import Objector from './Objector.vue'
+import './decisions.css'
 import { t } from './words'
 
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
@@ -28,9 +29,9 @@ async function finish() {
 </script>
 
 <template>
-  <section v-if="objections.answer.value?.items.length">
-    <h3>{{ t.objections }}</h3>
-    <ul>
+  <section class="stack" v-if="objections.answer.value?.items.length">
+    <h3 class="subheading">{{ t.objections }}</h3>
+    <ul class="ruled-list">
       <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
         <p class="soft">{{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /><template v-if="each.in_person"> · {{ t.inPerson }}</template></p>
@@ -38,22 +39,8 @@ async function finish() {
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
         <p v-else-if="!hasRole('committee')">{{ t.awaitsAnswer }}</p>
         <ActionForm v-else-if="answeringId === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="answeringId = ''" />
-        <button v-else type="button" class="button" @click="answeringId = each.objection_id">{{ stepWords.steps.answer_objection }}</button>
+        <div v-else><button type="button" class="button" @click="answeringId = each.objection_id">{{ stepWords.steps.answer_objection }}</button></div>
       </li>
     </ul>
   </section>
 </template>
-
-<style scoped>
-h3 {
-  margin: 0 0 var(--gap-2);
-  font-size: var(--size-l);
-}
-li {
-  display: grid;
-  gap: var(--gap-2);
-  padding: var(--gap-3) 0;
-  border-top: 1px solid var(--line);
-  justify-items: start;
-}
-</style>

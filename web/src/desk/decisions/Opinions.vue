@@ -35,9 +35,9 @@ function finish() {
 </script>
 
 <template>
-  <section v-if="hearing.opinions.length || isEditable">
-    <h3>{{ t.opinions }}</h3>
-    <ul>
+  <section class="stack" v-if="hearing.opinions.length || isEditable">
+    <h3 class="subheading">{{ t.opinions }}</h3>
+    <ul class="ruled-list">
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
         <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>{{ hearingWords.wording(each.text, each.earlier) }}</p>
         <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
@@ -51,20 +51,7 @@ function finish() {
     </ul>
     <template v-if="isEditable">
       <ActionForm v-if="openFormKey === RECORD" :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: defaults }" :step="RECORD" @done="finish" @cancel="openFormKey = ''" />
-      <button v-else type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button>
+      <div v-else><button type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button></div>
     </template>
   </section>
 </template>
-
-<style scoped>
-h3 {
-  margin: 0 0 var(--gap-2);
-  font-size: var(--size-l);
-}
-li {
-  display: grid;
-  gap: var(--gap-2);
-  padding: var(--gap-3) 0;
-  border-top: 1px solid var(--line);
-}
-</style>

@@ -10,15 +10,8 @@ const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }
 </script>
 
 <template>
-  <section v-if="slips && (slips.handed_in || slips.handed_out)">
-    <h3>{{ t.papers }}</h3>
+  <section class="stack" v-if="slips && (slips.handed_in || slips.handed_out)">
+    <h3 class="subheading">{{ t.papers }}</h3>
     <Counts :slips="slips" />
   </section>
 </template>
-
-<style scoped>
-h3 {
-  margin: 0 0 var(--gap-2);
-  font-size: var(--size-l);
-}
-</style>

@@ -57,7 +57,7 @@ watch(building, () => loading.run(loadBuilding))
 </script>
 
 <template>
-  <section class="roll">
+  <section class="stack">
     <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, formatDate(vote.roll!.as_of)) }}</p>
     <div v-if="!isShort" class="ways">
       <AppForm v-if="hasRole('committee') || hasRole('clerk')" class="inline" role="search" :form="form" :action="() => loading.run(search)" :submit-label="t.find" secondary>
@@ -78,9 +78,9 @@ watch(building, () => loading.run(loadBuilding))
     </table>
     <p v-if="hasMore" class="soft">{{ t.moreOnRoll }}</p>
     <template v-if="vote.candidates.length">
-      <h3>{{ t.candidates }}</h3>
+      <h3 class="subheading">{{ t.candidates }}</h3>
       <ul><li v-for="each in vote.candidates" :key="each.code">{{ each.name }}<span v-if="each.withdrawn" class="soft"> {{ t.withdrawn }}</span></li></ul>
-      <h3>{{ t.mandates }}</h3>
+      <h3 class="subheading">{{ t.mandates }}</h3>
       <ul v-if="mandates?.items.length"><li v-for="each in mandates.items" :key="each.giver + each.holder">{{ t.mandate(each.giver, each.holder) }}</li></ul>
       <p v-else class="soft">{{ t.noMandates }}</p>
     </template>
@@ -88,18 +88,9 @@ watch(building, () => loading.run(loadBuilding))
 </template>
 
 <style scoped>
-.roll {
-  display: grid;
-  gap: var(--gap-3);
-  padding: var(--gap-2) 0 var(--gap-4);
-}
 .ways {
   display: grid;
   gap: var(--gap-2);
-}
-h3 {
-  margin: var(--gap-2) 0 0;
-  font-size: var(--size-m);
 }
 table {
   width: 100%;

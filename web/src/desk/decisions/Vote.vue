@@ -37,21 +37,21 @@ const Election = defineAsyncComponent(() => import('./election/Election.vue'))
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const actionsQuery = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
 const vote = voteQuery.answer
+const workflow = actionsQuery.answer
 const selectedStep = ref('')
 const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
-const count = computed(() => countOf(vote.value) ?? countOf(actionsQuery.answer.value?.preliminary))
-const nextAction = computed(() =>
-  actionsQuery.answer.value?.actions.find(({ step }) => step === actionsQuery.answer.value!.next),
-)
+const count = computed(() => countOf(vote.value) ?? countOf(workflow.value?.preliminary))
+const nextAction = computed(() => workflow.value?.actions.find(({ step }) => step === workflow.value!.next))
 /** The edit form only handles plain questions; it would drop the extra fields of an election or a repeat. */
 const isAvailable = ({ step, lacks, not_before }: DecisionAction) =>
   !lacks?.length &&
   (!not_before || step === 'correct_notice') &&
   (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
+const availableActions = computed(() => workflow.value?.actions.filter(isAvailable))
 const nextStepView = computed<View>(() => ({
   vote_id: props.voteId,
-  version: actionsQuery.answer.value?.version,
+  version: workflow.value?.version,
   rules: nextAction.value?.rules,
   given: nextAction.value && voteStepDefaults(nextAction.value, vote.value),
 }))
@@ -61,30 +61,25 @@ const otherStepsView = computed<View>(() => ({
   ...nextStepView.value,
   given: correctionDefaults(selectedStep.value, vote.value!),
   ...(selectedStep.value === 'edit' && { fixed: preservedFields.value }),
-  actions: actionsQuery.answer.value?.actions.filter(isAvailable),
+  actions: availableActions.value,
 }))
+const findAction = (step: string) => availableActions.value?.find(action => action.step === step)
 /** If a draft's subject is unclear, the committee must first edit it to name one. */
-const clarifyAction = computed(() =>
-  vote.value?.doubted_subjects?.length && !vote.value.topic_subject
-    ? actionsQuery.answer.value?.actions.find(each => each.step === 'edit' && isAvailable(each))
-    : undefined,
-)
+const isSubjectUnclear = computed(() => !!vote.value?.doubted_subjects?.length && !vote.value.topic_subject)
+const clarifyAction = computed(() => (isSubjectUnclear.value ? findAction('edit') : undefined))
 /** After an upheld objection, the roll is compiled again or the ballots are recounted. */
-const newRollAction = computed(() => findRemedy('roll_published', 'request_roll'))
-const recountAction = computed(() => findRemedy('published', 'recount'))
-const findRemedy = (state: string, step: string): DecisionAction | undefined =>
-  nextAction.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === state
-    ? actionsQuery.answer.value?.actions.find(each => each.step === step && isAvailable(each))
-    : undefined
+const hasUpheldObjection = (state: string) =>
+  vote.value?.state === state && nextAction.value?.lacks?.some(({ code }) => code === 'objection_upheld')
+const newRollAction = computed(() => (hasUpheldObjection('roll_published') ? findAction('request_roll') : undefined))
+const recountAction = computed(() => (hasUpheldObjection('published') ? findAction('recount') : undefined))
 const stepsShownElsewhere = computed(() => [
   ...[nextAction, clarifyAction, recountAction].map(each => each.value?.step ?? ''),
   'object',
   'answer_objection',
 ])
 const hasOtherSteps = computed(() =>
-  otherStepsView.value.actions?.some(({ step }) => formOf(step) && !stepsShownElsewhere.value.includes(step)),
+  availableActions.value?.some(({ step }) => formOf(step) && !stepsShownElsewhere.value.includes(step)),
 )
-const acceptsObjections = computed(() => otherStepsView.value.actions?.some(({ step }) => step === 'object'))
 const isRollOpen = ref(false)
 const scheduleText = computed(() => {
   const { state, opens_at, closes_at } = vote.value!
@@ -98,8 +93,8 @@ const pollTimer = setInterval(() => {
   const isWaiting = vote.value && (nextAction.value ? !!nextAction.value.lacks?.length : vote.value.state in t.waiting)
   const isCounting = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
   // The vote may have changed between the two requests.
-  const isStale = vote.value?.state === 'roll_requested' || vote.value?.version !== actionsQuery.answer.value?.version
-  if ((isWaiting || isCounting || (isStale && actionsQuery.answer.value)) && !document.hidden) void refresh()
+  const isStale = vote.value?.state === 'roll_requested' || vote.value?.version !== workflow.value?.version
+  if ((isWaiting || isCounting || (isStale && workflow.value)) && !document.hidden) void refresh()
 }, POLL_MS)
 onScopeDispose(() => clearInterval(pollTimer))
 
@@ -146,9 +141,9 @@ async function refresh() {
       <RepeatVote v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')" :vote="vote" @started="emit('changed')" />
       <PaperBallotCounts v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />
-      <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="actionsQuery.answer.value?.actions ?? []" @changed="refresh" />
-      <Objections v-if="vote.objections.length" :vote="vote" :version="actionsQuery.answer.value?.version" @answered="refresh" />
-      <details v-if="acceptsObjections">
+      <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="workflow?.actions ?? []" @changed="refresh" />
+      <Objections v-if="vote.objections.length" :vote="vote" :version="workflow?.version" @answered="refresh" />
+      <details v-if="findAction('object')">
         <summary>{{ t.takeInPerson }}</summary>
         <TakeObjection :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />
       </details>
@@ -156,9 +151,9 @@ async function refresh() {
         <summary>{{ t.roll(vote.roll.count) }}</summary>
         <Roll v-if="isRollOpen" :key="vote.roll.roll_id" :vote="vote" />
       </details>
-      <details v-if="actionsQuery.answer.value?.study">
+      <details v-if="workflow?.study">
         <summary>{{ t.study }}</summary>
-        <p>{{ actionsQuery.answer.value.study }}</p>
+        <p>{{ workflow.study }}</p>
       </details>
       <details v-if="hasOtherSteps" class="others">
         <summary>{{ t.others }}</summary>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { personalNumbers } from './personalNumbers'
+import '../decisions.css'
 import { t } from './words'
 
 /** Warns of phone or identity numbers in public text. It does not block sending: the number may be an office's. */
@@ -9,13 +10,5 @@ const numbers = computed(() => personalNumbers(props.texts.join('\n')))
 </script>
 
 <template>
-  <p v-if="numbers.length" class="warning" role="status">{{ t.hasNumber(numbers) }}</p>
+  <p v-if="numbers.length" class="caution" role="status">{{ t.hasNumber(numbers) }}</p>
 </template>
-
-<style scoped>
-.warning {
-  padding: var(--gap-3);
-  border-radius: var(--round);
-  background: var(--lantern-pale);
-}
-</style>

@@ -73,6 +73,7 @@ function finish() {
         <button v-for="(label, name) in menuSteps" :key="name" type="button" class="button" :aria-expanded="step === name" @click="toggleStep(name)">{{ label }}</button>
       </ActionMenu>
     </div>
+    <h3 v-if="step && menuSteps[step]">{{ menuSteps[step] }}</h3>
     <RecordForm v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
     <DoorAnswers v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
     <CorrectionForm v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />

@@ -7,7 +7,7 @@ import { hasRole } from '../../../session/session'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import NextRoundForm from './NextRoundForm.vue'
-import './election.css'
+import '../decisions.css'
 import { api } from '../../../api/client'
 import { BEFORE_NOTICE } from '../vote/announcing'
 import Mandates from './Mandates.vue'
@@ -63,10 +63,10 @@ async function withdraw({ code, name }: CandidateView) {
 </script>
 
 <template>
-  <div class="election">
-    <p v-if="electionWithObjection" class="warning" role="note">{{ t.rollOutdated(electionWithObjection.title) }}</p>
+  <div class="stack">
+    <p v-if="electionWithObjection" class="caution" role="note">{{ t.rollOutdated(electionWithObjection.title) }}</p>
     <section v-if="vote.subject !== 'recall' && isAvailable('name_candidates') && (isEditingCandidates || !vote.candidates.length)" class="next">
-      <h3>{{ t.nominate }}</h3>
+      <h3 class="subheading">{{ t.nominate }}</h3>
       <Nomination :vote="vote" :others="otherElections" @done="finishNomination" />
     </section>
     <template v-if="isCorrectable">
@@ -77,13 +77,13 @@ async function withdraw({ code, name }: CandidateView) {
     <NextRoundForm v-if="needsNextRound && hasRole('committee')" :vote="vote" @started="emit('changed')" />
     <Posts v-if="elections && parsePost(vote) !== 'all'" :vote="vote" :elections="elections" @started="emit('changed')" />
     <p v-else-if="electionsQuery?.problem.value" class="fault">{{ errorMessage(electionsQuery.problem.value) }}</p>
-    <section v-if="vote.candidates.length && !isFinal" class="election" :aria-label="t.candidates">
-      <h3>{{ t.candidatesFor(vote.seats) }}</h3>
-      <ol class="people">
+    <section v-if="vote.candidates.length && !isFinal" class="stack" :aria-label="t.candidates">
+      <h3 class="subheading">{{ t.candidatesFor(vote.seats) }}</h3>
+      <ol class="ruled-list">
         <li v-for="each in vote.candidates" :key="each.code">
-          <div class="beside">
+          <div class="wrap">
             <strong>{{ each.name }}</strong><span class="soft">{{ each.withdrawn ? t.withdrawn : t.nominatedBy[each.nominated_by] }}</span>
-            <button v-if="isAvailable('withdraw_candidate') && !each.withdrawn" type="button" class="button plain last" :disabled="sending.busy" @click="withdraw(each)">{{ t.withdraw }}</button>
+            <button v-if="isAvailable('withdraw_candidate') && !each.withdrawn" type="button" class="button plain at-end" :disabled="sending.busy" @click="withdraw(each)">{{ t.withdraw }}</button>
           </div>
         </li>
       </ol>

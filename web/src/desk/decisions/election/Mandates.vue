@@ -12,7 +12,7 @@ import FormField from '../../../forms/FormField.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import { hashOf } from '../papers/scans'
-import './election.css'
+import '../decisions.css'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { takesMandates } from './mandates'
@@ -62,17 +62,17 @@ async function revoke({ account, name }: Elector) {
 </script>
 
 <template>
-  <section class="election" :aria-label="t.mandates">
-    <ul v-if="mandatesQuery.answer.value?.items.length" class="people">
+  <section class="stack" :aria-label="t.mandates">
+    <ul v-if="mandatesQuery.answer.value?.items.length" class="ruled-list">
       <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">{{ t.mandate(giver, holder) }}</li>
     </ul>
     <p v-else class="soft">{{ t.noMandates }}</p>
     <AppForm v-if="canRecord" :form="form" :action="recordMandate" :submit-label="t.give" secondary>
       <p class="soft">{{ t.mandateHow }}</p>
       <template v-for="side in SIDES" :key="side">
-        <p v-if="picked[side]" class="beside">
+        <p v-if="picked[side]" class="wrap">
           <span>{{ t.sides[side] }}</span><strong>{{ picked[side].name }}</strong><span class="soft">{{ picked[side].home }}</span>
-          <button type="button" class="button plain last" @click="picked[side] = null">{{ t.pickAgain }}</button>
+          <button type="button" class="button plain at-end" @click="picked[side] = null">{{ t.pickAgain }}</button>
         </p>
         <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
       </template>

@@ -18,7 +18,7 @@ import ScopeField from '../start/ScopeField.vue'
 import { withDefault } from '../start/withDefault'
 import { NOT_SENT } from '../vote/announcing'
 import { startElection, ELECTION_RULE, MAX_DAYS_AHEAD, MAX_SEATS, DEFAULT_DAYS_AHEAD } from './commands'
-import './election.css'
+import '../decisions.css'
 import { REPRESENTATIVES_TITLE, roundsForPost, readElections, withoutPost, withPost, type Post } from './posts'
 import { t } from './words'
 
@@ -110,10 +110,10 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm class="election" :form="form" :action="submit" :submit-label="t.begin">
+  <AppForm :form="form" :action="submit" :submit-label="t.begin">
     <ChoiceField v-if="!follows" v-model="values.office" :label="t.whoIsElected" :options="t.offices" list @change="values.seats = null" />
     <SelectField v-if="isCommittee && !follows" v-model="values.post" :label="t.post" :options="t.posts" :hint="values.post === 'all' ? t.noPostsHow : t.postHow" @change="values.seats = null" />
-    <p v-if="duplicate && !form.busy" class="warning" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
+    <p v-if="duplicate && !form.busy" class="caution" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
     <SelectField v-if="!isCommittee" v-model="values.group" :label="t.group">
       <option :value="community">{{ t.wholeCommunity }}</option>
       <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
@@ -126,8 +126,8 @@ async function submit() {
     <ChoiceField v-model="values.rollKind" :label="t.whoVotes" :options="t.kinds" list />
     <TextField v-model="values.day" :label="t.day" type="date" :min="localDay((rule?.roll_days ?? 0) + 1)" :max="localDay(MAX_DAYS_AHEAD)" required />
     <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
-    <ol class="people" :aria-label="t.timetable">
-      <li v-for="[name, at] in timetable" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ formatDate(at) }}</strong></div></li>
+    <ol class="ruled-list" :aria-label="t.timetable">
+      <li v-for="[name, at] in timetable" :key="name"><div class="wrap"><span>{{ name }}</span><strong class="at-end">{{ formatDate(at) }}</strong></div></li>
     </ol>
   </AppForm>
 </template>

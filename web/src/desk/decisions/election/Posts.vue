@@ -22,24 +22,24 @@ function openElection(id: string) {
 </script>
 
 <template>
-  <section class="election" :aria-label="t.committeePosts">
-    <h3>{{ t.committeePosts }}</h3>
+  <section class="stack" :aria-label="t.committeePosts">
+    <h3 class="subheading">{{ t.committeePosts }}</h3>
     <p v-if="hasMissingElection">{{ t.postsMissing }}</p>
-    <p v-for="name in electedTwice(elections)" :key="name" class="warning" role="note">{{ t.electedTwice(name) }}</p>
-    <ol class="people">
+    <p v-for="name in electedTwice(elections)" :key="name" class="caution" role="note">{{ t.electedTwice(name) }}</p>
+    <ol class="ruled-list">
       <li v-for="{ post, rounds } in rows" :key="post">
-        <div class="beside">
+        <div class="wrap">
           <strong>{{ t.posts[post] }}</strong>
-          <button v-if="selectedPost === post" type="button" class="button plain last" @click="selectedPost = undefined">{{ t.notNow }}</button>
-          <button v-else-if="!rounds.length" type="button" class="button last" @click="selectedPost = post">{{ t.beginPost[post] }}</button>
-          <button v-else-if="vacatedSeats(rounds)" type="button" class="button last" @click="selectedPost = post">{{ t.beginByElection(vacatedSeats(rounds)) }}</button>
+          <button v-if="selectedPost === post" type="button" class="button plain at-end" @click="selectedPost = undefined">{{ t.notNow }}</button>
+          <button v-else-if="!rounds.length" type="button" class="button at-end" @click="selectedPost = post">{{ t.beginPost[post] }}</button>
+          <button v-else-if="vacatedSeats(rounds)" type="button" class="button at-end" @click="selectedPost = post">{{ t.beginByElection(vacatedSeats(rounds)) }}</button>
         </div>
-        <div v-for="each in rounds" :key="each.vote_id" class="beside">
+        <div v-for="each in rounds" :key="each.vote_id" class="wrap">
           <span v-if="each.vote_id === vote.vote_id">{{ t.thisElection }}</span>
           <RowLink v-else :to="each.vote_id">{{ each.title }}</RowLink>
           <span class="soft">{{ voteStateLabel(each) }}</span>
           <span v-if="seatedWinners(each).length">{{ t.winners(seatedWinners(each).map(({ name }) => name)) }}</span>
-          <span v-if="each.run_off && !each.followed_by" class="warning">{{ t.seatsLeft(each.run_off.seats) }}</span>
+          <span v-if="each.run_off && !each.followed_by" class="caution">{{ t.seatsLeft(each.run_off.seats) }}</span>
         </div>
         <NewElection v-if="selectedPost === post" :follows="{ vote, post, vacated: vacatedSeats(rounds) }" @done="openElection" />
       </li>

@@ -31,11 +31,11 @@ void loading.run(async () => {
 
 <template>
   <ErrorMessage v-if="loading.error" :error="loading.error" />
-  <section v-else-if="members.length" class="election" :aria-label="t.members">
-    <h3>{{ t.members }}</h3>
-    <ol class="people">
+  <section v-else-if="members.length" class="stack" :aria-label="t.members">
+    <h3 class="subheading">{{ t.members }}</h3>
+    <ol class="ruled-list">
       <li v-for="(each, index) in members" :key="index">
-        <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
+        <div class="wrap"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="at-end">{{ t.ballots(each.ballots) }}</span></div>
       </li>
     </ol>
     <AddElected v-if="vote.office && hasRole('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />

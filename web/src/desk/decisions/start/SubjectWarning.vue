@@ -4,6 +4,7 @@ import { api } from '../../../api/client'
 import { useSearch } from '../../../api/search'
 import type { SubjectView } from '../../../api/types'
 import { nameOf } from '../../../words/words'
+import '../decisions.css'
 import { t } from './words'
 
 /** Warns if the typed text suggests a subject with stricter rules, which the public notice would point out. */
@@ -25,14 +26,7 @@ const unmetSubjects = computed(() => suggested.value?.items.filter(each => !prop
 
 <template>
   <div v-if="unmetSubjects.length" role="status">
-    <p v-for="each in unmetSubjects" :key="each.code" class="warning">{{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}</p>
+    <p v-for="each in unmetSubjects" :key="each.code" class="caution">{{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}</p>
     <p class="soft">{{ t.doubtedHow }}</p>
   </div>
 </template>
-
-<style scoped>
-.warning {
-  color: var(--lantern);
-  font-weight: 600;
-}
-</style>
