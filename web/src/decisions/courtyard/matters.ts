@@ -28,8 +28,10 @@ export function readMatters() {
       })),
     ].sort((a, b) => b.at.localeCompare(a.at)),
   )
-  const reading = { ...consultations, ...combinePaging(lists) }
-  return { matters, reading, refresh: () => Promise.all(lists.map(each => each.refresh())) }
+  async function refresh(): Promise<void> {
+    await Promise.all(lists.map(list => list.refresh()))
+  }
+  return { matters, reading: { ...consultations, ...combinePaging(lists), refresh }, refresh }
 }
 
 export const isConsultation = (matter: ConsultationView | SmallHearingView): matter is ConsultationView =>
