@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { crowdOf } from '../src/desk/triage/crowd'
+import { findLargestCluster } from '../src/desk/triage/clusters'
 import { mainCases } from '../src/steps/merging'
 
 const NOW = Date.parse('2026-03-05T09:00:00Z')
@@ -8,13 +8,13 @@ const REPORT = { category: null, community: 'c02', reported_at: '2026-03-05T08:0
 const four = Array.from({ length: 4 }, () => REPORT)
 
 test('five reports of one community and category are a crowd', () => {
-  const crowd = crowdOf([{ ...REPORT, ...likely('0202', 0.9) }, ...four, REPORT], NOW)
+  const crowd = findLargestCluster([{ ...REPORT, ...likely('0202', 0.9) }, ...four, REPORT], NOW)
   expect([crowd?.community, crowd?.category, crowd?.reports.length]).toEqual(['c02', '0301', 5])
 })
 
 test.each([{ community: 'c01' }, { confidential: true }, { reported_at: '2026-03-04T08:00:00Z' }, likely('0301', 0.1)])(
   'a fifth with %j makes none',
-  other => expect(crowdOf([...four, { ...REPORT, ...other }], NOW)).toBeUndefined(),
+  other => expect(findLargestCluster([...four, { ...REPORT, ...other }], NOW)).toBeUndefined(),
 )
 
 test('a classified case in other words is offered before the new reports', () => {

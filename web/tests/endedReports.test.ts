@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decide, hasEndedSince, send, undo, waiting } from '../src/case/centre/triageDecisions'
+import { enqueueDecisions, hasEndedSince, send, undo, waiting } from '../src/case/centre/triageDecisions'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -11,12 +11,12 @@ test.each([
   fakeServer(() => json({ version: 2 }))
   const readAt = Date.now() - 1000
   const decision = { caseId: step, number: '1', version: 1, step, body: {} as never }
-  decide([decision])
+  enqueueDecisions([decision])
   expect(hasEndedSince(step, readAt)).toBe(hasEnded)
   undo()
   expect(hasEndedSince(step, readAt)).toBe(false)
 
-  decide([decision])
+  enqueueDecisions([decision])
   send(true)
   await waitFor(() => expect(waiting.size).toBe(0))
   expect(hasEndedSince(step, readAt)).toBe(hasEnded)

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { nextTick, type Component } from 'vue'
-import Group from '../src/case/alarms/Group.vue'
+import DangerGroup from '../src/case/alarms/DangerGroup.vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
 import MergeSelection from '../src/desk/triage/MergeSelection.vue'
 import { mount } from './pages'
@@ -50,7 +50,7 @@ test('several merges are undone with one reason, although one is refused', async
 
 test('a group of dangers shows every text, and dismisses only those that are ticked and still wait', async () => {
   const server = fakeServer(() => json({}))
-  const page = show(Group, { dangers: reports, open: reports.slice(1), nameOf: String })
+  const page = show(DangerGroup, { dangers: reports, open: reports.slice(1), nameOf: String })
   for (const { text } of reports) expect(page.textContent).toContain(text)
   page.querySelector('input')!.click()
   await nextTick()
@@ -65,7 +65,7 @@ test('a group repeats a dismissal that got no answer, and says which dangers sti
     ({ path }): Response =>
       path.includes('/1/') || server.received.length === 1 ? refusal(503, 'unavailable') : json({}),
   )
-  const page = show(Group, { dangers: reports.slice(0, 3), open: reports, nameOf: String })
+  const page = show(DangerGroup, { dangers: reports.slice(0, 3), open: reports, nameOf: String })
   page.querySelectorAll('button')[1]!.click()
   await waitFor(() => expect(page.textContent).toContain('这里还有1件'))
   expect(page.textContent).toContain('N0已排除')

@@ -25,66 +25,66 @@ import { t } from './words'
 const props = defineProps<{ only?: string; chosen?: string[] }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
 
-const Flood = defineAsyncComponent(() => import('./Flood.vue'))
-const Group = defineAsyncComponent(() => import('./Group.vue'))
+const OverLimitDangers = defineAsyncComponent(() => import('./OverLimitDangers.vue'))
+const DangerGroup = defineAsyncComponent(() => import('./DangerGroup.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../centre/CallInDanger.vue'))
 
 const NOTICE_MS = 15_000
-const QUOTED = 30
+const EXCERPT_LENGTH = 30
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
 const reading = read(() => '/desks/dangers', { isPrivate: true })
-const answered = shallowReactive(new Map<string, number>())
+const answeredVersions = shallowReactive(new Map<string, number>())
 const unanswered = computed(() =>
   (reading.answer.value?.items ?? []).filter(
-    each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
+    each => each.version > (answeredVersions.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
   ),
 )
-const flood = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
-const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
+const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
+const openDangers = computed(() => unanswered.value.filter(each => !overLimitDangers.value.includes(each)))
 /** The one to which the dispatcher has leafed, until another case is chosen. */
-const leafedTo = ref('')
+const pinnedId = ref('')
 watch(
   () => props.chosen?.join(),
-  () => (leafedTo.value = ''),
+  () => (pinnedId.value = ''),
 )
 /** A danger that arrives never takes the place of one that is being read. */
-const first = computed<(typeof open.value)[number] | undefined>(
+const current = computed<(typeof openDangers.value)[number] | undefined>(
   shown =>
-    open.value.find(each => each.case_id === leafedTo.value) ??
-    open.value.find(each => props.chosen?.includes(each.case_id)) ??
-    open.value.find(each => each.case_id === shown?.case_id) ??
-    open.value[0],
+    openDangers.value.find(each => each.case_id === pinnedId.value) ??
+    openDangers.value.find(each => props.chosen?.includes(each.case_id)) ??
+    openDangers.value.find(each => each.case_id === shown?.case_id) ??
+    openDangers.value[0],
 )
-const leaf = () => (leafedTo.value = open.value[(open.value.indexOf(first.value!) + 1) % open.value.length]!.case_id)
+const showNext = () => (pinnedId.value = openDangers.value[(openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length]!.case_id)
 /** With which answer each was first listed: added words can make a new danger of an old report. */
 const arrivals = shallowRef(new Map<string, number>())
-let listings = 0
+let responseCount = 0
 watch(reading.answer, answer => {
-  listings += 1
-  arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? listings]))
+  responseCount += 1
+  arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? responseCount]))
 })
-const arrivalOf = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
+const arrivalOrder = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
 const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
-  arrivalOf(other) - arrivalOf(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
+  arrivalOrder(other) - arrivalOrder(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
 const certainFirst = (one: OpenDanger, other: OpenDanger): number =>
   Number(!!other.certain) - Number(!!one.certain) || newestFirst(one, other)
-const others = computed(() => open.value.filter(each => each !== first.value).sort(certainFirst))
-const rescuerOf = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
+const others = computed(() => openDangers.value.filter(each => each !== current.value).sort(certainFirst))
+const rescueDepartment = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
 const titleOf = ({ certain, status }: OpenDanger): string =>
   certain === false ? t.possible : status === 'suspected' ? t.suspected : t.title
-const alike = computed(() =>
-  open.value.filter(
-    each => each.words && each.words === first.value?.words && each.community === first.value.community,
+const similarDangers = computed(() =>
+  openDangers.value.filter(
+    each => each.words && each.words === current.value?.words && each.community === current.value.community,
   ),
 )
 /** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
 const group = shallowRef<OpenDanger[]>()
-const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
+const isOtherCaseSelected = computed(() => !!props.chosen?.length && !props.chosen.includes(current.value?.case_id ?? ''))
 /** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation is never asked about. */
-const isDoubted = ref(false)
-watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
-const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
+const isConfirmingDismissal = ref(false)
+watch([() => current.value?.case_id, () => props.chosen?.join()], () => (isConfirmingDismissal.value = false))
+const excerpt = ({ text }: OpenDanger): string => (text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords)
 /** Answered dangers stay in their group's list, and later answers no longer name their places. */
 const names = shallowRef(reading.answer.value?.names)
 watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
@@ -92,7 +92,7 @@ const nameOf = (code: string): string => named(names.value, code)
 
 const { isPaused, pause } = usePause()
 watch(
-  () => first.value?.case_id,
+  () => current.value?.case_id,
   id => {
     pause()
     emit('asks', !!id)
@@ -103,19 +103,19 @@ watch(
 // On a phone the box is taller than what is left of it on the screen: no danger's buttons may show without its text.
 const box = ref<HTMLElement>()
 watch(
-  () => first.value?.case_id,
+  () => current.value?.case_id,
   id => {
     if (!box.value) return
     const { top, bottom } = box.value.getBoundingClientRect()
-    if (top < 0 && (bottom > 0 || id === leafedTo.value)) box.value.scrollIntoView()
+    if (top < 0 && (bottom > 0 || id === pinnedId.value)) box.value.scrollIntoView()
   },
   { flush: 'post' },
 )
 
 const clock = useNow()
 
-const standing = computed(() => {
-  const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = first.value!
+const statusText = computed(() => {
+  const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = current.value!
   if (lead && !movesTo && (rescue || !UNCLASSIFIED.includes(state))) return t.isWith(nameOf(lead))
   const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
   const next = movesTo ? t.movesTo(nameOf(movesTo)) : lead ? t.goesTo(nameOf(lead)) : t.needsCategory
@@ -130,13 +130,13 @@ const standing = computed(() => {
 
 /** The text, split around the words by which it was recognised. */
 const pieces = computed(() => {
-  const [text, words] = [inOneLanguage(first.value!.text), first.value!.words]
+  const [text, words] = [inOneLanguage(current.value!.text), current.value!.words]
   const at = words ? text.indexOf(words) : -1
   return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
 })
 
 const sending = useAction()
-const isHeld = computed(() => sending.busy || isPaused.value)
+const isDisabled = computed(() => sending.busy || isPaused.value)
 const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
 // After a failure the line stays: it has the only button with which to try again.
 watch([lastDecision, () => sending.error || sending.busy], ([, isUnsettled], _before, onCleanup) => {
@@ -146,7 +146,7 @@ watch([lastDecision, () => sending.error || sending.busy], ([, isUnsettled], _be
 })
 
 function markAnswered(danger: OpenDanger) {
-  answered.set(danger.case_id, danger.version)
+  answeredVersions.set(danger.case_id, danger.version)
   emit('answered', danger.case_id)
 }
 
@@ -166,15 +166,15 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   }, adviseCalling)
 }
 
-const confirm = () => answer(first.value!, true)
+const confirm = () => answer(current.value!, true)
 
 function dismiss() {
-  if (!(isOfAnother.value || props.only || !wide.matches) || isDoubted.value) return answer(first.value!, false)
-  isDoubted.value = true
+  if (!(isOtherCaseSelected.value || props.only || !wide.matches) || isConfirmingDismissal.value) return answer(current.value!, false)
+  isConfirmingDismissal.value = true
   pause()
 }
 
-const byKey = (does: () => void) => () => first.value && !isPaused.value && does()
+const byKey = (does: () => void) => () => current.value && !isPaused.value && does()
 if (!props.only) {
   useKeys([
     { keys: ['y'], name: () => t.confirm, does: byKey(confirm) },
@@ -185,45 +185,45 @@ if (!props.only) {
 
 <template>
   <div class="dangers">
-    <section v-if="first" ref="box" :aria-label="t.title" :data-danger="first.case_id">
+    <section v-if="current" ref="box" :aria-label="t.title" :data-danger="current.case_id">
       <div class="about">
-        <div role="status"><h2>{{ titleOf(first) }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
+        <div role="status"><h2>{{ titleOf(current) }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
         <template v-if="!only">
-          <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
-          <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, formatRelative(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
+          <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!current.text">{{ t.noWords }}</template></p>
+          <p>{{ [current.number, nameOf(current.community), nameOf(current.grid), current.address, formatRelative(Date.parse(current.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a></p>
         </template>
-        <p><b v-if="first.denied">{{ t.denied }}</b> {{ standing }} <RescuerPhone v-if="rescuerOf(first)" :department="rescuerOf(first)" :community="first.community" :name="nameOf(rescuerOf(first))" /> <b v-if="first.withheld">{{ t.withheld }}</b></p>
-        <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
+        <p><b v-if="current.denied">{{ t.denied }}</b> {{ statusText }} <RescuerPhone v-if="rescueDepartment(current)" :department="rescueDepartment(current)" :community="current.community" :name="nameOf(rescueDepartment(current))" /> <b v-if="current.withheld">{{ t.withheld }}</b></p>
+        <CallInDanger v-if="!only" :key="current.case_id" :of="current.case_id" :anonymous="!!current.anonymous" />
       </div>
       <div class="answers">
-        <button type="button" class="button main" :disabled="isHeld" @click="confirm">{{ t.confirm }} <KeyCap v-if="!only" of="y" /></button>
-        <button type="button" class="button" :disabled="isHeld || isDoubted" @click="dismiss">{{ t.dismiss }} <KeyCap v-if="!only" of="f" /></button>
-        <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
-        <button v-if="open.length > 1" type="button" class="button plain" @click="leaf">{{ t.next }}</button>
+        <button type="button" class="button main" :disabled="isDisabled" @click="confirm">{{ t.confirm }} <KeyCap v-if="!only" of="y" /></button>
+        <button type="button" class="button" :disabled="isDisabled || isConfirmingDismissal" @click="dismiss">{{ t.dismiss }} <KeyCap v-if="!only" of="f" /></button>
+        <button v-if="similarDangers.length > 1" type="button" class="button" @click="group = similarDangers">{{ t.together(similarDangers.length) }}</button>
+        <button v-if="openDangers.length > 1" type="button" class="button plain" @click="showNext">{{ t.next }}</button>
       </div>
-      <p v-if="isDoubted" class="which" role="alert">
-        {{ isOfAnother ? t.whichOne(quote(first)) : t.areYouSure }}
-        <button type="button" class="button" :disabled="isHeld" @click="dismiss">{{ t.thisOne }} <KeyCap v-if="!only" of="f" /></button>
-        <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
+      <p v-if="isConfirmingDismissal" class="which" role="alert">
+        {{ isOtherCaseSelected ? t.whichOne(excerpt(current)) : t.areYouSure }}
+        <button type="button" class="button" :disabled="isDisabled" @click="dismiss">{{ t.thisOne }} <KeyCap v-if="!only" of="f" /></button>
+        <button type="button" class="button plain" @click="isConfirmingDismissal = false">{{ t.leaveIt }}</button>
       </p>
-      <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
+      <p v-else-if="chosen?.length" class="which">{{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}</p>
     </section>
     <!-- The key scrolls the list back to its top when a new one arrives. -->
-    <div v-if="first && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
+    <div v-if="current && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
       <p v-for="each in others" :key="each.case_id">
-        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), formatRelative(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
-        <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="leafedTo = each.case_id">{{ t.showThis }}</button>
+        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark> {{ [excerpt(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), formatRelative(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="pinnedId = each.case_id">{{ t.showThis }}</button>
       </p>
     </div>
-    <Sheet v-if="!only && (first || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
-      <Group v-if="group" :dangers="group" :open="open" :name-of="nameOf" @answered="markAnswered" />
+    <Sheet v-if="!only && (current || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
+      <DangerGroup v-if="group" :dangers="group" :open="openDangers" :name-of="nameOf" @answered="markAnswered" />
     </Sheet>
-    <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
+    <div v-if="overLimitDangers.length"><OverLimitDangers :dangers="overLimitDangers" :name-of="nameOf" /></div>
     <p v-if="sending.error" class="fault line" role="alert">{{ sending.error }}</p>
     <p v-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
-      <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
-      <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescuerOf(lastDecision.danger)" :department="rescuerOf(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescuerOf(lastDecision.danger))" />
+      <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(excerpt(lastDecision.danger)) }}</a>
+      <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescueDepartment(lastDecision.danger)" :department="rescueDepartment(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescueDepartment(lastDecision.danger))" />
       <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
       <button v-if="!lastDecision.isChange" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>

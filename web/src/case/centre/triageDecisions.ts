@@ -29,50 +29,50 @@ export type NewDecision = Pick<Decision, 'caseId' | 'number' | 'version' | 'step
 
 /** Nobody is told of a decision before this time has passed: a slip of the hand can be undone. */
 export const UNDO_MS = 5000
-const TRIED_AGAIN_AFTER_MS = 5000
-const AT_ONCE = 4
+const RETRY_MS = 5000
+const MAX_IN_FLIGHT = 4
 
 /** What has been decided here, and not been answered yet, oldest first. */
 export const waiting = shallowReactive(new Map<string, Decision>())
 /** The version of each case that a decision has led to: an older list is not believed. */
-export const decided = shallowReactive(new Map<string, number>())
+export const decidedVersions = shallowReactive(new Map<string, number>())
 /** Decisions that the system has refused, by case, with its reason. */
 export const refusals = shallowReactive(new Map<string, { decision: Decision; problem: Problem }>())
 
 /** When the system accepted the merge or refusal of each report. */
 const endedAt = shallowReactive(new Map<string, number>())
-const ends = ({ step }: Decision): boolean => step === 'merge' || step === 'refusal'
+const endsCase = ({ step }: Decision): boolean => step === 'merge' || step === 'refusal'
 
 /** Tell whether a report has been merged or refused here, which a list that was read at this time does not know. */
 export const hasEndedSince = (caseId: string, readAt: number): boolean =>
-  (endedAt.get(caseId) ?? 0) > readAt || [...waiting.values()].some(each => each.caseId === caseId && ends(each))
+  (endedAt.get(caseId) ?? 0) > readAt || [...waiting.values()].some(each => each.caseId === caseId && endsCase(each))
 
-const sending = new Set<string>()
+const keysInFlight = new Set<string>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
 /** Those that the system did not answer: it cannot be reached, or does not know who asks. */
-export const stuck = shallowReactive(new Set<string>())
+export const undeliveredKeys = shallowReactive(new Set<string>())
 
-const nameOf = ({ key }: Decision): string => `decision ${callerId()} ${key}`
+const storageKey = ({ key }: Decision): string => `decision ${callerId()} ${key}`
 
 /** Keep decisions, and send them once they can no longer be undone. */
-export function decide(made: readonly NewDecision[]): void {
+export function enqueueDecisions(made: readonly NewDecision[]): void {
   const together = uuid()
   for (const each of made) {
     const decision = { ...each, key: uuid(), together, madeAt: Date.now() }
     refusals.delete(each.caseId)
     waiting.set(decision.key, decision)
-    void saveLocal(nameOf(decision), decision)
+    void saveLocal(storageKey(decision), decision)
   }
-  plan(UNDO_MS)
+  scheduleSend(UNDO_MS)
 }
 
 /** Take the last decision back, if it has not been sent; return the cases that it was about. */
 export function undo(): string[] {
-  const last = [...waiting.values()].filter(({ key }) => !sending.has(key)).pop()
+  const last = [...waiting.values()].filter(({ key }) => !keysInFlight.has(key)).pop()
   if (!last) return []
-  const taken = [...waiting.values()].filter(({ together, key }) => together === last.together && !sending.has(key))
-  taken.forEach(forget)
+  const taken = [...waiting.values()].filter(({ together, key }) => together === last.together && !keysInFlight.has(key))
+  taken.forEach(dequeue)
   return taken.map(({ caseId }) => caseId)
 }
 
@@ -83,13 +83,13 @@ export async function resume(): Promise<void> {
   send()
 }
 
-function forget(decision: Decision): void {
+function dequeue(decision: Decision): void {
   waiting.delete(decision.key)
-  stuck.delete(decision.key)
-  void saveLocal(nameOf(decision), undefined)
+  undeliveredKeys.delete(decision.key)
+  void saveLocal(storageKey(decision), undefined)
 }
 
-function plan(inMs: number): void {
+function scheduleSend(inMs: number): void {
   clearTimeout(timer)
   if (waiting.size) timer = setTimeout(send, inMs)
 }
@@ -98,34 +98,34 @@ function plan(inMs: number): void {
 export function send(now = false): void {
   if (signedOut.value) return
   const due = [...waiting.values()].filter(
-    each => !sending.has(each.key) && (now || Date.now() - each.madeAt >= UNDO_MS),
+    each => !keysInFlight.has(each.key) && (now || Date.now() - each.madeAt >= UNDO_MS),
   )
-  for (const each of due.slice(0, AT_ONCE - sending.size)) void deliver(each)
-  const next = [...waiting.values()].find(({ key }) => !sending.has(key))
-  if (next) plan(stuck.size ? TRIED_AGAIN_AFTER_MS : Math.max(0, next.madeAt + UNDO_MS - Date.now()))
+  for (const each of due.slice(0, MAX_IN_FLIGHT - keysInFlight.size)) void deliver(each)
+  const next = [...waiting.values()].find(({ key }) => !keysInFlight.has(key))
+  if (next) scheduleSend(undeliveredKeys.size ? RETRY_MS : Math.max(0, next.madeAt + UNDO_MS - Date.now()))
 }
 
 async function deliver(decision: Decision): Promise<void> {
   const { key, caseId, version, step, body } = decision
-  sending.add(key)
+  keysInFlight.add(key)
   try {
     const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), body, {
       key,
       headers: { 'If-Match': `"v${version}"` },
     })
-    decided.set(caseId, receipt.version)
-    if (ends(decision)) endedAt.set(caseId, Date.now())
-    forget(decision)
+    decidedVersions.set(caseId, receipt.version)
+    if (endsCase(decision)) endedAt.set(caseId, Date.now())
+    dequeue(decision)
   } catch (problem) {
     if (isFinal(problem)) {
       refusals.set(caseId, { decision, problem })
-      forget(decision)
+      dequeue(decision)
       refreshAll()
-    } else stuck.add(key)
+    } else undeliveredKeys.add(key)
   } finally {
-    sending.delete(key)
+    keysInFlight.delete(key)
   }
-  if (stuck.size) plan(TRIED_AGAIN_AFTER_MS)
+  if (undeliveredKeys.size) scheduleSend(RETRY_MS)
   else send()
 }
 

@@ -12,7 +12,7 @@ import Setting from './Setting.vue'
 import { t } from './words'
 
 /** 自动派单: what went to departments without a dispatcher, and the switch. */
-const Dispatched = defineAsyncComponent(() => import('./Dispatched.vue'))
+const DispatchedCase = defineAsyncComponent(() => import('./DispatchedCase.vue'))
 const SETTINGS = 'settings'
 const { answer: page, problem } = read(() => '/automatic-dispatch/cases', { isPrivate: true })
 const { chosen, choose } = useChoice()
@@ -27,7 +27,7 @@ const rows = computed(() =>
     state: each.misdirected ? t.misdirected : each.recategorised ? t.recategorised : '',
   })),
 )
-const tally = computed(() => {
+const summary = computed(() => {
   if (!page.value) return problem.value ? errorMessage(problem.value) : words.loading
   const all = items.value.length
   const kept = items.value.filter(each => !each.misdirected)
@@ -49,12 +49,12 @@ useKeys([
     <template #list>
       <div class="tools">
         <h2>{{ t.title }}</h2>
-        <p class="soft" role="status">{{ tally }}</p>
+        <p class="soft" role="status">{{ summary }}</p>
         <button type="button" class="button" @click="choose(SETTINGS)">{{ t.settings }}</button>
       </div>
       <Rows :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
-    <Dispatched v-if="chosen && chosen !== SETTINGS" :id="chosen" :key="chosen" />
+    <DispatchedCase v-if="chosen && chosen !== SETTINGS" :id="chosen" :key="chosen" />
     <Setting v-else />
   </Panes>
 </template>

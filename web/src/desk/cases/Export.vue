@@ -9,36 +9,36 @@ import { t } from './words'
 
 /** Exports the selected cases, or else the whole view, and shows how far it has come. */
 const props = defineProps<{ filters: TableFilters; selected: string[] }>()
-const working = useAction()
+const exporting = useAction()
 const progress = ref({ done: 0, all: 0 })
 const notice = ref('')
-let stopper = new AbortController()
+let controller = new AbortController()
 
 const start = () =>
-  working.run(async () => {
+  exporting.run(async () => {
     const what = props.selected.length ? props.selected : props.filters
-    stopper = new AbortController()
+    controller = new AbortController()
     progress.value = { done: 0, all: 0 }
     notice.value = ''
     const { exportCases } = await import('./exporting')
-    const rows = await exportCases(what, (done, all) => (progress.value = { done, all }), stopper.signal)
+    const rows = await exportCases(what, (done, all) => (progress.value = { done, all }), controller.signal)
     notice.value = rows === null ? t.stopped : t.exported(rows)
   })
-const stop = () => stopper.abort()
+const stop = () => controller.abort()
 onScopeDispose(stop)
 useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
 </script>
 
 <template>
   <div class="export">
-    <ErrorMessage :error="working.error" />
-    <template v-if="working.busy">
+    <ErrorMessage :error="exporting.error" />
+    <template v-if="exporting.busy">
       <progress :aria-label="t.export" :max="progress.all || 1" :value="progress.done" />
       <span>{{ t.exporting(progress.done, progress.all) }}</span>
       <button type="button" class="button" @click="stop">{{ t.stop }}</button>
     </template>
     <span role="status">{{ notice }}</span>
-    <button v-if="!working.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <KeyCap of="e" /></button>
+    <button v-if="!exporting.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <KeyCap of="e" /></button>
   </div>
 </template>
 

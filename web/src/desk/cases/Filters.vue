@@ -4,7 +4,7 @@ import { communities, departments, streets } from '../../district/names'
 import { categories, isOffered, places } from '../../session/session'
 import { nameOf, words } from '../../words/words'
 import type { GivenFilters, TableFilters } from './address'
-import { changed, shifted } from './view'
+import { mergeFilters, shifted } from './filterState'
 import { t } from './words'
 
 /** The filters of the table. At triage, no case has a step, a department or a due time of its own to choose by. */
@@ -12,39 +12,39 @@ const props = defineProps<{ atTriage?: boolean }>()
 const filters = defineModel<TableFilters>({ required: true })
 
 type Name = 'state' | 'due' | 'category' | 'lead' | 'street' | 'community' | 'grid'
-const named = (all: ({ code: string } & NonNullable<Parameters<typeof nameOf>[0]>)[]) =>
+const toOptions = (all: ({ code: string } & NonNullable<Parameters<typeof nameOf>[0]>)[]) =>
   all.map((each): [string, string] => [each.code, nameOf(each)])
 
-const choices = computed(() => {
+const dropdowns = computed(() => {
   const { street, community, grid } = filters.value
   const grids = places.value.filter(each => each.code === grid || (each.parent === community && isOffered(each)))
   const all: [Name, string, [string, string][]][] = [
     ['state', t.columns.step, props.atTriage ? [] : Object.entries(words.states)],
     ['due', t.columns.due, props.atTriage ? [] : Object.entries(t.due)],
-    ['lead', t.columns.department, props.atTriage ? [] : named(departments.value)],
-    ['category', t.columns.category, named(categories.value.filter(({ parent }) => parent))],
+    ['lead', t.columns.department, props.atTriage ? [] : toOptions(departments.value)],
+    ['category', t.columns.category, toOptions(categories.value.filter(({ parent }) => parent))],
     ['street', t.street, streets.value.map(each => [each, each])],
-    ['community', t.columns.community, named(communities.value.filter(each => !street || each.street === street))],
-    ['grid', t.columns.grid, community || grid ? named(grids) : []],
+    ['community', t.columns.community, toOptions(communities.value.filter(each => !street || each.street === street))],
+    ['grid', t.columns.grid, community || grid ? toOptions(grids) : []],
   ]
   return all.filter(([, , options]) => options.length)
 })
 
 /** A place that is chosen anew drops those inside the old one. */
-const INSIDE: Partial<Record<Name, GivenFilters>> = { street: { community: '', grid: '' }, community: { grid: '' } }
-const valueOf = (event: Event): string => (event.target as HTMLInputElement).value
-const set = (changes: GivenFilters) => (filters.value = changed(filters.value, changes))
-const choose = (name: Name, event: Event) => set({ ...INSIDE[name], [name]: valueOf(event) })
+const DEPENDENT_FILTERS: Partial<Record<Name, GivenFilters>> = { street: { community: '', grid: '' }, community: { grid: '' } }
+const inputValue = (event: Event): string => (event.target as HTMLInputElement).value
+const updateFilters = (changes: GivenFilters) => (filters.value = mergeFilters(filters.value, changes))
+const choose = (name: Name, event: Event) => updateFilters({ ...DEPENDENT_FILTERS[name], [name]: inputValue(event) })
 /** A year that is still being typed is no day yet. */
-const isDay = (typed: string): boolean => !typed || /^2\d{3}-/.test(typed)
+const isCompleteOrEmpty = (typed: string): boolean => !typed || /^2\d{3}-/.test(typed)
 function setDay(name: 'since' | 'until', event: Event) {
-  if (isDay(valueOf(event))) set({ [name]: shifted(valueOf(event), Number(name === 'until')) })
+  if (isCompleteOrEmpty(inputValue(event))) updateFilters({ [name]: shifted(inputValue(event), Number(name === 'until')) })
 }
 </script>
 
 <template>
   <div class="filters">
-    <div v-for="[name, label, options] in choices" :key="name">
+    <div v-for="[name, label, options] in dropdowns" :key="name">
       <label :for="`filter-${name}`">{{ label }}</label>
       <select :id="`filter-${name}`" class="input" :value="filters[name] ?? ''" @change="choose(name, $event)">
         <option value="">{{ t.any }}</option>

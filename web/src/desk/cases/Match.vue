@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { CaseSummary } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { piecesOf } from './highlight'
+import { splitAtMatches } from './highlight'
 import { t } from './words'
 
 /** The title of a case that a search found, with its matches highlighted. */
@@ -10,7 +10,7 @@ defineProps<{ found: Pick<CaseSummary, 'excerpt' | 'category' | 'matches' | 'rel
 
 <template>
   <span v-if="found.related" class="related">{{ t.isRelated }}</span>
-  <template v-for="(piece, at) in piecesOf(caseTitle(found.excerpt, found.category), found.matches ?? [])" :key="at"><mark v-if="piece.isMatch">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template>
+  <template v-for="(piece, at) in splitAtMatches(caseTitle(found.excerpt, found.category), found.matches ?? [])" :key="at"><mark v-if="piece.isMatch">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template>
 </template>
 
 <style scoped>

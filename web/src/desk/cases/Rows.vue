@@ -6,32 +6,32 @@ import { hasRole } from '../../session/session'
 import { stateInList } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import type { TableFilters } from './address'
+import { mergeFilters } from './filterState'
 import Match from './Match.vue'
 import type { Selection } from './selection'
-import { changed } from './view'
 import { t } from './words'
 
 /** One page of the table. A column's heading sorts by it; a click with Shift selects a range. */
 defineProps<{ rows: TableRow[]; selection: Selection; refused: ReadonlyMap<string, string> }>()
 const filters = defineModel<TableFilters>({ required: true })
 
-const SORTED = ['due', 'step', 'department', 'category', 'place', 'reported'] as const
-type Column = (typeof SORTED)[number]
+const SORTABLE_COLUMNS = ['due', 'step', 'department', 'category', 'place', 'reported'] as const
+type Column = (typeof SORTABLE_COLUMNS)[number]
 
-function wayOf(column: Column): 'ascending' | 'descending' | undefined {
+function sortDirection(column: Column): 'ascending' | 'descending' | undefined {
   const { sort = 'reported', descending = !filters.value.sort } = filters.value
   if (column !== sort) return undefined
   return descending ? 'descending' : 'ascending'
 }
 const sortBy = (sort: Column) =>
-  (filters.value = changed(filters.value, { sort, descending: wayOf(sort) === 'ascending' || undefined }))
+  (filters.value = mergeFilters(filters.value, { sort, descending: sortDirection(sort) === 'ascending' || undefined }))
 const ARROWS = { ascending: '↑', descending: '↓' }
-const arrowOf = (column: Column): string => {
-  const way = wayOf(column)
+const sortArrow = (column: Column): string => {
+  const way = sortDirection(column)
   return way ? ARROWS[way] : ''
 }
 /** A department works on its order. */
-const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
+const rowUrl = ({ case_id: id, order_id: order }: TableRow): string =>
   hasRole('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
 </script>
 
@@ -42,14 +42,14 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
         <tr>
           <th scope="col"><label><input type="checkbox" :checked="!rows[0]?.related && rows.every(row => row.related || selection.ids.has(row.case_id))" :disabled="!!rows[0]?.related" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
           <th scope="col" class="matter">{{ t.columns.text }}</th>
-          <th v-for="column in SORTED" :key="column" scope="col" :aria-sort="wayOf(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ arrowOf(column) }}</span></button></th>
+          <th v-for="column in SORTABLE_COLUMNS" :key="column" scope="col" :aria-sort="sortDirection(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ sortArrow(column) }}</span></button></th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="row in rows" :key="row.case_id" :data-case="row.case_id" :class="{ selected: selection.ids.has(row.case_id) }">
           <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
           <td class="matter">
-            <a :href="addressOf(row)"><Match :found="row" /></a>
+            <a :href="rowUrl(row)"><Match :found="row" /></a>
             <small class="soft">{{ [row.number, row.confidential && t.confidential, typeof row.counts === 'boolean' && (row.counts ? t.counts : t.countsNot)].filter(Boolean).join(' · ') }} <b v-if="row.danger && row.step && row.step < 4" class="late">{{ t.danger }}</b></small>
             <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
           </td>

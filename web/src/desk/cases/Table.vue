@@ -12,46 +12,46 @@ import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
-import Bulk from './Bulk.vue'
-import Counted from './Counted.vue'
+import BulkActions from './BulkActions.vue'
+import CaseSearch from './CaseSearch.vue'
 import DecidedWork from './DecidedWork.vue'
 import Export from './Export.vue'
+import FilterChips from './FilterChips.vue'
 import Filters from './Filters.vue'
+import { toRequestBody, readByPost, useFilters } from './filterState'
 import Rows from './Rows.vue'
+import SavedViews from './SavedViews.vue'
 import { useSelection } from './selection'
-import { bodyOf, readPosted, useFilters } from './view'
-import Views from './Views.vue'
 import { t } from './words'
-import Words from './Words.vue'
 
 /** 案件: one table of every case that somebody may see. */
-const PAGE = 50
+const PAGE_SIZE = 50
 void readNames()
 const filters = useFilters()
 // Whoever comes back from a case finds the same page.
 const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
 watch(offset, now => history.replaceState({ offset: now }, ''))
-const found = readPosted(
-  (): Body<'/cases/table'> => ({ ...bodyOf(filters.value), offset: offset.value, limit: PAGE, related: true }),
+const reading = readByPost(
+  (): Body<'/cases/table'> => ({ ...toRequestBody(filters.value), offset: offset.value, limit: PAGE_SIZE, related: true }),
   body => api.post('/cases/table', body),
 )
-const page = found.answer
+const page = reading.answer
 const rows = computed(() => page.value?.items ?? [])
-const listed = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
+const rowCount = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
 
 // Neither the page nor a range takes in a related case: each is ticked by itself.
 const selection = useSelection(() => rows.value.filter(row => !row.related).map(row => row.case_id))
 /** The rows of this page, and those that were selected on others. */
-const known = shallowReactive(new Map<string, TableRow>())
-const selected = computed(() => [...selection.ids].flatMap(id => known.get(id) ?? []))
-const refused = shallowRef(new Map<string, string>())
+const rowsById = shallowReactive(new Map<string, TableRow>())
+const selected = computed(() => [...selection.ids].flatMap(id => rowsById.get(id) ?? []))
+const errorsByCase = shallowRef(new Map<string, string>())
 const notice = ref('')
 
 watch(page, now => {
-  for (const id of known.keys()) if (!selection.ids.has(id)) known.delete(id)
-  rows.value.forEach(row => known.set(row.case_id, row))
+  for (const id of rowsById.keys()) if (!selection.ids.has(id)) rowsById.delete(id)
+  rows.value.forEach(row => rowsById.set(row.case_id, row))
   // The last page can empty while it is open.
-  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(listed.value / PAGE) - 1) * PAGE
+  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(rowCount.value / PAGE_SIZE) - 1) * PAGE_SIZE
 })
 watch(
   filters,
@@ -64,35 +64,35 @@ watch(
 )
 
 function finish(notDone: Map<string, string>, told: string) {
-  refused.value = notDone
+  errorsByCase.value = notDone
   notice.value = told
   for (const id of [...selection.ids]) if (!notDone.has(id)) selection.ids.delete(id)
-  void found.refresh()
+  void reading.refresh()
 }
 
-const field = ref<InstanceType<typeof Words>>()
-const links = () => [...document.querySelectorAll<HTMLElement>('.results .matter > a')]
-const focused = () => links().findIndex(link => link.closest('tr')!.contains(document.activeElement))
-const move = (by: number) => links()[Math.max(0, focused() + by)]?.focus()
-function turn(by: number) {
-  const wanted = offset.value + by * PAGE
-  if (wanted < 0 || wanted >= listed.value) return
+const searchField = ref<InstanceType<typeof CaseSearch>>()
+const rowLinks = () => [...document.querySelectorAll<HTMLElement>('.results .matter > a')]
+const focusedIndex = () => rowLinks().findIndex(link => link.closest('tr')!.contains(document.activeElement))
+const moveFocus = (by: number) => rowLinks()[Math.max(0, focusedIndex() + by)]?.focus()
+function turnPage(by: number) {
+  const wanted = offset.value + by * PAGE_SIZE
+  if (wanted < 0 || wanted >= rowCount.value) return
   offset.value = wanted
-  field.value?.$el.scrollIntoView({ block: 'nearest' })
+  searchField.value?.$el.scrollIntoView({ block: 'nearest' })
 }
 
-onMounted(() => location.hash || field.value?.focus())
+onMounted(() => location.hash || searchField.value?.focus())
 useKeys([
-  { keys: ['/'], name: () => t.focus, does: () => field.value?.focus() },
-  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
-  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
-  { keys: ['enter', 'o'], name: () => t.openCase, does: () => links()[focused()]?.click() },
-  { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focused()]?.case_id) },
-  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focused()]?.case_id, true) },
-  { keys: ['*'], name: () => t.selectPage, does: () => found.isCurrent.value && selection.toggleAll() },
+  { keys: ['/'], name: () => t.focus, does: () => searchField.value?.focus() },
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveFocus(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveFocus(-1) },
+  { keys: ['enter', 'o'], name: () => t.openCase, does: () => rowLinks()[focusedIndex()]?.click() },
+  { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id) },
+  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, true) },
+  { keys: ['*'], name: () => t.selectPage, does: () => reading.isCurrent.value && selection.toggleAll() },
   { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
-  { keys: ['n'], name: () => t.nextPage, does: () => turn(1) },
-  { keys: ['p'], name: () => t.previousPage, does: () => turn(-1) },
+  { keys: ['n'], name: () => t.nextPage, does: () => turnPage(1) },
+  { keys: ['p'], name: () => t.previousPage, does: () => turnPage(-1) },
 ])
 </script>
 
@@ -101,30 +101,30 @@ useKeys([
     <div class="cases">
       <WaitingErasures v-if="hasRole('dispatcher') || hasRole('inspector')" />
       <div class="line">
-        <Words ref="field" v-model="filters" class="words" @keydown.down.prevent="move(1)" />
-        <Views v-model="filters" />
+        <CaseSearch ref="searchField" v-model="filters" class="words" @keydown.down.prevent="moveFocus(1)" />
+        <SavedViews v-model="filters" />
       </div>
       <Filters v-model="filters" />
-      <Counted v-model="filters" />
+      <FilterChips v-model="filters" />
       <div class="line actions">
-        <strong role="status">{{ page && found.isCurrent.value ? (page.related && !page.total ? t.noExactMatch : t.totals(page.total, page.open, page.late)) : '' }}</strong>
-        <span v-if="page?.related && found.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
+        <strong role="status">{{ page && reading.isCurrent.value ? (page.related && !page.total ? t.noExactMatch : t.totals(page.total, page.open, page.late)) : '' }}</strong>
+        <span v-if="page?.related && reading.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
         <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <KeyCap of="escape" /></button>
-        <Bulk :rows="selected" @done="finish" />
+        <BulkActions :rows="selected" @done="finish" />
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
-      <Listing :reading="found" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
-        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="refused" :aria-busy="!found.isCurrent.value" />
+      <Listing :reading="reading" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
+        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="errorsByCase" :aria-busy="!reading.isCurrent.value" />
       </Listing>
       <template v-if="page && !rows.length && filters.q && hasRole('clerk')">
         <p><a href="/desk/window">{{ t.byPhone }}</a></p>
         <p>{{ t.elsewhere }} <DistrictPhones /></p>
       </template>
-      <nav v-if="listed > PAGE" class="line pages" :aria-label="t.pages">
-        <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <KeyCap of="p" /></button>
-        <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(listed / PAGE)) }}</span>
-        <button type="button" class="button" :disabled="offset + PAGE >= listed" @click="turn(1)">{{ t.nextPage }} <KeyCap of="n" /></button>
+      <nav v-if="rowCount > PAGE_SIZE" class="line pages" :aria-label="t.pages">
+        <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">{{ t.previousPage }} <KeyCap of="p" /></button>
+        <span>{{ t.pageOf(offset / PAGE_SIZE + 1, Math.ceil(rowCount / PAGE_SIZE)) }}</span>
+        <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">{{ t.nextPage }} <KeyCap of="n" /></button>
       </nav>
       <DecidedWork :search="filters.q ?? ''" />
       <Historical :search="filters.q ?? ''" />

@@ -36,12 +36,12 @@ export type GivenFilters = { [Name in keyof TableFilters]?: TableFilters[Name] |
 
 export const TABLE = '/desk/cases'
 
-const TEXTS = ['q', 'state', 'due', 'category', 'street', 'community', 'grid', 'lead', 'department', 'since', 'until']
-const OF_NUMBERS = ['figure', 'scope', 'group', 'work', 'sort']
-const FLAGS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
+const TEXT_FILTERS = ['q', 'state', 'due', 'category', 'street', 'community', 'grid', 'lead', 'department', 'since', 'until']
+const DRILL_DOWN_FILTERS = ['figure', 'scope', 'group', 'work', 'sort']
+const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
 
 /** Return the filters that are set, as texts. */
-export const parametersOf = (filters: GivenFilters): Record<string, string> =>
+export const toParameters = (filters: GivenFilters): Record<string, string> =>
   Object.fromEntries(
     Object.entries(filters)
       .filter(([, value]) => value !== undefined && value !== '')
@@ -49,23 +49,23 @@ export const parametersOf = (filters: GivenFilters): Record<string, string> =>
   )
 
 /** Return the address of a page with filters. They stand in the fragment, which no browser sends to a server. */
-export function addressWith(page: string, filters: GivenFilters): string {
-  const fragment = String(new URLSearchParams(parametersOf(filters)))
+export function urlWithFilters(page: string, filters: GivenFilters): string {
+  const fragment = String(new URLSearchParams(toParameters(filters)))
   return fragment ? `${page}#${fragment}` : page
 }
 
 /** Return the address of the table with these filters. */
-export const tableAddress = (filters: GivenFilters = {}): string => addressWith(TABLE, filters)
+export const tableAddress = (filters: GivenFilters = {}): string => urlWithFilters(TABLE, filters)
 
 /** Return the filters of a fragment or of a saved view, without any that are unknown. */
-export function filtersOf(given: string | Record<string, string>): TableFilters {
+export function parseFilters(given: string | Record<string, string>): TableFilters {
   const parameters = new URLSearchParams(typeof given === 'string' ? given.replace(/^#/, '') : given)
   const filters: Record<string, string | number | boolean> = {}
   parameters.forEach((value, name) => {
     if (!value) return
-    if (FLAGS.includes(name)) filters[name] = value === 'true'
+    if (BOOLEAN_FILTERS.includes(name)) filters[name] = value === 'true'
     else if (name === 'step' && Number(value)) filters[name] = Number(value)
-    else if (TEXTS.includes(name) || OF_NUMBERS.includes(name)) filters[name] = value
+    else if (TEXT_FILTERS.includes(name) || DRILL_DOWN_FILTERS.includes(name)) filters[name] = value
   })
   return filters
 }

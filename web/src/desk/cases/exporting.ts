@@ -7,20 +7,20 @@ import { stateInList } from '../../steps/caseState'
 import { now } from '../../time/clock'
 import { t as ofArchive } from '../archive/words'
 import type { TableFilters } from './address'
-import { bodyOf } from './view'
+import { toRequestBody } from './filterState'
 import { t } from './words'
 import { Workbook, type Cell } from './workbook/workbook'
 
 export const AT_ONCE = 500
 const TRIES = 4
-const PAUSE_S = 2
-const SATISFIED_FROM = 4
+const RETRY_DELAY_S = 2
+const MIN_SATISFIED_SCORE = 4
 const DISTRICT_AHEAD_MS = 8 * 3_600_000
 
-const timeOf = (at: string | null): Date | null => (at ? new Date(at) : null)
+const toDate = (at: string | null): Date | null => (at ? new Date(at) : null)
 /** The closure `satisfied` stands for any score. */
-const closureOf = ({ closure, score }: ExportedCase): string | undefined =>
-  closure === 'satisfied' && score && score < SATISFIED_FROM ? t.rated : ofArchive.closures[closure ?? '']
+const closureLabel = ({ closure, score }: ExportedCase): string | undefined =>
+  closure === 'satisfied' && score && score < MIN_SATISFIED_SCORE ? t.rated : ofArchive.closures[closure ?? '']
 
 /** A file gets passed on, so it holds no confidential words, whoever has made it. */
 export const textOf = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
@@ -34,17 +34,17 @@ const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: Exporte
   ['category', 16, row => nameOfCode(row.category)],
   ['department', 20, row => nameOfCode(row.lead)],
   ['step', 14, stateInList],
-  ['reported', 17, row => timeOf(row.reported_at)],
-  ['due', 17, row => timeOf(row.due_at)],
+  ['reported', 17, row => toDate(row.reported_at)],
+  ['due', 17, row => toDate(row.due_at)],
   ['overdue', 12, row => (dueOf(row.due_at)?.isLate ? t.due.late : null)],
   ['result', 50, row => row.result],
-  ['closed', 17, row => timeOf(row.closed_at)],
-  ['closure', 20, closureOf],
+  ['closed', 17, row => toDate(row.closed_at)],
+  ['closure', 20, closureLabel],
   ['score', 8, row => row.score],
 ]
 
-async function idsOf(filters: TableFilters): Promise<string[]> {
-  const { case_ids: ids, complete } = await api.post('/cases/table/ids', bodyOf(filters))
+async function fetchCaseIds(filters: TableFilters): Promise<string[]> {
+  const { case_ids: ids, complete } = await api.post('/cases/table/ids', toRequestBody(filters))
   if (!complete) throw new Error(t.tooMany(ids.length))
   return ids
 }
@@ -56,7 +56,7 @@ export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<Exported
   } catch (error) {
     const problem = error instanceof Problem ? error : null
     if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error
-    await new Promise(done => setTimeout(done, 1000 * (problem?.retryAfterS ?? PAUSE_S)))
+    await new Promise(done => setTimeout(done, 1000 * (problem?.retryAfterS ?? RETRY_DELAY_S)))
     return rowsOf(ids, triesLeft - 1)
   }
 }
@@ -70,7 +70,7 @@ export async function exportCases(
   report: (done: number, all: number) => void,
   stop: AbortSignal,
 ): Promise<number | null> {
-  const [ids] = await Promise.all([Array.isArray(what) ? what : idsOf(what), readNames(true)])
+  const [ids] = await Promise.all([Array.isArray(what) ? what : fetchCaseIds(what), readNames(true)])
   const workbook = new Workbook(COLUMNS.map(([name, width]) => ({ name: t.columns[name], width })))
   let written = 0
   for (let done = 0; done < ids.length && !stop.aborted; done += AT_ONCE) {

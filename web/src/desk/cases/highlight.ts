@@ -4,7 +4,7 @@ export interface Piece {
 }
 
 /** Split a text at the words that a search found, whatever their case and width. Words that touch become one piece. */
-export function piecesOf(text: string, words: readonly string[]): Piece[] {
+export function splitAtMatches(text: string, words: readonly string[]): Piece[] {
   const characters = Array.from(text)
   const plain = characters.map(each => each.normalize('NFKC').toLowerCase())
   const pieces: Piece[] = []

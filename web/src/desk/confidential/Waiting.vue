@@ -6,7 +6,7 @@ import { t } from '../../case/confidential/words'
 import { readNames } from '../../district/names'
 import { caseTitle } from '../../district/title'
 import Sheet from '../../ui/Sheet.vue'
-import Redact from './Redact.vue'
+import RedactionForm from './RedactionForm.vue'
 
 /** Cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
@@ -54,7 +54,7 @@ function done() {
     </ul>
     <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? t.visit : t.write" @update:model-value="chosen = null" @keydown="press">
       <Visit v-if="chosen?.isVisit" :id="chosen.case_id" ref="visit" @done="done" />
-      <Redact v-else-if="chosen" :id="chosen.case_id" @done="done" />
+      <RedactionForm v-else-if="chosen" :id="chosen.case_id" @done="done" />
     </Sheet>
   </section>
 </template>

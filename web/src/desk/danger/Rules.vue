@@ -15,7 +15,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import { brokenLine, rulesOf, typedOf, type RulesForm } from './rules'
+import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from './rules'
 
 /** The rules by which dangers are recognised: read them, change them, try a sentence, save. */
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
@@ -25,54 +25,54 @@ const saved = read(() => '/danger-rules', { isPrivate: true })
 /** Changes that are not saved yet, and the version that they began with. */
 const form = draft<{ typed: RulesForm | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
 const edit = form.fields
-const inForce = computed(() => saved.answer.value && typedOf(saved.answer.value.rules))
-const typed = ref<RulesForm | null>(null)
-const isChanged = computed(() => JSON.stringify(typed.value) !== JSON.stringify(inForce.value))
+const savedRules = computed(() => saved.answer.value && toRulesForm(saved.answer.value.rules))
+const edited = ref<RulesForm | null>(null)
+const isChanged = computed(() => JSON.stringify(edited.value) !== JSON.stringify(savedRules.value))
 const canSave = hasRole('dispatcher') || hasRole('operator')
 
 watch(
   [() => saved.answer.value?.version, () => edit.value.typed],
-  () => (typed.value = edit.value.typed ?? JSON.parse(JSON.stringify(inForce.value))),
+  () => (edited.value = edit.value.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
 )
 watch(
-  typed,
+  edited,
   () => {
-    if (!inForce.value || isChanged.value === !!edit.value.typed) return
+    if (!savedRules.value || isChanged.value === !!edit.value.typed) return
     edit.value = isChanged.value
-      ? { typed: typed.value, version: saved.answer.value!.version }
+      ? { typed: edited.value, version: saved.answer.value!.version }
       : { typed: null, version: 0 }
   },
   { deep: true },
 )
 
-const kinds = computed(() =>
+const categoryOptions = computed(() =>
   categories.value
     .filter(each => each.parent && isOffered(each))
     .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 )
 const rows = computed<Row[]>(() => [
-  ...(typed.value?.rules ?? []).map((each, at) => ({
+  ...(edited.value?.rules ?? []).map((each, at) => ({
     key: `${at + 1}`,
     name: each.name || t.newRule,
-    hint: kinds.value.find(({ key }) => key === each.category[0])?.name ?? '',
+    hint: categoryOptions.value.find(({ key }) => key === each.category[0])?.name ?? '',
   })),
   ...SECTIONS.map(key => ({ key, name: t.sections[key], hint: '' })),
 ])
-const shown = computed(() => chosen.value || '1')
-const rule = computed(() => typed.value?.rules[Number(shown.value) - 1])
+const currentKey = computed(() => chosen.value || '1')
+const rule = computed(() => edited.value?.rules[Number(currentKey.value) - 1])
 
-function add() {
-  typed.value!.rules.unshift({ name: t.newRule, category: [], lines: '' })
+function addRule() {
+  edited.value!.rules.unshift({ name: t.newRule, category: [], lines: '' })
   choose('1')
 }
 
-function checked() {
-  const broken = brokenLine(typed.value!)
+function validatedRules() {
+  const broken = findIncompleteLine(edited.value!)
   if (broken) throw new Error(t.brokenLine(broken))
-  if (typed.value!.rules.some(({ name }) => !name.trim())) throw new Error(t.needsName)
-  const empty = typed.value!.rules.find(({ lines }) => !lines.trim())
+  if (edited.value!.rules.some(({ name }) => !name.trim())) throw new Error(t.needsName)
+  const empty = edited.value!.rules.find(({ lines }) => !lines.trim())
   if (empty) throw new Error(t.needsLines(empty.name))
-  return rulesOf(typed.value!)
+  return parseRulesForm(edited.value!)
 }
 
 const sentence = ref('')
@@ -80,15 +80,15 @@ const trial = shallowRef<DangerTrial>()
 const trying = useAction()
 const tryIt = () =>
   trying.run(
-    async () => (trial.value = await api.post('/danger-rules/trial', { text: sentence.value, rules: checked() })),
+    async () => (trial.value = await api.post('/danger-rules/trial', { text: sentence.value, rules: validatedRules() })),
   )
 
 const saving = useAction()
 const isSaved = ref(false)
-watch([sentence, typed], () => ([trial.value, trying.error, saving.error] = [undefined, '', '']), { deep: true })
+watch([sentence, edited], () => ([trial.value, trying.error, saving.error] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
-    await api.post('/danger-rules', { rules: checked() }, { headers: { 'If-Match': `"v${edit.value.version}"` } })
+    await api.post('/danger-rules', { rules: validatedRules() }, { headers: { 'If-Match': `"v${edit.value.version}"` } })
     await saved.refresh()
     form.clear()
     isSaved.value = true
@@ -110,7 +110,7 @@ const earlier = ref(1)
 const load = () =>
   saving.run(async () => {
     const { rules } = await api.get(url('/danger-rules', { number: earlier.value }))
-    edit.value = { typed: typedOf(rules), version: saved.answer.value!.version }
+    edit.value = { typed: toRulesForm(rules), version: saved.answer.value!.version }
   })
 </script>
 
@@ -120,13 +120,13 @@ const load = () =>
       <div class="tools">
         <h2>{{ t.rules }}</h2>
         <p class="soft">{{ t.rulesHow }}</p>
-        <button v-if="typed && canSave" type="button" class="button" @click="add">{{ t.add }}</button>
+        <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
       </div>
-      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}</p>
-      <Rows v-else :rows="rows" :chosen="shown" @choose="choose" />
+      <p v-if="!edited" class="aside" role="status">{{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}</p>
+      <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
 
-    <article v-if="typed" class="rules">
+    <article v-if="edited" class="rules">
       <form class="trial" @submit.prevent="tryIt">
         <label for="sentence">{{ t.trial }}</label>
         <input id="sentence" v-model="sentence" class="input" :readonly="saving.busy" required autocomplete="off" :placeholder="t.trialHow">
@@ -139,28 +139,28 @@ const load = () =>
         <fieldset :disabled="!canSave">
           <template v-if="rule">
             <div class="field"><label for="name">{{ t.name }}</label><input id="name" v-model="rule.name" class="input" :readonly="saving.busy"></div>
-            <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="kinds" /></div>
+            <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" /></div>
             <div class="field">
               <label for="lines">{{ t.lines }}</label>
-              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li><li>{{ t.listsKnown(rulesOf(typed).lists.map(({ name }) => name)) }}</li></ul>
+              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li><li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li></ul>
               <textarea id="lines" v-model="rule.lines" class="input" :readonly="saving.busy" rows="12" aria-describedby="lines-how" />
             </div>
-            <div><button type="button" class="button" @click="typed.rules.splice(Number(shown) - 1, 1)">{{ t.remove }}</button></div>
+            <div><button type="button" class="button" @click="edited.rules.splice(Number(currentKey) - 1, 1)">{{ t.remove }}</button></div>
           </template>
-          <div v-else-if="shown === 'lists' || shown === 'misspellings'" class="field">
-            <label for="words">{{ t.sections[shown] }}</label>
-            <p class="soft">{{ t.sectionsHow[shown] }}</p>
-            <textarea id="words" v-model="typed[shown]" class="input" :readonly="saving.busy" rows="18" />
+          <div v-else-if="currentKey === 'lists' || currentKey === 'misspellings'" class="field">
+            <label for="words">{{ t.sections[currentKey] }}</label>
+            <p class="soft">{{ t.sectionsHow[currentKey] }}</p>
+            <textarea id="words" v-model="edited[currentKey]" class="input" :readonly="saving.busy" rows="18" />
           </div>
-          <template v-else-if="shown === 'context'">
+          <template v-else-if="currentKey === 'context'">
             <div v-for="(label, name) in t.context" :key="name" class="field">
               <label :for="name">{{ label }}</label>
-              <textarea :id="name" v-model="typed.context[name]" class="input" :readonly="saving.busy" rows="3" />
+              <textarea :id="name" v-model="edited.context[name]" class="input" :readonly="saving.busy" rows="3" />
             </div>
           </template>
           <template v-else>
-            <label class="tick"><input v-model="typed.examples" type="checkbox"><span>{{ t.examples }}<small class="soft">{{ t.examplesHow }}</small></span></label>
-            <div class="field"><label for="other">{{ t.otherCategory }}</label><PickField id="other" v-model="typed.category" :label="t.otherCategory" :items="kinds" /></div>
+            <label class="tick"><input v-model="edited.examples" type="checkbox"><span>{{ t.examples }}<small class="soft">{{ t.examplesHow }}</small></span></label>
+            <div class="field"><label for="other">{{ t.otherCategory }}</label><PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" /></div>
             <div class="field">
               <label for="earlier">{{ t.earlier }}</label>
               <div class="buttons">

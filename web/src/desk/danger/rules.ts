@@ -11,46 +11,46 @@ export interface RulesForm {
 }
 
 const COLON = /[:：]/
-const linesOf = (text: string): string[] =>
+const splitLines = (text: string): string[] =>
   text
     .split('\n')
     .map(line => line.trim())
     .filter(Boolean)
-const written = (lists: WordList[]): string => lists.map(({ name, words }) => `${name}：${words}`).join('\n')
+const formatLists = (lists: WordList[]): string => lists.map(({ name, words }) => `${name}：${words}`).join('\n')
 
-function listsOf(text: string): WordList[] {
-  return linesOf(text).map(line => {
+function parseLists(text: string): WordList[] {
+  return splitLines(text).map(line => {
     const [name, ...words] = line.split(COLON)
     return { name: name!.trim(), words: words.join('、').trim() }
   })
 }
 
-export const typedOf = ({ rules, lists, misspellings, context, examples, category }: DangerRules): RulesForm => ({
+export const toRulesForm = ({ rules, lists, misspellings, context, examples, category }: DangerRules): RulesForm => ({
   rules: rules.map(each => ({
     name: each.name,
     category: each.category ? [each.category] : [],
     lines: each.lines.join('\n'),
   })),
-  lists: written(lists),
-  misspellings: written(misspellings),
+  lists: formatLists(lists),
+  misspellings: formatLists(misspellings),
   context: { ...context },
   examples,
   category: category ? [category] : [],
 })
 
-export const rulesOf = ({ rules, lists, misspellings, context, examples, category }: RulesForm): DangerRules => ({
+export const parseRulesForm = ({ rules, lists, misspellings, context, examples, category }: RulesForm): DangerRules => ({
   rules: rules.map(each => ({
     name: each.name.trim(),
     category: each.category[0] ?? null,
-    lines: linesOf(each.lines),
+    lines: splitLines(each.lines),
   })),
-  lists: listsOf(lists),
-  misspellings: listsOf(misspellings),
+  lists: parseLists(lists),
+  misspellings: parseLists(misspellings),
   context,
   examples,
   category: category[0] ?? null,
 })
 
 /** Return the first line of a list that has no name, or no words. */
-export const brokenLine = ({ lists, misspellings }: RulesForm): string | undefined =>
-  linesOf(`${lists}\n${misspellings}`).find(line => listsOf(line).some(({ name, words }) => !name || !words))
+export const findIncompleteLine = ({ lists, misspellings }: RulesForm): string | undefined =>
+  splitLines(`${lists}\n${misspellings}`).find(line => parseLists(line).some(({ name, words }) => !name || !words))

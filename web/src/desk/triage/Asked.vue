@@ -7,7 +7,7 @@ import { formatDateTime } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
 import { t } from './words'
 
-const Question = defineAsyncComponent(() => import('./Question.vue'))
+const OpenQuestion = defineAsyncComponent(() => import('./OpenQuestion.vue'))
 
 /** Reports whose reporter was asked and has not answered. */
 const asked = read(() => url('/cases', { state: 'awaiting_reporter', order: 'due' }), { canWait: true }).answer
@@ -28,7 +28,7 @@ function done() {
     </button>
   </details>
   <Sheet :model-value="!!chosen" :title="t.askedOne" @update:model-value="chosen = ''">
-    <Question v-if="chosen" :id="chosen" @done="done" />
+    <OpenQuestion v-if="chosen" :id="chosen" @done="done" />
   </Sheet>
 </template>
 

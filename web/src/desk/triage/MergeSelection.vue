@@ -4,48 +4,48 @@ import type { TriageItem } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { dangersLeftOut, differences, likeliestMain } from '../../steps/merging'
 import { formatDateTime } from '../../time/format'
-import MergeDoubts from './MergeDoubts.vue'
+import MergeWarnings from './MergeWarnings.vue'
 import { t } from './words'
 
 /** The preview of merging selected reports into one of them, where another main case can be chosen and reports left out. */
 const props = defineProps<{ reports: TriageItem[]; nameOf: (code: string) => string }>()
 const emit = defineEmits<{ merge: [main: TriageItem, reports: TriageItem[]] }>()
 
-const categoryOf = (report: TriageItem) => report.suggestions?.[0]?.category
-const counts = new Map<string | undefined, number>()
-for (const category of props.reports.map(categoryOf))
-  if (category) counts.set(category, (counts.get(category) ?? 0) + 1)
+const suggestedCategory = (report: TriageItem) => report.suggestions?.[0]?.category
+const categoryCounts = new Map<string | undefined, number>()
+for (const category of props.reports.map(suggestedCategory))
+  if (category) categoryCounts.set(category, (categoryCounts.get(category) ?? 0) + 1)
 /** How many of the reports seem to be of this one's category. */
-const countOf = (report: TriageItem): number => counts.get(categoryOf(report)) ?? 0
-const most = Math.max(0, ...counts.values())
-const main = shallowRef(likeliestMain(props.reports.filter(each => most < 2 || countOf(each) === most))!)
-const ticked = ref(props.reports.map(each => each.case_id))
+const sameCategoryCount = (report: TriageItem): number => categoryCounts.get(suggestedCategory(report)) ?? 0
+const largestCount = Math.max(0, ...categoryCounts.values())
+const main = shallowRef(likeliestMain(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!)
+const checkedIds = ref(props.reports.map(each => each.case_id))
 /** It seems to be of another category than the main case. Those stand first, the rarest on top. */
 const isOdd = ({ suggestions: [likeliest] = [] }: TriageItem): boolean =>
   !!likeliest && likeliest.category !== (main.value.suggestions?.[0] ?? likeliest).category
 const others = computed(() =>
   props.reports
     .filter(each => each.case_id !== main.value.case_id)
-    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one)) || countOf(one) - countOf(other)),
+    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one)) || sameCategoryCount(one) - sameCategoryCount(other)),
 )
-const chosen = computed(() => others.value.filter(each => ticked.value.includes(each.case_id)))
-const leftOut = computed(() => dangersLeftOut(main.value, chosen.value))
-const merged = computed(() => chosen.value.filter(each => !leftOut.value.includes(each)))
-const noteOf = ({ grid, address, reported_at: at }: TriageItem): string =>
+const checkedReports = computed(() => others.value.filter(each => checkedIds.value.includes(each.case_id)))
+const leftOut = computed(() => dangersLeftOut(main.value, checkedReports.value))
+const reportsToMerge = computed(() => checkedReports.value.filter(each => !leftOut.value.includes(each)))
+const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): string =>
   [props.nameOf(grid), address, formatDateTime(at)].filter(Boolean).join(' · ')
 </script>
 
 <template>
   <div class="stack">
     <div :data-main="main.case_id" aria-live="polite">
-      <h3>{{ t.intoMain(merged.length, main.number) }}</h3>
+      <h3>{{ t.intoMain(reportsToMerge.length, main.number) }}</h3>
       <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main.category) }}</blockquote>
-      <p>{{ noteOf(main) }}</p>
+      <p>{{ formatPlaceAndTime(main) }}</p>
     </div>
-    <MergeDoubts :why="differences(main, merged)" :left-out="leftOut" :merged="merged.length" @merge="emit('merge', main, merged)" />
+    <MergeWarnings :why="differences(main, reportsToMerge)" :left-out="leftOut" :merged="reportsToMerge.length" @merge="emit('merge', main, reportsToMerge)" />
     <ul>
       <li v-for="each in others" :key="each.case_id">
-        <label><input v-model="ticked" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ noteOf(each) }}</small><small v-if="isOdd(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
+        <label><input v-model="checkedIds" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ formatPlaceAndTime(each) }}</small><small v-if="isOdd(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
         <button type="button" class="button plain" @click="main = each">{{ t.makeMain }}</button>
       </li>
     </ul>

@@ -7,17 +7,7 @@ import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseSummary, TriageItem } from '../../api/types'
 import Dangers from '../../case/alarms/Dangers.vue'
-import {
-  decide,
-  hasEndedSince,
-  refusals,
-  resume,
-  stuck,
-  undo,
-  waiting,
-  type Step,
-  type StepBody,
-} from '../../case/centre/triageDecisions'
+import { enqueueDecisions, hasEndedSince, refusals, resume, undeliveredKeys, undo, waiting, type Step, type StepBody } from '../../case/centre/triageDecisions'
 import { t as ofConfidential } from '../../case/confidential/words'
 import Colleague from '../../case/queue/Colleague.vue'
 import { readNames } from '../../district/names'
@@ -34,32 +24,32 @@ import Sheet from '../../ui/Sheet.vue'
 import { likelyCategories } from '../../words/likely'
 import { named, nameOf, words } from '../../words/words'
 import { tableAddress } from '../cases/address'
+import CaseSearch from '../cases/CaseSearch.vue'
+import { useFilters } from '../cases/filterState'
 import { useSelection } from '../cases/selection'
-import { useFilters } from '../cases/view'
 import { t as ofTable } from '../cases/words'
-import Words from '../cases/Words.vue'
-import AtTriage from '../confidential/AtTriage.vue'
+import ConfidentialityPanel from '../confidential/ConfidentialityPanel.vue'
 import Waiting from '../confidential/Waiting.vue'
 import Frame from '../Frame.vue'
-import Ask from './Ask.vue'
-import { fetchAhead, opened } from './details'
-import { leadsOf } from './leads'
-import List from './List.vue'
-import MergeDoubts from './MergeDoubts.vue'
+import DecisionBar from './DecisionBar.vue'
+import { prefetchDetails, caseDetails } from './details'
+import { leadOptions } from './leads'
 import MergeSelection from './MergeSelection.vue'
+import MergeWarnings from './MergeWarnings.vue'
+import QuestionForm from './QuestionForm.vue'
 import { useQueue } from './queue'
-import Refuse from './Refuse.vue'
-import Report from './Report.vue'
-import Similar from './Similar.vue'
-import Steps from './Steps.vue'
+import QueueList from './QueueList.vue'
+import RefusalForm from './RefusalForm.vue'
+import ReportDetails from './ReportDetails.vue'
+import SimilarCases from './SimilarCases.vue'
 import { t } from './words'
 
 const Asked = defineAsyncComponent(() => import('./Asked.vue'))
 const WaitingErasures = defineAsyncComponent(() => import('../../case/erasure/Waiting.vue'))
-const Automatic = defineAsyncComponent(() => import('../automatic/AtTriage.vue'))
+const Automatic = defineAsyncComponent(() => import('../automatic/AutomaticStatus.vue'))
 const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
-const Crowd = defineAsyncComponent(() => import('./Crowd.vue'))
-const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
+const ClusterHint = defineAsyncComponent(() => import('./ClusterHint.vue'))
+const MainCaseForm = defineAsyncComponent(() => import('./MainCaseForm.vue'))
 const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))
 const TimeClaims = defineAsyncComponent(() => import('../../case/doubts/TimeClaims.vue'))
 const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
@@ -68,7 +58,7 @@ const filters = useFilters()
 const filterCount = computed(() => Object.keys(filters.value).length)
 const Filters = defineAsyncComponent(() => import('../cases/Filters.vue'))
 const areFiltersShown = ref(false)
-const field = ref<InstanceType<typeof Words>>()
+const field = ref<InstanceType<typeof CaseSearch>>()
 watch(areFiltersShown, () => void readNames())
 const { reading, page, items, current, isGone, choose, move, after } = useQueue(filters)
 const departments = read(() => '/reference/departments')
@@ -118,7 +108,7 @@ const heading = computed(() => {
   return (filterCount.value ? t.matching : t.waiting)(items.value.length, !!page.value.next_cursor)
 })
 /** What the system knows of the open case, once it has been fetched. */
-const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
+const view = computed(() => caseDetails.get(current.value?.case_id ?? '')?.view)
 const canSplit = computed(() => !selected.size && !!view.value && allows(view.value, 'split'))
 const canAsk = computed(() => !!selected.size || !view.value?.anonymous)
 const names = computed(() => reading.answer.value?.names ?? {})
@@ -140,7 +130,7 @@ const offered = computed(() => kindsWithDepartments(departments.answer.value?.it
 
 /** The lead department for the next classification; without one, the category's own leads. */
 const lead = shallowRef<{ key: string; name: string }>()
-const leads = computed(() => leadsOf(departments.answer.value?.items ?? [], targets.value[0]?.departments ?? []))
+const leads = computed(() => leadOptions(departments.answer.value?.items ?? [], targets.value[0]?.departments ?? []))
 function chooseLead(chosen: { key: string; name: string }) {
   lead.value = chosen.key ? chosen : undefined
   dialog.value = null
@@ -155,7 +145,7 @@ watch(
   () => selected.size,
   () => {
     marked.value = 0
-    fetchAhead(similar.value.map(({ case_id }) => ({ case_id, version: 0 })))
+    prefetchDetails(similar.value.map(({ case_id }) => ({ case_id, version: 0 })))
   },
 )
 // The notice of a decision is no longer true once a part of it was refused.
@@ -191,7 +181,7 @@ function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: read
   const next = isGone.value || leaving.has(current.value!.case_id) ? after(leaving) : current.value
   if (isGone.value && !selected.size) notice.value = t.gone(current.value!.number)
   else {
-    decide(on.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
+    enqueueDecisions(on.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
     notice.value = on.length > 1 ? t.several(what, on.length) : what
   }
   selected.clear()
@@ -199,7 +189,7 @@ function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: read
   choose(next?.case_id)
 }
 
-const confidentiality = ref<InstanceType<typeof AtTriage>>()
+const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 
 /** A confidential report gets its version for the department first, unless help cannot wait. */
 function classify(category: string) {
@@ -260,7 +250,7 @@ async function mergeIntoSimilar() {
   if (!main) return void (finding.value = reports.length > 0)
   // Whether it is a danger may have changed since it was fetched.
   const known = reports.some(each => each.danger)
-    ? await api.get(url('/cases/{case_id}', main)).catch(() => opened.get(main.case_id)?.view)
+    ? await api.get(url('/cases/{case_id}', main)).catch(() => caseDetails.get(main.case_id)?.view)
     : undefined
   mergeInto(main, known, reports)
 }
@@ -332,7 +322,7 @@ useKeys([
         <NoAlerts />
         <Automatic />
         <div class="narrowing">
-          <Words ref="field" v-model="filters" />
+          <CaseSearch ref="field" v-model="filters" />
           <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <KeyCap of="q" /></button>
           <p v-if="field?.hint" class="whole soft" role="status">{{ field.hint }}</p>
           <Filters v-if="areFiltersShown" v-model="filters" at-triage class="whole" />
@@ -346,9 +336,9 @@ useKeys([
         </div>
         <Unheard />
         <TimeClaims />
-        <Crowd v-if="!filterCount" :items="items" :names="names" @select="selectOnly" />
+        <ClusterHint v-if="!filterCount" :items="items" :names="names" @select="selectOnly" />
         <Waiting />
-        <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" :holds-page="isDangerShown" @choose="choose" @select="select" />
+        <QueueList :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" :holds-page="isDangerShown" @choose="choose" @select="select" />
         <Asked />
         <a class="button plain rules" href="/desk/automatic">{{ t.automatic }}</a>
         <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
@@ -359,14 +349,14 @@ useKeys([
           <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.returned }}</strong> {{ errorMessage(refusal.problem) }}</p>
           <p v-if="isGone" class="notice" role="status">{{ t.gone(current.number) }}</p>
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
-          <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />
-          <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" :selected="selected.size" @merge="mergeIntoSimilar" />
-          <AtTriage :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
+          <ReportDetails :item="current" :names="names" :opened="caseDetails.get(current.case_id)" />
+          <SimilarCases v-if="similar.length" v-model="marked" :cases="similar" :opened="caseDetails" :selected="selected.size" @merge="mergeIntoSimilar" />
+          <ConfidentialityPanel :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
         </div>
         <div v-else-if="page && filterCount" class="done"><h2>{{ t.noneMatches }}</h2></div>
         <div v-else-if="page && !page.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
 
-        <Steps
+        <DecisionBar
           v-if="current"
           :suggestions="suggestions"
           :names="names"
@@ -387,15 +377,15 @@ useKeys([
       </section>
     </div>
 
-    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <KeyCap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
+    <p class="told" role="status"><template v-if="undeliveredKeys.size">{{ t.sendingLater(undeliveredKeys.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <KeyCap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
 
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" :likely="typed => likelyCategories(typed, offeredKinds)" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="choosingLead" :title="t.chooseLead"><Finder :items="leads" :label="ofTable.columns.department" @chosen="chooseLead" /></Sheet>
-    <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
-    <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
-    <Sheet v-model="finding" :title="t.findMain"><FindMain v-if="targets[0]" :except="targets[0].case_id" @merge="mergeInto($event, $event, targets)" /></Sheet>
+    <Sheet v-model="refusing" :title="t.refuse"><RefusalForm @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
+    <Sheet v-model="questioning" :title="t.ask"><QuestionForm :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
+    <Sheet v-model="finding" :title="t.findMain"><MainCaseForm v-if="targets[0]" :except="targets[0].case_id" @merge="mergeInto($event, $event, targets)" /></Sheet>
     <Sheet :model-value="!!doubted" :title="t.merge" @update:model-value="doubted = undefined">
-      <MergeDoubts v-if="doubted" :why="doubted.why" :left-out="doubted.leftOut" :merged="doubted.merged" @merge="doubted.merge()" />
+      <MergeWarnings v-if="doubted" :why="doubted.why" :left-out="doubted.leftOut" :merged="doubted.merged" @merge="doubted.merge()" />
     </Sheet>
     <Sheet :model-value="!!previewed" :title="t.mergeSelected" @update:model-value="previewed = undefined">
       <MergeSelection v-if="previewed" :reports="previewed" :name-of="code => named(names, code)" @merge="sendMerge" />

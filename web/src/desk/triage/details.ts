@@ -9,27 +9,27 @@ export interface CaseDetails {
   files: EvidenceFile[]
 }
 
-export const opened = shallowReactive(new Map<string, CaseDetails>())
+export const caseDetails = shallowReactive(new Map<string, CaseDetails>())
 
 /** Which version of each case has been asked for. */
-const versions = new Map<string, number>()
+const requestedVersions = new Map<string, number>()
 
-type Known = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null }
+type CaseReference = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null }
 
 /** Fetch cases with their pictures before somebody comes to them, unless that version is here already. */
-export function fetchAhead(cases: readonly Known[]): void {
+export function prefetchDetails(cases: readonly CaseReference[]): void {
   for (const known of cases) {
     const { case_id: id, version } = known
-    if (versions.get(id) === version) continue
-    versions.set(id, version)
-    void open(known).then(
-      found => opened.set(id, found),
-      () => versions.delete(id),
+    if (requestedVersions.get(id) === version) continue
+    requestedVersions.set(id, version)
+    void loadDetails(known).then(
+      found => caseDetails.set(id, found),
+      () => requestedVersions.delete(id),
     )
   }
 }
 
-async function open({ case_id: id, picture }: Known): Promise<CaseDetails> {
+async function loadDetails({ case_id: id, picture }: CaseReference): Promise<CaseDetails> {
   const [view, files] = await Promise.all([
     api.get(url('/cases/{case_id}', { case_id: id })),
     picture === null ? [] : api.get(url('/cases/{case_id}/evidence', { case_id: id })).then(({ items }) => items),

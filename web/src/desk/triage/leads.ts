@@ -9,7 +9,7 @@ interface Department {
 }
 
 /** Return the choices of lead: the `likely` departments in their order, the category's own, then the others. */
-export function leadsOf(
+export function leadOptions(
   departments: readonly Department[],
   likely: readonly string[],
 ): { key: string; name: string; hint: string }[] {

@@ -3,9 +3,9 @@ import { readAddress, REST_MS, type Reading } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TriageItem, TriagePage } from '../../api/types'
-import { decided, refusals, waiting } from '../../case/centre/triageDecisions'
-import { parametersOf, type TableFilters } from '../cases/address'
-import { fetchAhead } from './details'
+import { decidedVersions, refusals, waiting } from '../../case/centre/triageDecisions'
+import { toParameters, type TableFilters } from '../cases/address'
+import { prefetchDetails } from './details'
 
 export interface Queue {
   reading: Reading<TriagePage>
@@ -40,7 +40,7 @@ export function useQueue(filters: Ref<TableFilters>): Queue {
   let limit = refusals.size ? AT_ONCE : FIRST
   const narrowed = computed(() => {
     const { q, category, street, community, grid, since, until } = filters.value
-    return parametersOf({ q, category, street, community, grid, since, until })
+    return toParameters({ q, category, street, community, grid, since, until })
   })
   const key = (): string => JSON.stringify(narrowed.value)
   const isNarrowed = (): boolean => Object.keys(narrowed.value).length > 0
@@ -71,7 +71,7 @@ export function useQueue(filters: Ref<TableFilters>): Queue {
   const items = computed(() => {
     const leaving = new Set([...waiting.values()].map(({ caseId }) => caseId))
     const left = (page.value?.items ?? []).filter(
-      ({ case_id: id, version }) => !leaving.has(id) && version > (decided.get(id) ?? 0),
+      ({ case_id: id, version }) => !leaving.has(id) && version > (decidedVersions.get(id) ?? 0),
     )
     // What was refused comes back to the top.
     return [...left.filter(each => refusals.has(each.case_id)), ...left.filter(each => !refusals.has(each.case_id))]
@@ -90,14 +90,14 @@ export function useQueue(filters: Ref<TableFilters>): Queue {
       const found = placeOf(current.value?.case_id)
       if (found >= 0) choose(current.value!.case_id)
       else if (!current.value) choose(nextOf(items.value, new Set())?.case_id)
-      fetchAhead(items.value.slice(at.value, at.value + AHEAD))
+      prefetchDetails(items.value.slice(at.value, at.value + AHEAD))
     },
     { immediate: true },
   )
   watch(current, (now, _, onCleanup) => {
-    fetchAhead(items.value.slice(at.value, at.value + AHEAD))
+    prefetchDetails(items.value.slice(at.value, at.value + AHEAD))
     const timer = setTimeout(
-      () => fetchAhead(now?.similar?.map(({ case_id }) => ({ case_id, version: 0 })) ?? []),
+      () => prefetchDetails(now?.similar?.map(({ case_id }) => ({ case_id, version: 0 })) ?? []),
       LOOKED_AT_MS,
     )
     onCleanup(() => clearTimeout(timer))

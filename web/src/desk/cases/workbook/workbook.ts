@@ -13,25 +13,25 @@ const EPOCH_DAYS = 25_569 + 8 / 24
 /** What XML cannot hold. */
 const UNWRITABLE = /[^\t\n\r -\ufffd]/g
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text
     .replace(UNWRITABLE, '')
     .replace(/[&<>]/g, mark => `&#${mark.charCodeAt(0)};`)
     // A spreadsheet reads `_x0041_` as a character's code.
     .replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
 
-function cellOf(value: Cell, at: string, style: number): string {
+function cellXml(value: Cell, at: string, style: number): string {
   if (value instanceof Date) return `<c r="${at}" s="${TIME}"><v>${value.getTime() / DAY_MS + EPOCH_DAYS}</v></c>`
   if (typeof value === 'number') return `<c r="${at}"><v>${value}</v></c>`
   if (!value) return ''
-  return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escaped(value)}</t></is></c>`
+  return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeXml(value)}</t></is></c>`
 }
 
 const LETTERS = 26
-const letterOf = (column: number): string =>
+const columnName = (column: number): string =>
   column < 0
     ? ''
-    : letterOf(Math.floor(column / LETTERS) - 1) + String.fromCharCode('A'.charCodeAt(0) + (column % LETTERS))
+    : columnName(Math.floor(column / LETTERS) - 1) + String.fromCharCode('A'.charCodeAt(0) + (column % LETTERS))
 
 /** An .xlsx file with one sheet, to which rows are added as they come. */
 export class Workbook {
@@ -51,13 +51,13 @@ export class Workbook {
   add(rows: readonly Cell[][], style = TEXT): void {
     const written = rows.map(cells => {
       const row = ++this.rows
-      return `<row r="${row}">${cells.map((each, at) => cellOf(each, `${letterOf(at)}${row}`, style)).join('')}</row>`
+      return `<row r="${row}">${cells.map((each, at) => cellXml(each, `${columnName(at)}${row}`, style)).join('')}</row>`
     })
     this.sheet.append(written.join(''))
   }
 
   finish(): Promise<Blob> {
-    this.sheet.append(`</sheetData><autoFilter ref="A1:${letterOf(this.columns.length - 1)}${this.rows}"/></worksheet>`)
+    this.sheet.append(`</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rows}"/></worksheet>`)
     const others = Object.entries(parts.files).map(([name, xml]) => new Entry(name, parts.declaration + xml))
     return zip([...others, this.sheet], TYPE)
   }

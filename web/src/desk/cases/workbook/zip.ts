@@ -11,7 +11,7 @@ const DATE = 0x21
 const utf8 = new TextEncoder()
 
 /** Takes bytes as they come. Older browsers cannot compress; their file is larger, and as valid. */
-function packer(): { method: number; write(bytes: Uint8Array<ArrayBuffer>): void; end(): Promise<Blob> } {
+function createCompressor(): { method: number; write(bytes: Uint8Array<ArrayBuffer>): void; end(): Promise<Blob> } {
   const Compression = Reflect.get(globalThis, 'CompressionStream') as typeof CompressionStream | undefined
   if (!Compression) {
     const parts: Blob[] = []
@@ -33,7 +33,7 @@ function packer(): { method: number; write(bytes: Uint8Array<ArrayBuffer>): void
 
 /** One file of an archive. */
 export class Entry {
-  readonly packed = packer()
+  readonly packed = createCompressor()
   size = 0
   crc = 0
 
@@ -54,22 +54,22 @@ export class Entry {
   }
 }
 
-const short = (value: number): number[] => [value & 0xff, (value >>> 8) & 0xff]
-const long = (value: number): number[] => [...short(value), ...short(value >>> 16)]
-const fields = (...all: number[][]) => Uint8Array.from(all.flat())
+const uint16 = (value: number): number[] => [value & 0xff, (value >>> 8) & 0xff]
+const uint32 = (value: number): number[] => [...uint16(value), ...uint16(value >>> 16)]
+const concatBytes = (...all: number[][]) => Uint8Array.from(all.flat())
 
 /** Return the archive of some files. */
 export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
   const [files, directory]: [Blob[], Blob[]] = [[], []]
   for (const { name, packed, size, crc } of entries) {
     const [method, data] = [packed.method, await packed.end()]
-    const sizes = [crc, data.size, size].flatMap(long)
-    const common = [...[VERSION, 0, method, 0, DATE].flatMap(short), ...sizes, ...[name.length, 0].flatMap(short)]
-    const place = [...[0, 0, 0].flatMap(short), ...[0, new Blob(files).size].flatMap(long)]
-    directory.push(new Blob([fields(long(0x02014b50), short(VERSION), common, place), name]))
-    files.push(new Blob([fields(long(0x04034b50), common), name, data]))
+    const sizes = [crc, data.size, size].flatMap(uint32)
+    const common = [...[VERSION, 0, method, 0, DATE].flatMap(uint16), ...sizes, ...[name.length, 0].flatMap(uint16)]
+    const place = [...[0, 0, 0].flatMap(uint16), ...[0, new Blob(files).size].flatMap(uint32)]
+    directory.push(new Blob([concatBytes(uint32(0x02014b50), uint16(VERSION), common, place), name]))
+    files.push(new Blob([concatBytes(uint32(0x04034b50), common), name, data]))
   }
-  const counts = [0, 0, entries.length, entries.length].flatMap(short)
-  const end = fields(long(0x06054b50), counts, long(new Blob(directory).size), long(new Blob(files).size), short(0))
+  const counts = [0, 0, entries.length, entries.length].flatMap(uint16)
+  const end = concatBytes(uint32(0x06054b50), counts, uint32(new Blob(directory).size), uint32(new Blob(files).size), uint16(0))
   return new Blob([...files, ...directory, end], { type })
 }

@@ -11,8 +11,8 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import { filtersOf, parametersOf, type TableFilters } from './address'
-import { isSame } from './view'
+import { parseFilters, toParameters, type TableFilters } from './address'
+import { areFiltersEqual } from './filterState'
 import { t } from './words'
 
 /** The usual views of the table, and those that somebody has saved. */
@@ -27,10 +27,10 @@ const usual = computed((): [string, TableFilters][] => [
 const saved = read(() => '/me/filters', { canWait: true })
 /** The filters of the list of cases are views too. */
 const viewOf = ({ parameters }: SavedFilter): TableFilters =>
-  filtersOf({ ...parameters, ...(parameters.order === 'oldest' && { sort: 'reported' }) })
+  parseFilters({ ...parameters, ...(parameters.order === 'oldest' && { sort: 'reported' }) })
 const own = computed(() => saved.answer.value?.items.filter(({ list }) => ['table', 'cases'].includes(list)) ?? [])
 /** Not the words, which may name somebody. */
-const kept = computed(() => parametersOf({ ...filters.value, q: '' }))
+const kept = computed(() => toParameters({ ...filters.value, q: '' }))
 const saving = ref(false)
 const name = ref('')
 const sending = useAction()
@@ -51,9 +51,9 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Num
 
 <template>
   <div class="views" role="group" :aria-label="t.views">
-    <button v-for="[label, view] in usual" :key="label" type="button" class="button plain" :aria-pressed="isSame(view, filters)" @click="filters = view">{{ label }}</button>
+    <button v-for="[label, view] in usual" :key="label" type="button" class="button plain" :aria-pressed="areFiltersEqual(view, filters)" @click="filters = view">{{ label }}</button>
     <span v-for="(each, index) in own" :key="each.name">
-      <button type="button" class="button plain" :aria-pressed="isSame(viewOf(each), filters)" @click="open(index)">{{ each.name }} <KeyCap v-if="index < 3" :of="`${index + 1}`" /></button>
+      <button type="button" class="button plain" :aria-pressed="areFiltersEqual(viewOf(each), filters)" @click="open(index)">{{ each.name }} <KeyCap v-if="index < 3" :of="`${index + 1}`" /></button>
       <button type="button" class="button plain" :aria-label="t.remove(each.name)" @click="remove(each.name)">×</button>
     </span>
     <button v-if="Object.keys(kept).length" type="button" class="button" @click="saving = true">{{ t.save }}</button>

@@ -2,7 +2,7 @@
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import type { TableFilters } from './address'
-import { changed } from './view'
+import { mergeFilters } from './filterState'
 import { t } from './words'
 
 /** The search words of a view. Enter and Escape leave the field, so that the page's keys work again. */
@@ -21,7 +21,7 @@ let asked = typed.value
 function search() {
   clearTimeout(timer)
   asked = sought()
-  if (asked !== (filters.value.q ?? '')) filters.value = changed(filters.value, { q: asked })
+  if (asked !== (filters.value.q ?? '')) filters.value = mergeFilters(filters.value, { q: asked })
 }
 // An input method hands over a whole word, which is searched for at once. Letters in quick succession wait for a pause.
 watch(typed, () => {

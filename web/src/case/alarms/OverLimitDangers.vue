@@ -21,7 +21,7 @@ const groups = computed(() => {
   return [...alike.values()].sort((a, b) => a.length - b.length)
 })
 const sending = useAction()
-const dismissed = ref(0)
+const dismissedCount = ref(0)
 const { isPaused, pause } = usePause()
 // The next line moves up to where the answered one stood.
 watch(
@@ -31,11 +31,11 @@ watch(
 
 const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
   sending.run(async () => {
-    dismissed.value = 0
+    dismissedCount.value = 0
     try {
       for (const each of dangers) {
         await api.post(url(`/cases/{case_id}/danger/${step}`, each), {})
-        if (step === 'dismissal') dismissed.value += 1
+        if (step === 'dismissal') dismissedCount.value += 1
       }
     } finally {
       refreshAll()
@@ -57,7 +57,7 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
     </ul>
     <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
     <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
-    <p v-else-if="dismissed" role="status">{{ t.dismissedSome(dismissed) }}</p>
+    <p v-else-if="dismissedCount" role="status">{{ t.dismissedSome(dismissedCount) }}</p>
   </section>
 </template>
 

@@ -14,17 +14,17 @@ const props = defineProps<{ dangers: OpenDanger[]; open: OpenDanger[]; nameOf: (
 const emit = defineEmits<{ answered: [danger: OpenDanger] }>()
 
 // Where the grid worker has been alerted, it is more than a suspicion: the dispatcher has to tick it herself.
-const ticked = ref(props.dangers.filter(each => each.status === 'suspected').map(each => each.case_id))
+const checkedIds = ref(props.dangers.filter(each => each.status === 'suspected').map(each => each.case_id))
 /** Whether each that was answered here is confirmed. */
 const answers = shallowReactive(new Map<string, boolean>())
-const waits = ({ case_id: id }: OpenDanger): boolean => !answers.has(id) && props.open.some(each => each.case_id === id)
-const isOurs = (danger: OpenDanger): boolean => waits(danger) || answers.has(danger.case_id)
-const chosen = computed(() => props.dangers.filter(each => waits(each) && ticked.value.includes(each.case_id)))
+const isUnanswered = ({ case_id: id }: OpenDanger): boolean => !answers.has(id) && props.open.some(each => each.case_id === id)
+const canAnswer = (danger: OpenDanger): boolean => isUnanswered(danger) || answers.has(danger.case_id)
+const checkedDangers = computed(() => props.dangers.filter(each => isUnanswered(each) && checkedIds.value.includes(each.case_id)))
 const sending = useAction()
-const faults = shallowReactive(new Map<string, string>())
-const left = computed(() => props.dangers.filter(waits).length)
+const errors = shallowReactive(new Map<string, string>())
+const unansweredCount = computed(() => props.dangers.filter(isUnanswered).length)
 /** The dialog covers these, and some may have come since it opened. */
-const unlisted = computed(
+const unlistedCount = computed(
   () => props.open.filter(({ case_id: id }) => !props.dangers.some(each => each.case_id === id)).length,
 )
 
@@ -33,12 +33,12 @@ async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Prom
   const step = isConfirmed ? 'confirmation' : 'dismissal'
   try {
     await api.post(url(`/cases/{case_id}/danger/${step}`, danger), {}, { key })
-    faults.delete(danger.case_id)
+    errors.delete(danger.case_id)
     answers.set(danger.case_id, isConfirmed)
     emit('answered', danger)
     return true
   } catch (error) {
-    faults.set(danger.case_id, errorMessage(error))
+    errors.set(danger.case_id, errorMessage(error))
     return isFinal(error)
   }
 }
@@ -48,10 +48,10 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
     const unsure = new Map<OpenDanger, string>()
     for (const each of dangers) {
       const key = uuid()
-      if (isOurs(each) && !(await send(each, isConfirmed, key))) unsure.set(each, key)
+      if (canAnswer(each) && !(await send(each, isConfirmed, key))) unsure.set(each, key)
     }
     // Only now, so that one slow case does not hold up the others twice.
-    for (const [each, key] of unsure) if (isOurs(each)) await send(each, isConfirmed, key)
+    for (const [each, key] of unsure) if (canAnswer(each)) await send(each, isConfirmed, key)
     refreshAll()
   })
 </script>
@@ -62,23 +62,23 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
     <ul>
       <li v-for="each in dangers" :key="each.case_id">
         <label>
-          <input v-if="waits(each)" v-model="ticked" type="checkbox" :value="each.case_id">
+          <input v-if="isUnanswered(each)" v-model="checkedIds" type="checkbox" :value="each.case_id">
           <span>
             {{ each.text }}
             <small class="soft">{{ nameOf(each.grid) }} {{ each.address }} <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b> <b v-if="each.withheld">{{ t.withheld }}</b></small>
             <b v-if="answers.has(each.case_id)" role="status">{{ (answers.get(each.case_id) ? t.confirmed : t.dismissed)(each.number) }}</b>
-            <a v-else-if="!waits(each)" :href="`/cases/${each.case_id}`">{{ t.answeredElsewhere }}</a>
-            <small v-if="faults.has(each.case_id)" class="fault" role="alert">{{ t.notThrough(faults.get(each.case_id)!) }}</small>
+            <a v-else-if="!isUnanswered(each)" :href="`/cases/${each.case_id}`">{{ t.answeredElsewhere }}</a>
+            <small v-if="errors.has(each.case_id)" class="fault" role="alert">{{ t.notThrough(errors.get(each.case_id)!) }}</small>
           </span>
         </label>
         <button v-if="answers.has(each.case_id)" type="button" class="button plain" :disabled="sending.busy" @click="answer([each], !answers.get(each.case_id))">{{ answers.get(each.case_id) ? t.dismissInstead : t.confirmInstead }}</button>
       </li>
     </ul>
-    <p v-if="left && !sending.busy && (answers.size || faults.size)" class="fault" role="status">{{ t.stillWaiting(left) }}</p>
-    <p v-if="unlisted" class="fault" role="status">{{ t.notListed(unlisted) }}</p>
-    <template v-if="chosen.length">
-      <button type="button" class="button main" :disabled="sending.busy" @click="answer(chosen, true)">{{ t.confirm }} · {{ t.reports(chosen.length) }}</button>
-      <button type="button" class="button" :disabled="sending.busy" @click="answer(chosen, false)">{{ t.dismiss }} · {{ t.reports(chosen.length) }}</button>
+    <p v-if="unansweredCount && !sending.busy && (answers.size || errors.size)" class="fault" role="status">{{ t.stillWaiting(unansweredCount) }}</p>
+    <p v-if="unlistedCount" class="fault" role="status">{{ t.notListed(unlistedCount) }}</p>
+    <template v-if="checkedDangers.length">
+      <button type="button" class="button main" :disabled="sending.busy" @click="answer(checkedDangers, true)">{{ t.confirm }} · {{ t.reports(checkedDangers.length) }}</button>
+      <button type="button" class="button" :disabled="sending.busy" @click="answer(checkedDangers, false)">{{ t.dismiss }} · {{ t.reports(checkedDangers.length) }}</button>
     </template>
   </div>
 </template>

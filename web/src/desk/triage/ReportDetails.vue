@@ -12,10 +12,10 @@ import { t } from './words'
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
 
 const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))
-const OtherPlace = defineAsyncComponent(() => import('./OtherPlace.vue'))
+const PlaceSuggestions = defineAsyncComponent(() => import('./PlaceSuggestions.vue'))
 const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
 
-const isSpoken = computed(() => props.opened?.view.evidence.some(({ kind }) => kind === 'sound'))
+const hasRecording = computed(() => props.opened?.view.evidence.some(({ kind }) => kind === 'sound'))
 const text = computed(() => props.item.text || props.opened?.view.text || props.item.excerpt)
 /** What was asked, answered and added after the report. */
 const later = computed(() => {
@@ -50,8 +50,8 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
       <UseAsPlace v-if="opened && allows(opened.view, 'correct_place') && label !== t.question && said !== t.noAnswer" :view="opened.view" :text="said!" @done="refreshAll()" />
     </template>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
-    <OtherPlace v-if="opened && allows(opened.view, 'correct_place')" :key="`place ${item.case_id}`" :view="opened.view" :text="text ?? ''" @done="refreshAll()" />
-    <Listen v-if="isSpoken" :id="item.case_id" :key="item.case_id" />
+    <PlaceSuggestions v-if="opened && allows(opened.view, 'correct_place')" :key="`place ${item.case_id}`" :view="opened.view" :text="text ?? ''" @done="refreshAll()" />
+    <Listen v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">
         <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" controls preload="none" />

@@ -1,34 +1,34 @@
 import type { TriageItem } from '../../api/types'
 
-type Waiting = Pick<TriageItem, 'category' | 'community' | 'confidential' | 'reported_at' | 'suggestions'>
+type ReportSummary = Pick<TriageItem, 'category' | 'community' | 'confidential' | 'reported_at' | 'suggestions'>
 
 /** Reports of one community that seem to be of one category. */
-export interface Crowd<Report> {
+export interface Cluster<Report> {
   community: string
   category: string
   reports: Report[]
 }
 
-const LEAST_REPORTS = 5
+const MIN_REPORTS = 5
 /** A suggestion below this is a guess. */
-const LEAST_SHARE = 0.2
+const MIN_CONFIDENCE = 0.2
 const WITHIN_MS = 86_400_000
 
-function categoryOf({ category, suggestions }: Waiting): string | null {
+function likelyCategory({ category, suggestions }: ReportSummary): string | null {
   const [likeliest] = suggestions ?? []
-  return category ?? (likeliest && likeliest.share >= LEAST_SHARE ? likeliest.category : null)
+  return category ?? (likeliest && likeliest.share >= MIN_CONFIDENCE ? likeliest.category : null)
 }
 
 /** Return the largest crowd among the reports of the last day, if there is one. Confidential ones join none. */
-export function crowdOf<Report extends Waiting>(waiting: readonly Report[], now: number): Crowd<Report> | undefined {
-  const crowds = new Map<string, Crowd<Report>>()
+export function findLargestCluster<Report extends ReportSummary>(waiting: readonly Report[], now: number): Cluster<Report> | undefined {
+  const crowds = new Map<string, Cluster<Report>>()
   for (const each of waiting) {
-    const category = categoryOf(each)
+    const category = likelyCategory(each)
     if (!category || each.confidential || now - Date.parse(each.reported_at) > WITHIN_MS) continue
     const key = `${each.community} ${category}`
     if (!crowds.has(key)) crowds.set(key, { community: each.community, category, reports: [] })
     crowds.get(key)!.reports.push(each)
   }
   const [largest] = [...crowds.values()].sort((one, other) => other.reports.length - one.reports.length)
-  return largest && largest.reports.length >= LEAST_REPORTS ? largest : undefined
+  return largest && largest.reports.length >= MIN_REPORTS ? largest : undefined
 }

@@ -12,12 +12,12 @@ import Listing from '../../ui/Listing.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
 const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
-const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = found.answer
+const reading = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const view = reading.answer
 </script>
 
 <template>
-  <Listing :reading="found" :empty="false" nothing="">
+  <Listing :reading="reading" :empty="false" nothing="">
     <div v-if="view" class="redact">
       <blockquote>
         <p v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)" :key="each!">{{ each }}</p>

@@ -3,16 +3,16 @@ import { readAddress, type Reading } from '../../api/answers'
 import type { Body } from '../../api/routes'
 import { communities } from '../../district/names'
 import { isOffered } from '../../session/session'
-import { addressWith, filtersOf, parametersOf, type GivenFilters, type TableFilters } from './address'
+import { urlWithFilters, parseFilters, toParameters, type GivenFilters, type TableFilters } from './address'
 
 /** The filters of the open page, which its address keeps. */
 export function useFilters(): ShallowRef<TableFilters> {
   const page = location.pathname
-  const filters = shallowRef(filtersOf(location.hash))
-  watch(filters, now => history.replaceState(history.state, '', addressWith(page, now)), { flush: 'sync' })
+  const filters = shallowRef(parseFilters(location.hash))
+  watch(filters, now => history.replaceState(history.state, '', urlWithFilters(page, now)), { flush: 'sync' })
   function follow(): void {
-    const named = filtersOf(location.hash)
-    if (location.pathname === page && !isSame(named, filters.value)) filters.value = named
+    const named = parseFilters(location.hash)
+    if (location.pathname === page && !areFiltersEqual(named, filters.value)) filters.value = named
   }
   // A link to the same page changes the address without an event of its own.
   const events = ['popstate', 'hashchange', 'click']
@@ -21,15 +21,15 @@ export function useFilters(): ShallowRef<TableFilters> {
   return filters
 }
 
-const textOf = (filters: GivenFilters): string => String(Object.entries(parametersOf(filters)).sort())
-export const isSame = (one: GivenFilters, other: GivenFilters): boolean => textOf(one) === textOf(other)
+const serialize = (filters: GivenFilters): string => String(Object.entries(toParameters(filters)).sort())
+export const areFiltersEqual = (one: GivenFilters, other: GivenFilters): boolean => serialize(one) === serialize(other)
 
 /** Return filters with some of them changed; an empty value removes one. */
-export const changed = (filters: TableFilters, changes: GivenFilters): TableFilters =>
-  filtersOf(parametersOf({ ...filters, ...changes }))
+export const mergeFilters = (filters: TableFilters, changes: GivenFilters): TableFilters =>
+  parseFilters(toParameters({ ...filters, ...changes }))
 
 /** Return filters as the API takes them. The cases of a community that has ended are found wherever they have gone. */
-export function bodyOf(filters: TableFilters): Body<'/cases/table/ids'> {
+export function toRequestBody(filters: TableFilters): Body<'/cases/table/ids'> {
   const { community, ...others } = filters
   const hasEnded = !filters.work && communities.value.some(each => each.code === community && !isOffered(each))
   return (hasEnded ? { ...others, ever_in: community } : filters) as Body<'/cases/table/ids'>
@@ -43,16 +43,16 @@ export function shifted(day: string | undefined, days: number): string {
   return Number.isNaN(ms) ? '' : new Date(ms + days * DAY_MS).toISOString().slice(0, 10)
 }
 
-export interface Posted<Value> extends Reading<Value> {
+export interface PostReading<Value> extends Reading<Value> {
   /** The answer is that of the present request, not of an earlier one. */
   isCurrent: ComputedRef<boolean>
 }
 
 /** Show the answer to a POST that only reads, and keep it current. It does not stay on the device. */
-export function readPosted<Request, Value>(
+export function readByPost<Request, Value>(
   request: () => Request,
   ask: (body: Request) => Promise<Value>,
-): Posted<Value> {
+): PostReading<Value> {
   const key = (): string => JSON.stringify(request())
   const keys = new WeakMap<object, string>()
   const reading = readAddress(key, {

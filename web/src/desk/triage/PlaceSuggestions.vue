@@ -19,16 +19,16 @@ const emit = defineEmits<{ done: [] }>()
 
 const sending = useAction()
 // The address of a case with a building names that building, and would hide what the text says.
-const named = useNamedPlaces(() => ({
+const mentionedPlaces = useNamedPlaces(() => ({
   text: props.text,
   address: props.view.building ? '' : (props.view.address ?? ''),
   near: props.view.grid,
 }))
 const setsBuilding = (place: PlaceView) => place.tier === 'building' && !props.view.confidential
-const offered = computed(() =>
-  named.value.some(({ code }) => code === props.view.building?.code)
+const suggestedPlaces = computed(() =>
+  mentionedPlaces.value.some(({ code }) => code === props.view.building?.code)
     ? []
-    : named.value.filter(each => setsBuilding(each) || gridOf(each) !== props.view.grid),
+    : mentionedPlaces.value.filter(each => setsBuilding(each) || gridOf(each) !== props.view.grid),
 )
 
 const move = (place: PlaceView) =>
@@ -42,6 +42,6 @@ const move = (place: PlaceView) =>
 </script>
 
 <template>
-  <NamedPlaces v-if="offered.length" :among="offered" @chosen="move" />
+  <NamedPlaces v-if="suggestedPlaces.length" :among="suggestedPlaces" @chosen="move" />
   <ErrorMessage :error="sending.error" />
 </template>

@@ -4,7 +4,7 @@ import { nameOfCode } from '../../district/names'
 import { words } from '../../words/words'
 import { t as ofCockpit } from '../cockpit/words'
 import type { GivenFilters, TableFilters } from './address'
-import { changed } from './view'
+import { mergeFilters } from './filterState'
 import { t } from './words'
 
 /** The filters that come with a number and have no field: each can be dropped. Below, how the number is counted. */
@@ -34,7 +34,7 @@ const formula = computed(() => {
 
 <template>
   <p v-if="chips.length || formula">
-    <button v-for="{ label, without } in chips" :key="label" type="button" class="button" :aria-label="t.drop(label)" @click="filters = changed(filters, without)">{{ label }} ×</button>
+    <button v-for="{ label, without } in chips" :key="label" type="button" class="button" :aria-label="t.drop(label)" @click="filters = mergeFilters(filters, without)">{{ label }} ×</button>
     <span class="soft">{{ formula }}</span>
   </p>
 </template>

@@ -3,20 +3,20 @@ import { computed } from 'vue'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { now } from '../../time/clock'
 import { named } from '../../words/words'
-import { crowdOf } from './crowd'
+import { findLargestCluster } from './clusters'
 import { t } from './words'
 
 /** Many reports that may have one cause, such as a burst main: each alone would wait for its turn. */
 const props = defineProps<{ items: TriageItem[]; names: TriagePage['names'] }>()
 const emit = defineEmits<{ select: [reports: TriageItem[]] }>()
 
-const crowd = computed(() => crowdOf(props.items, now()))
+const cluster = computed(() => findLargestCluster(props.items, now()))
 </script>
 
 <template>
-  <p v-if="crowd" class="crowd">
-    {{ t.crowd(named(names, crowd.community), crowd.reports.length, named(names, crowd.category)) }}
-    <button type="button" class="button plain" @click="emit('select', crowd.reports)">{{ t.selectCrowd }}</button>
+  <p v-if="cluster" class="crowd">
+    {{ t.crowd(named(names, cluster.community), cluster.reports.length, named(names, cluster.category)) }}
+    <button type="button" class="button plain" @click="emit('select', cluster.reports)">{{ t.selectCrowd }}</button>
   </p>
 </template>
 
