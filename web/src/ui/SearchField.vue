@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onScopeDispose, ref, watch } from 'vue'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import { ListCasesQueryLimits } from '../api/lengths'
 
 /** A debounced search input. The model is empty while the text is too short to search for. */
@@ -14,22 +14,35 @@ const DEBOUNCE_MS = 100
 /** The server needs at least two adjacent letters or digits. */
 const SEARCHABLE = /[\p{L}\p{N}]{2}/u
 const typed = ref(query.value)
+const isSearchable = computed(() => props.isLocal || SEARCHABLE.test(typed.value))
 
+let lastEmitted = query.value
 let timer = 0
 let changedAt = -Infinity
-// An input method hands over a whole word, which is searched for at once. Letters in quick succession wait for a pause.
-watch(typed, text => {
+
+function search() {
   clearTimeout(timer)
-  const search = () => (query.value = props.isLocal || SEARCHABLE.test(text) ? text.trim() : '')
+  lastEmitted = isSearchable.value ? typed.value.trim() : ''
+  query.value = lastEmitted
+}
+
+// An input method hands over a whole word, which is searched for at once. Letters in quick succession wait for a pause.
+watch(typed, () => {
+  clearTimeout(timer)
   if (performance.now() - changedAt > DEBOUNCE_MS) search()
   else timer = setTimeout(search, DEBOUNCE_MS)
   changedAt = performance.now()
 })
+// The page can set the query too, for example from a saved view.
+watch(query, text => {
+  if (text !== lastEmitted) typed.value = text
+})
 onScopeDispose(() => clearTimeout(timer))
+defineExpose({ isTooShort: computed(() => !!typed.value.trim() && !isSearchable.value) })
 </script>
 
 <template>
-  <input v-model="typed" class="input" type="search" :aria-label="label" :placeholder="label" :maxlength="ListCasesQueryLimits.q.maxlength">
+  <input v-model="typed" class="input" type="search" :aria-label="label" :placeholder="label" :maxlength="ListCasesQueryLimits.q.maxlength" @blur="search">
 </template>
 
 <style scoped>
