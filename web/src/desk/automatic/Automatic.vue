@@ -11,12 +11,16 @@ import Rows from '../Rows.vue'
 import Setting from './Setting.vue'
 import { t } from './words'
 
-/** 自动派单: what went to departments without a dispatcher, and the switch. */
+/** 自动派单: the automatically dispatched cases, and the settings. */
 const DispatchedCase = defineAsyncComponent(() => import('./DispatchedCase.vue'))
 const SETTINGS = 'settings'
 const { answer: page, problem } = read(() => '/automatic-dispatch/cases', { isPrivate: true })
 const { chosen, choose } = useChoice()
 const items = computed(() => page.value?.items ?? [])
+function correctionLabel(item: { misdirected: boolean; recategorised: boolean }): string {
+  if (item.misdirected) return t.misdirected
+  return item.recategorised ? t.recategorised : ''
+}
 const rows = computed(() =>
   items.value.map(each => ({
     key: each.case_id,
@@ -24,14 +28,16 @@ const rows = computed(() =>
     hint: [named(page.value?.names, each.lead), named(page.value?.names, each.category), formatDateTime(each.at)].join(
       ' · ',
     ),
-    state: each.misdirected ? t.misdirected : each.recategorised ? t.recategorised : '',
+    state: correctionLabel(each),
   })),
 )
 const summary = computed(() => {
   if (!page.value) return problem.value ? errorMessage(problem.value) : words.loading
-  const all = items.value.length
-  const kept = items.value.filter(each => !each.misdirected)
-  return all ? t.tally(all, all - kept.length, kept.filter(each => each.recategorised).length) : t.none
+  const total = items.value.length
+  const correctlyRouted = items.value.filter(each => !each.misdirected)
+  return total
+    ? t.tally(total, total - correctlyRouted.length, correctlyRouted.filter(each => each.recategorised).length)
+    : t.none
 })
 
 function move(by: number) {

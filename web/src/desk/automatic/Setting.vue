@@ -1,26 +1,24 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useAction, errorMessage } from '../../api/action'
+import { computed } from 'vue'
+import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
-import { api } from '../../api/client'
 import type { AutomaticSetting } from '../../api/types'
 import { formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** The district's switch, with what a precision would take. */
-const PRECISIONS = [99, 98, 97, 96, 95, 94, 93, 92, 91, 90]
+/** Turns automatic dispatch on or off, and estimates its share of reports at each precision. */
+const PRECISIONS = [99, 98, 97, 96, 95, 94, 93, 92, 91, 90].map(value => ({ value, label: `${value}%` }))
 const { answer: setting, problem, refresh } = read(() => '/automatic-dispatch')
-const chosen = ref<number>()
-const percent = computed({
-  get: () => chosen.value ?? setting.value!.precision_percent,
-  set: value => (chosen.value = value),
-})
+const form = useForm({ draft: false, initial: () => ({ percent: setting.value?.precision_percent ?? 0 }) })
+const { values } = form
 const forecast = computed(() => {
   const { reach, learned_cases: has, needed_cases: needs } = setting.value!
-  const found = reach.find(each => each.precision_percent === percent.value)
-  if (found) return t.takes(Math.round(100 * found.share))
+  const estimate = reach.find(each => each.precision_percent === values.percent)
+  if (estimate) return t.takes(Math.round(100 * estimate.share))
   return has < needs ? t.tooFew(has, needs) : t.unreached
 })
 const isEnabledButNotReady = computed(() => {
@@ -33,44 +31,33 @@ function describeSetting(change: AutomaticSetting | undefined): string {
   return change && !change.saved_by ? t.fellBack : t.off
 }
 
-const saving = useAction()
-const save = (enabled: boolean) =>
-  saving.run(async () => {
-    await api.post('/automatic-dispatch', { enabled, precision_percent: percent.value })
-    await refresh()
-  })
+async function save(enabled: boolean) {
+  await form.post('/automatic-dispatch', { enabled, precision_percent: values.percent })
+  await refresh()
+}
 </script>
 
 <template>
-  <form v-if="setting" @submit.prevent="save(true)">
+  <div v-if="setting" class="stack">
+  <AppForm :form="form" :action="() => save(true)">
     <h2><span role="status">{{ isEnabledButNotReady ? t.waiting : describeSetting(setting.changes[0]) }}</span></h2>
     <p class="soft">{{ t.how }}</p>
-    <label for="precision">{{ t.precision }}</label>
-    <select id="precision" v-model="percent" class="input"><option v-for="each in PRECISIONS" :key="each" :value="each">{{ each }}%</option></select>
+    <SelectField id="precision" v-model="values.percent" :label="t.precision" :options="PRECISIONS" />
     <p role="status">{{ forecast }}</p>
-    <ErrorMessage :error="saving.error" />
-    <p class="buttons">
-      <button class="button main" :disabled="saving.busy || (setting.enabled && percent === setting.precision_percent)">{{ setting.enabled ? t.save : t.switchOn }}</button>
-      <button v-if="setting.enabled || setting.fell_back" type="button" class="button" :disabled="saving.busy" @click="save(false)">{{ setting.enabled ? t.switchOff : t.keepOff }}</button>
+    <p class="wrap">
+      <button class="button main" :disabled="form.busy || (setting.enabled && values.percent === setting.precision_percent)">{{ setting.enabled ? t.save : t.switchOn }}</button>
+      <button v-if="setting.enabled || setting.fell_back" type="button" class="button" :disabled="form.busy" @click="form.submit(() => save(false))">{{ setting.enabled ? t.switchOff : t.keepOff }}</button>
     </p>
+  </AppForm>
     <h3 v-if="setting.changes.length">{{ t.changes }}</h3>
     <p v-for="each in setting.changes" :key="each.version" class="soft">{{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}</p>
-  </form>
+  </div>
   <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--gap-3);
+.stack {
   max-width: 48rem;
   padding: var(--gap-6);
-}
-select {
-  max-width: 8rem;
-}
-.buttons {
-  display: flex;
-  gap: var(--gap-2);
 }
 </style>

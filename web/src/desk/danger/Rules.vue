@@ -1,46 +1,49 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import { useAction, errorMessage } from '../../api/action'
+import { computed, ref, watch } from 'vue'
+import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { DangerTrial } from '../../api/types'
+import { isFinal } from '../../api/call'
 import { t } from '../../case/alarms/words'
-import { draft } from '../../forms/legacyDraft'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
 import { useChoice } from '../../router/choice'
 import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from './rules'
 
-/** The rules by which dangers are recognised: read them, change them, try a sentence, save. */
+/** The editor for the rules that recognise dangers. */
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 
 const { chosen, choose } = useChoice()
 const saved = read(() => '/danger-rules', { isPrivate: true })
-/** Changes that are not saved yet, and the version that they began with. */
-const form = draft<{ typed: RulesForm | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
-const edit = form.fields
+/** The draft holds the edited rules, if they differ from the saved ones, and the version they are based on. */
+const form = useForm({ draft: 'danger-rules', initial: { typed: null as RulesForm | null, version: 0 } })
+const { values } = form
 const savedRules = computed(() => saved.answer.value && toRulesForm(saved.answer.value.rules))
 const edited = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(edited.value) !== JSON.stringify(savedRules.value))
 const canSave = hasRole('dispatcher') || hasRole('operator')
 
 watch(
-  [() => saved.answer.value?.version, () => edit.value.typed],
-  () => (edited.value = edit.value.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
+  [() => saved.answer.value?.version, () => values.typed],
+  () => (edited.value = values.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
 )
 watch(
   edited,
   () => {
-    if (!savedRules.value || isChanged.value === !!edit.value.typed) return
-    edit.value = isChanged.value
-      ? { typed: edited.value, version: saved.answer.value!.version }
-      : { typed: null, version: 0 }
+    if (!savedRules.value || isChanged.value === !!values.typed) return
+    values.typed = isChanged.value ? edited.value : null
+    values.version = isChanged.value ? saved.answer.value!.version : 0
   },
   { deep: true },
 )
@@ -75,43 +78,42 @@ function validatedRules() {
   return parseRulesForm(edited.value!)
 }
 
-const sentence = ref('')
-const trial = shallowRef<DangerTrial>()
-const trying = useAction()
-const tryIt = () =>
-  trying.run(
-    async () => (trial.value = await api.post('/danger-rules/trial', { text: sentence.value, rules: validatedRules() })),
-  )
+const trialForm = useForm({ draft: false, initial: { sentence: '' }, keepValues: true })
+const trialResult = ref('')
 
-const saving = useAction()
+async function trySentence() {
+  const trial = await api.post('/danger-rules/trial', { text: trialForm.values.sentence, rules: validatedRules() })
+  const reason = trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!)
+  const caveat = trial.certain ? '' : t.asksReporter
+  trialResult.value = trial.danger ? `${reason} ${caveat}` : t.noDanger
+}
+watch([trialForm.values, edited], () => (trialResult.value = trialForm.error = form.error = ''), { deep: true })
+
 const isSaved = ref(false)
-watch([sentence, edited], () => ([trial.value, trying.error, saving.error] = [undefined, '', '']), { deep: true })
-const save = () =>
-  saving.run(async () => {
-    await api.post('/danger-rules', { rules: validatedRules() }, { headers: { 'If-Match': `"v${edit.value.version}"` } })
+async function save() {
+  try {
+    await form.post('/danger-rules', { rules: validatedRules() }, { version: values.version })
+  } catch (error) {
+    // The usual advice, to submit again, would not help: the draft is still based on the old version.
+    throw isFinal(error) && error.code === 'stale_version' ? new Error(t.changedByColleague) : error
+  } finally {
     await saved.refresh()
-    form.clear()
-    isSaved.value = true
-  })
-
-const standing = computed(() => {
-  const { version, saved_at: at } = saved.answer.value!
-  return [isSaved.value && t.saved, t.inForce(t.version(version), at ? formatDateTime(at) : '')]
-    .filter(Boolean)
-    .join(' ')
-})
-
-function discard() {
-  saving.error = ''
-  form.clear()
+  }
+  isSaved.value = true
 }
 
-const earlier = ref(1)
-const load = () =>
-  saving.run(async () => {
-    const { rules } = await api.get(url('/danger-rules', { number: earlier.value }))
-    edit.value = { typed: toRulesForm(rules), version: saved.answer.value!.version }
-  })
+const statusText = computed(() => {
+  if (isChanged.value || !saved.answer.value) return t.notSaved
+  const { version, saved_at: savedAt } = saved.answer.value
+  return `${isSaved.value ? t.saved : ''} ${t.inForce(t.version(version), savedAt ? formatDateTime(savedAt) : '')}`
+})
+
+const versionToLoad = ref(1)
+async function loadVersion() {
+  const { rules } = await api.get(url('/danger-rules', { number: versionToLoad.value }))
+  Object.assign(values, { typed: toRulesForm(rules), version: saved.answer.value!.version })
+  return false
+}
 </script>
 
 <template>
@@ -126,102 +128,64 @@ const load = () =>
       <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
 
-    <article v-if="edited" class="rules">
-      <form class="trial" @submit.prevent="tryIt">
-        <label for="sentence">{{ t.trial }}</label>
-        <input id="sentence" v-model="sentence" class="input" :readonly="saving.busy" required autocomplete="off" :placeholder="t.trialHow">
-        <button class="button" :disabled="trying.busy">{{ t.tryIt }}</button>
-        <p v-if="trying.error" class="fault" role="alert">{{ trying.error }}</p>
-        <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }} {{ trial.danger && !trial.certain ? t.asksReporter : '' }}</template></p>
-      </form>
+    <article v-if="edited" class="rules stack">
+      <div class="trial card">
+        <AppForm :form="trialForm" :action="trySentence" :submit-label="t.tryIt" secondary class="inline">
+          <TextField id="sentence" v-model="trialForm.values.sentence" :label="t.trial" :placeholder="t.trialHow" required />
+        </AppForm>
+        <strong role="status">{{ trialResult }}</strong>
+      </div>
 
-      <form @submit.prevent="save">
-        <fieldset :disabled="!canSave">
+      <AppForm :form="form" :action="save" class="editor">
+        <fieldset class="stack" :disabled="!canSave">
           <template v-if="rule">
-            <div class="field"><label for="name">{{ t.name }}</label><input id="name" v-model="rule.name" class="input" :readonly="saving.busy"></div>
-            <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" /></div>
-            <div class="field">
-              <label for="lines">{{ t.lines }}</label>
-              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li><li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li></ul>
-              <textarea id="lines" v-model="rule.lines" class="input" :readonly="saving.busy" rows="12" aria-describedby="lines-how" />
-            </div>
+            <TextField id="name" v-model="rule.name" :label="t.name" />
+            <FormField id="category" :label="t.category"><PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" /></FormField>
+            <TextField id="lines" v-model="rule.lines" :label="t.lines" rows="12" aria-describedby="lines-how">
+              <ul id="lines-how" class="soft"><li v-for="tip in t.linesHow" :key="tip">{{ tip }}</li><li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li></ul>
+            </TextField>
             <div><button type="button" class="button" @click="edited.rules.splice(Number(currentKey) - 1, 1)">{{ t.remove }}</button></div>
           </template>
-          <div v-else-if="currentKey === 'lists' || currentKey === 'misspellings'" class="field">
-            <label for="words">{{ t.sections[currentKey] }}</label>
-            <p class="soft">{{ t.sectionsHow[currentKey] }}</p>
-            <textarea id="words" v-model="edited[currentKey]" class="input" :readonly="saving.busy" rows="18" />
-          </div>
+          <TextField v-else-if="currentKey === 'lists' || currentKey === 'misspellings'" id="words" v-model="edited[currentKey]" :label="t.sections[currentKey]" :hint="t.sectionsHow[currentKey]" rows="18" />
           <template v-else-if="currentKey === 'context'">
-            <div v-for="(label, name) in t.context" :key="name" class="field">
-              <label :for="name">{{ label }}</label>
-              <textarea :id="name" v-model="edited.context[name]" class="input" :readonly="saving.busy" rows="3" />
-            </div>
+            <TextField v-for="(label, name) in t.context" :id="name" :key="name" v-model="edited.context[name]" :label="label" rows="3" />
           </template>
           <template v-else>
-            <label class="tick"><input v-model="edited.examples" type="checkbox"><span>{{ t.examples }}<small class="soft">{{ t.examplesHow }}</small></span></label>
-            <div class="field"><label for="other">{{ t.otherCategory }}</label><PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" /></div>
-            <div class="field">
-              <label for="earlier">{{ t.earlier }}</label>
-              <div class="buttons">
-                <select id="earlier" v-model="earlier" class="input"><option v-for="each in saved.answer.value?.latest" :key="each" :value="each">{{ t.version(each) }}</option></select>
-                <button type="button" class="button" @click="load">{{ t.load }}</button>
-              </div>
-            </div>
+            <CheckboxField v-model="edited.examples" :label="t.examples" :hint="t.examplesHow" />
+            <FormField id="other" :label="t.otherCategory"><PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" /></FormField>
+            <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier"><option v-for="version in saved.answer.value?.latest" :key="version" :value="version">{{ t.version(version) }}</option></SelectField>
+            <div><button type="button" class="button" @click="form.submit(loadVersion)">{{ t.load }}</button></div>
           </template>
         </fieldset>
-        <div class="buttons saving">
-          <ErrorMessage :error="saving.error" />
+        <template #buttons>
           <template v-if="canSave && isChanged">
-            <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
-            <button type="button" class="button" @click="discard">{{ t.discard }}</button>
+            <button class="button main" :disabled="form.busy">{{ t.save }}</button>
+            <button type="button" class="button" @click="form.reset()">{{ t.discard }}</button>
           </template>
-          <p class="soft" role="status">{{ isChanged ? t.notSaved : standing }}</p>
-        </div>
-      </form>
+          <p class="soft" role="status">{{ statusText }}</p>
+        </template>
+      </AppForm>
     </article>
   </Panes>
 </template>
 
 <style scoped>
-.rules,
-form,
-fieldset {
-  display: grid;
-  gap: var(--gap-4);
-}
 .rules {
   max-width: 60rem;
   padding: var(--gap-6) var(--gap-4);
 }
 .trial {
-  gap: var(--gap-2);
-  padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--round);
+  gap: var(--gap-1);
   background: var(--sunk);
-  grid-template-columns: minmax(0, 1fr) auto;
 }
-.trial label,
-.trial p {
-  font-weight: 600;
-  grid-column: 1 / -1;
-}
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2);
-}
-.saving {
+.editor :deep(.form-buttons),
+.editor :deep(.form-error) {
   position: sticky;
   bottom: 0;
   padding-block: var(--gap-2);
   background: var(--paper);
 }
-.saving .fault {
-  width: 100%;
-}
-.buttons select {
-  width: auto;
+.editor :deep(.form-error) {
+  bottom: calc(var(--touch) + var(--gap-4));
 }
 </style>

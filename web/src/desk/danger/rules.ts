@@ -38,7 +38,14 @@ export const toRulesForm = ({ rules, lists, misspellings, context, examples, cat
   category: category ? [category] : [],
 })
 
-export const parseRulesForm = ({ rules, lists, misspellings, context, examples, category }: RulesForm): DangerRules => ({
+export const parseRulesForm = ({
+  rules,
+  lists,
+  misspellings,
+  context,
+  examples,
+  category,
+}: RulesForm): DangerRules => ({
   rules: rules.map(each => ({
     name: each.name.trim(),
     category: each.category[0] ?? null,
