@@ -36,6 +36,7 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     page.wait_for_url("**/desk/cases")
     page.get_by_role("searchbox").fill("张秀英")
     page.get_by_label("类别").select_option("0202")
+    page.get_by_text("管理视图").click()
     page.get_by_role("button", name="保存视图").click()
     page.get_by_label("名称").fill(name)
     page.get_by_role("dialog").get_by_role("button", name="保存视图").click()
@@ -51,8 +52,9 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     dispatcher = district.person("dispatcher")
     saved = next(each for each in dispatcher.get("/me/filters").json()["items"] if each["name"] == name)
     assert saved["parameters"] == {"category": "0202"}
+    page.get_by_text("管理视图").click()
     page.get_by_role("button", name=f"删除{name}").click()
-    page.get_by_role("button", name=f"删除{name}").wait_for(state="detached")
+    page.get_by_role("button", name=name).wait_for(state="detached")
 
 
 def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_written(

@@ -5,22 +5,22 @@ import { account, hasRole } from '../../session/session'
 import WorkLine from '../decisions/WorkLine.vue'
 import { t } from './words'
 
-/** The decided work that a search finds. Its words stay with the decision, so the table cannot find them. */
+/** Search results among work assigned by meetings. Its text is stored with the decision, so the table's search misses it. */
 const props = defineProps<{ search: string }>()
 const READERS = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
-const PAUSE_MS = 300
-const { answer: found } = useSearch(
+const DEBOUNCE_MS = 300
+const { answer: results } = useSearch(
   () => (READERS.some(hasRole) ? props.search : ''),
   q => api.post('/decided-work/search', { q, community: account.value?.community ?? null }),
-  PAUSE_MS,
+  DEBOUNCE_MS,
 )
 </script>
 
 <template>
-  <section v-if="found?.items.length" :aria-label="t.decidedWork">
+  <section v-if="results?.items.length" :aria-label="t.decidedWork">
     <h3>{{ t.decidedWork }}</h3>
     <ul>
-      <li v-for="each in found.items" :key="each.case_id"><WorkLine :work="each" /></li>
+      <li v-for="each in results.items" :key="each.case_id"><WorkLine :work="each" /></li>
     </ul>
   </section>
 </template>

@@ -2,48 +2,40 @@
 import { computed } from 'vue'
 import { nameOfCode } from '../../district/names'
 import { words } from '../../words/words'
-import { t as ofCockpit } from '../cockpit/words'
+import { t as cockpitWords } from '../cockpit/words'
 import type { GivenFilters, TableFilters } from './address'
 import { mergeFilters } from './filterState'
 import { t } from './words'
 
-/** The filters that come with a number and have no field: each can be dropped. Below, how the number is counted. */
+/** Removable chips for the filters that have no field, and the formula of the figure that was drilled into. */
 const filters = defineModel<TableFilters>({ required: true })
 
 const chips = computed(() => {
   const { step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
-  const behind = figure && [group !== '*' && nameOfCode(group), t.figures[figure] ?? t.figure].filter(Boolean).join(' ')
-  const all: [string | false | 0 | undefined, GivenFilters][] = [
+  const figureLabel =
+    figure && [group !== '*' && nameOfCode(group), t.figures[figure] ?? t.figure].filter(Boolean).join(' ')
+  const all: [label: string | false | 0 | undefined, removal: GivenFilters][] = [
     [step && words.stepOf(step), { step: undefined }],
     [open && t.open, { open: undefined }],
     [department && t.nowWith(nameOfCode(department)), { department: '' }],
     [archivable && t.archivable, { archivable: undefined }],
     [handed && t.handedOver, { handed_over: undefined }],
-    [behind, { figure: '', scope: '', group: '', counts: undefined }],
+    [figureLabel, { figure: '', scope: '', group: '', counts: undefined }],
     [counts !== undefined && (counts ? t.counts : t.countsNot), { counts: undefined }],
     [work && t.work[work], { work: undefined }],
   ]
-  return all.flatMap(([label, without]) => (label ? [{ label, without }] : []))
+  return all.flatMap(([label, removal]) => (label ? [{ label, removal }] : []))
 })
 const formula = computed(() => {
   const { figure, due, open, department, step } = filters.value
-  const found: unknown = Reflect.get(ofCockpit.formulas, figure ?? due ?? (open || department ? 'open' : ''))
-  return typeof found === 'string' ? found : step && t.atStep
+  const text: unknown = Reflect.get(cockpitWords.formulas, figure ?? due ?? (open || department ? 'open' : ''))
+  return typeof text === 'string' ? text : step && t.atStep
 })
 </script>
 
 <template>
-  <p v-if="chips.length || formula">
-    <button v-for="{ label, without } in chips" :key="label" type="button" class="button" :aria-label="t.drop(label)" @click="filters = mergeFilters(filters, without)">{{ label }} ×</button>
+  <p v-if="chips.length || formula" class="wrap">
+    <button v-for="{ label, removal } in chips" :key="label" type="button" class="button" :aria-label="t.drop(label)" @click="filters = mergeFilters(filters, removal)">{{ label }} ×</button>
     <span class="soft">{{ formula }}</span>
   </p>
 </template>
-
-<style scoped>
-p {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2);
-}
-</style>

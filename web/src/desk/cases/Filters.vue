@@ -2,57 +2,57 @@
 import { computed } from 'vue'
 import { communities, departments, streets } from '../../district/names'
 import { categories, isOffered, places } from '../../session/session'
-import { nameOf, words } from '../../words/words'
+import type { Options } from '../../forms/field'
+import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import { addDays } from '../../time/calendar'
+import { words } from '../../words/words'
 import type { GivenFilters, TableFilters } from './address'
-import { mergeFilters, shifted } from './filterState'
+import { mergeFilters, toOptions } from './filterState'
 import { t } from './words'
 
-/** The filters of the table. At triage, no case has a step, a department or a due time of its own to choose by. */
+/** The table's filter fields. Triage omits state, deadline and department, which say nothing about new reports. */
 const props = defineProps<{ atTriage?: boolean }>()
 const filters = defineModel<TableFilters>({ required: true })
 
-type Name = 'state' | 'due' | 'category' | 'lead' | 'street' | 'community' | 'grid'
-const toOptions = (all: ({ code: string } & NonNullable<Parameters<typeof nameOf>[0]>)[]) =>
-  all.map((each): [string, string] => [each.code, nameOf(each)])
-
 const dropdowns = computed(() => {
   const { street, community, grid } = filters.value
-  const grids = places.value.filter(each => each.code === grid || (each.parent === community && isOffered(each)))
-  const all: [Name, string, [string, string][]][] = [
-    ['state', t.columns.step, props.atTriage ? [] : Object.entries(words.states)],
-    ['due', t.columns.due, props.atTriage ? [] : Object.entries(t.due)],
-    ['lead', t.columns.department, props.atTriage ? [] : toOptions(departments.value)],
-    ['category', t.columns.category, toOptions(categories.value.filter(({ parent }) => parent))],
-    ['street', t.street, streets.value.map(each => [each, each])],
-    ['community', t.columns.community, toOptions(communities.value.filter(each => !street || each.street === street))],
-    ['grid', t.columns.grid, community || grid ? toOptions(grids) : []],
+  const grids = places.value.filter(place => place.code === grid || (place.parent === community && isOffered(place)))
+  const streetCommunities = communities.value.filter(item => !street || item.street === street)
+  const all: { name: keyof TableFilters; label: string; options: Options<string> }[] = [
+    { name: 'state', label: t.columns.step, options: props.atTriage ? [] : words.states },
+    { name: 'due', label: t.columns.due, options: props.atTriage ? [] : t.due },
+    { name: 'lead', label: t.columns.department, options: props.atTriage ? [] : toOptions(departments.value) },
+    { name: 'category', label: t.columns.category, options: toOptions(categories.value.filter(item => item.parent)) },
+    { name: 'street', label: t.street, options: streets.value.map(name => ({ value: name, label: name })) },
+    { name: 'community', label: t.columns.community, options: toOptions(streetCommunities) },
+    { name: 'grid', label: t.columns.grid, options: community || grid ? toOptions(grids) : [] },
   ]
-  return all.filter(([, , options]) => options.length)
+  return all.filter(({ options }) => Object.keys(options).length)
 })
 
-/** A place that is chosen anew drops those inside the old one. */
-const DEPENDENT_FILTERS: Partial<Record<Name, GivenFilters>> = { street: { community: '', grid: '' }, community: { grid: '' } }
-const inputValue = (event: Event): string => (event.target as HTMLInputElement).value
-const updateFilters = (changes: GivenFilters) => (filters.value = mergeFilters(filters.value, changes))
-const choose = (name: Name, event: Event) => updateFilters({ ...DEPENDENT_FILTERS[name], [name]: inputValue(event) })
-/** A year that is still being typed is no day yet. */
-const isCompleteOrEmpty = (typed: string): boolean => !typed || /^2\d{3}-/.test(typed)
+/** Changing a place clears the smaller places within it. */
+const DEPENDENT_FILTERS: Record<string, GivenFilters> = { street: { community: '', grid: '' }, community: { grid: '' } }
+
+function setFilter(name: keyof TableFilters, value: unknown) {
+  filters.value = mergeFilters(filters.value, { ...DEPENDENT_FILTERS[name], [name]: value })
+}
+
+/** The `until` filter is exclusive, while its field shows the last included day. */
+const lastDay = computed(() => (Date.parse(filters.value.until ?? '') ? addDays(filters.value.until!, -1) : ''))
+
 function setDay(name: 'since' | 'until', event: Event) {
-  if (isCompleteOrEmpty(inputValue(event))) updateFilters({ [name]: shifted(inputValue(event), Number(name === 'until')) })
+  const day = (event.target as HTMLInputElement).value
+  const isYearIncomplete = day && !/^2\d{3}-/.test(day)
+  if (!isYearIncomplete) setFilter(name, day && name === 'until' ? addDays(day, 1) : day)
 }
 </script>
 
 <template>
   <div class="filters">
-    <div v-for="[name, label, options] in dropdowns" :key="name">
-      <label :for="`filter-${name}`">{{ label }}</label>
-      <select :id="`filter-${name}`" class="input" :value="filters[name] ?? ''" @change="choose(name, $event)">
-        <option value="">{{ t.any }}</option>
-        <option v-for="[value, text] in options" :key="value" :value="value">{{ text }}</option>
-      </select>
-    </div>
-    <div><label for="filter-since">{{ filters.work ? t.firstDay : t.since }}</label><input id="filter-since" class="input" type="date" :value="filters.since" @change="setDay('since', $event)"></div>
-    <div><label for="filter-until">{{ filters.work ? t.lastDay : t.until }}</label><input id="filter-until" class="input" type="date" :value="shifted(filters.until, -1)" @change="setDay('until', $event)"></div>
+    <SelectField v-for="{ name, label, options } in dropdowns" :id="`filter-${name}`" :key="name" :model-value="filters[name] ?? ''" :label="label" :options="options" @update:model-value="setFilter(name, $event)"><option value="">{{ t.any }}</option></SelectField>
+    <FormField id="filter-since" v-slot="{ control }" :label="filters.work ? t.firstDay : t.since"><input v-bind="control" class="input" type="date" :value="filters.since" @change="setDay('since', $event)"></FormField>
+    <FormField id="filter-until" v-slot="{ control }" :label="filters.work ? t.lastDay : t.until"><input v-bind="control" class="input" type="date" :value="lastDay" @change="setDay('until', $event)"></FormField>
   </div>
 </template>
 
@@ -62,12 +62,13 @@ function setDay(name: 'since' | 'until', event: Event) {
   gap: var(--gap-2);
   grid-template-columns: repeat(auto-fit, minmax(min(9rem, 100%), 1fr));
 }
-label {
+.field {
+  gap: 0;
+  grid-template-columns: minmax(0, 1fr);
+}
+.filters :deep(label) {
   color: var(--ink-soft);
   font-size: var(--size-s);
-}
-.input {
-  width: 100%;
-  min-width: 0;
+  font-weight: 400;
 }
 </style>

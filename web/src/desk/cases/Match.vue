@@ -2,6 +2,7 @@
 import type { CaseSummary } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import { splitAtMatches } from './highlight'
+import StatusLabel from './StatusLabel.vue'
 import { t } from './words'
 
 /** The title of a case that a search found, with its matches highlighted. */
@@ -9,7 +10,7 @@ defineProps<{ found: Pick<CaseSummary, 'excerpt' | 'category' | 'matches' | 'rel
 </script>
 
 <template>
-  <span v-if="found.related" class="related">{{ t.isRelated }}</span>
+  <StatusLabel v-if="found.related" tone="neutral" class="related">{{ t.isRelated }}</StatusLabel>
   <template v-for="(piece, at) in splitAtMatches(caseTitle(found.excerpt, found.category), found.matches ?? [])" :key="at"><mark v-if="piece.isMatch">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template>
 </template>
 
@@ -21,10 +22,5 @@ mark {
 }
 .related {
   margin-right: var(--gap-2);
-  padding: 0 var(--gap-2);
-  border-radius: var(--round);
-  background: var(--sunk);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 </style>

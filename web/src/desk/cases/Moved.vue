@@ -2,7 +2,7 @@
 import { navigate, path } from '../../router/router'
 import { tableAddress } from './address'
 
-/** The former addresses of the search and of what was handed over lead to the table. */
+/** Redirects the former search and hand-over pages to the table. */
 navigate(tableAddress(path.value.includes('handed') ? { handed_over: true, sort: 'due' } : {}), 'replaceState')
 </script>
 

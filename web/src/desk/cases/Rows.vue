@@ -3,16 +3,17 @@ import type { TableRow } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
-import { stateInList } from '../../steps/caseState'
+import { awaitsRedirect, stateInList } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import type { TableFilters } from './address'
 import { mergeFilters } from './filterState'
 import Match from './Match.vue'
 import type { Selection } from './selection'
+import StatusLabel, { type Tone } from './StatusLabel.vue'
 import { t } from './words'
 
 /** One page of the table. A column's heading sorts by it; a click with Shift selects a range. */
-defineProps<{ rows: TableRow[]; selection: Selection; refused: ReadonlyMap<string, string> }>()
+defineProps<{ rows: TableRow[]; selection: Selection; errors: ReadonlyMap<string, string> }>()
 const filters = defineModel<TableFilters>({ required: true })
 
 const SORTABLE_COLUMNS = ['due', 'step', 'department', 'category', 'place', 'reported'] as const
@@ -27,12 +28,24 @@ const sortBy = (sort: Column) =>
   (filters.value = mergeFilters(filters.value, { sort, descending: sortDirection(sort) === 'ascending' || undefined }))
 const ARROWS = { ascending: '↑', descending: '↓' }
 const sortArrow = (column: Column): string => {
-  const way = sortDirection(column)
-  return way ? ARROWS[way] : ''
+  const direction = sortDirection(column)
+  return direction ? ARROWS[direction] : ''
 }
-/** A department works on its order. */
+/** Department staff open the work order instead of the case. */
 const rowUrl = ({ case_id: id, order_id: order }: TableRow): string =>
   hasRole('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
+
+function stateTone(row: TableRow): Tone {
+  if (['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(row.state)) return 'neutral'
+  const isUnderWay = ['classified', 'in_progress', 'answered', 'checked'].includes(row.state) && !awaitsRedirect(row)
+  return isUnderWay ? 'active' : 'waiting'
+}
+
+function subtitle({ number, confidential, counts }: TableRow): string {
+  return [number, confidential && t.confidential, counts && t.counts, counts === false && t.countsNot]
+    .filter(Boolean)
+    .join(' · ')
+}
 </script>
 
 <template>
@@ -50,11 +63,11 @@ const rowUrl = ({ case_id: id, order_id: order }: TableRow): string =>
           <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
           <td class="matter">
             <a :href="rowUrl(row)"><Match :found="row" /></a>
-            <small class="soft">{{ [row.number, row.confidential && t.confidential, typeof row.counts === 'boolean' && (row.counts ? t.counts : t.countsNot)].filter(Boolean).join(' · ') }} <b v-if="row.danger && row.step && row.step < 4" class="late">{{ t.danger }}</b></small>
-            <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
+            <small class="soft">{{ subtitle(row) }} <StatusLabel v-if="row.danger && row.step && row.step < 4" tone="danger">{{ t.danger }}</StatusLabel></small>
+            <p v-if="errors.has(row.case_id)" class="late">{{ errors.get(row.case_id) }}</p>
           </td>
           <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? formatDateTime(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
-          <td class="state">{{ stateInList(row) }}</td>
+          <td class="state"><StatusLabel :tone="stateTone(row)">{{ stateInList(row) }}</StatusLabel></td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ nameOfCode(row.category) }}</td>
           <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>
@@ -133,12 +146,6 @@ small {
 }
 a {
   min-height: 1.5rem;
-  color: inherit;
-  font-weight: 550;
-  text-decoration: none;
-}
-a:hover {
-  text-decoration: underline;
 }
 .late {
   color: var(--seal);

@@ -28,18 +28,28 @@ import { t } from './words'
 const PAGE_SIZE = 50
 void readNames()
 const filters = useFilters()
-// Whoever comes back from a case finds the same page.
+// Kept in the history entry, so that going back from a case restores the page.
 const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
-watch(offset, now => history.replaceState({ offset: now }, ''))
+watch(offset, current => history.replaceState({ offset: current }, ''))
 const reading = readByPost(
-  (): Body<'/cases/table'> => ({ ...toRequestBody(filters.value), offset: offset.value, limit: PAGE_SIZE, related: true }),
+  (): Body<'/cases/table'> => ({
+    ...toRequestBody(filters.value),
+    offset: offset.value,
+    limit: PAGE_SIZE,
+    related: true,
+  }),
   body => api.post('/cases/table', body),
 )
 const page = reading.answer
 const rows = computed(() => page.value?.items ?? [])
 const rowCount = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
+const summary = computed(() => {
+  if (!page.value || !reading.isCurrent.value) return ''
+  const { total, open, late, related } = page.value
+  return related && !total ? t.noExactMatch : t.totals(total, open, late)
+})
 
-// Neither the page nor a range takes in a related case: each is ticked by itself.
+// Select-all and ranges skip the cases that are only related to the search.
 const selection = useSelection(() => rows.value.filter(row => !row.related).map(row => row.case_id))
 /** The rows of this page, and those that were selected on others. */
 const rowsById = shallowReactive(new Map<string, TableRow>())
@@ -47,11 +57,12 @@ const selected = computed(() => [...selection.ids].flatMap(id => rowsById.get(id
 const errorsByCase = shallowRef(new Map<string, string>())
 const notice = ref('')
 
-watch(page, now => {
+watch(page, current => {
   for (const id of rowsById.keys()) if (!selection.ids.has(id)) rowsById.delete(id)
   rows.value.forEach(row => rowsById.set(row.case_id, row))
   // The last page can empty while it is open.
-  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(rowCount.value / PAGE_SIZE) - 1) * PAGE_SIZE
+  if (current && !current.items.length && offset.value)
+    offset.value = Math.max(0, Math.ceil(rowCount.value / PAGE_SIZE) - 1) * PAGE_SIZE
 })
 watch(
   filters,
@@ -63,10 +74,10 @@ watch(
   { flush: 'sync' },
 )
 
-function finish(notDone: Map<string, string>, told: string) {
-  errorsByCase.value = notDone
-  notice.value = told
-  for (const id of [...selection.ids]) if (!notDone.has(id)) selection.ids.delete(id)
+function finish(errors: Map<string, string>, message: string) {
+  errorsByCase.value = errors
+  notice.value = message
+  for (const id of [...selection.ids]) if (!errors.has(id)) selection.ids.delete(id)
   void reading.refresh()
 }
 
@@ -75,13 +86,15 @@ const rowLinks = () => [...document.querySelectorAll<HTMLElement>('.results .mat
 const focusedIndex = () => rowLinks().findIndex(link => link.closest('tr')!.contains(document.activeElement))
 const moveFocus = (by: number) => rowLinks()[Math.max(0, focusedIndex() + by)]?.focus()
 function turnPage(by: number) {
-  const wanted = offset.value + by * PAGE_SIZE
-  if (wanted < 0 || wanted >= rowCount.value) return
-  offset.value = wanted
+  const nextOffset = offset.value + by * PAGE_SIZE
+  if (nextOffset < 0 || nextOffset >= rowCount.value) return
+  offset.value = nextOffset
   searchField.value?.$el.scrollIntoView({ block: 'nearest' })
 }
 
-onMounted(() => location.hash || searchField.value?.focus())
+onMounted(() => {
+  if (!location.hash) searchField.value?.focus()
+})
 useKeys([
   { keys: ['/'], name: () => t.focus, does: () => searchField.value?.focus() },
   { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveFocus(1) },
@@ -100,14 +113,14 @@ useKeys([
   <Frame :title="t.title">
     <div class="cases">
       <WaitingErasures v-if="hasRole('dispatcher') || hasRole('inspector')" />
-      <div class="line">
+      <div class="wrap">
         <CaseSearch ref="searchField" v-model="filters" class="words" @keydown.down.prevent="moveFocus(1)" />
         <SavedViews v-model="filters" />
       </div>
       <Filters v-model="filters" />
       <FilterChips v-model="filters" />
-      <div class="line actions">
-        <strong role="status">{{ page && reading.isCurrent.value ? (page.related && !page.total ? t.noExactMatch : t.totals(page.total, page.open, page.late)) : '' }}</strong>
+      <div class="wrap actions">
+        <strong role="status">{{ summary }}</strong>
         <span v-if="page?.related && reading.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
         <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <KeyCap of="escape" /></button>
         <BulkActions :rows="selected" @done="finish" />
@@ -115,13 +128,13 @@ useKeys([
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
       <Listing :reading="reading" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
-        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="errorsByCase" :aria-busy="!reading.isCurrent.value" />
+        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :errors="errorsByCase" :aria-busy="!reading.isCurrent.value" />
       </Listing>
       <template v-if="page && !rows.length && filters.q && hasRole('clerk')">
         <p><a href="/desk/window">{{ t.byPhone }}</a></p>
         <p>{{ t.elsewhere }} <DistrictPhones /></p>
       </template>
-      <nav v-if="rowCount > PAGE_SIZE" class="line pages" :aria-label="t.pages">
+      <nav v-if="rowCount > PAGE_SIZE" class="wrap pages" :aria-label="t.pages">
         <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">{{ t.previousPage }} <KeyCap of="p" /></button>
         <span>{{ t.pageOf(offset / PAGE_SIZE + 1, Math.ceil(rowCount / PAGE_SIZE)) }}</span>
         <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">{{ t.nextPage }} <KeyCap of="n" /></button>
@@ -141,12 +154,6 @@ useKeys([
   padding: var(--gap-4) var(--gap-4) var(--gap-8);
   background: var(--paper);
   grid-template-columns: minmax(0, 1fr);
-}
-.line {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2) var(--gap-3);
 }
 .words {
   width: min(24rem, 100%);

@@ -36,11 +36,23 @@ export type GivenFilters = { [Name in keyof TableFilters]?: TableFilters[Name] |
 
 export const TABLE = '/desk/cases'
 
-const TEXT_FILTERS = ['q', 'state', 'due', 'category', 'street', 'community', 'grid', 'lead', 'department', 'since', 'until']
+const TEXT_FILTERS = [
+  'q',
+  'state',
+  'due',
+  'category',
+  'street',
+  'community',
+  'grid',
+  'lead',
+  'department',
+  'since',
+  'until',
+]
 const DRILL_DOWN_FILTERS = ['figure', 'scope', 'group', 'work', 'sort']
 const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
 
-/** Return the filters that are set, as texts. */
+/** Convert the non-empty filters to strings. */
 export const toParameters = (filters: GivenFilters): Record<string, string> =>
   Object.fromEntries(
     Object.entries(filters)
@@ -48,7 +60,7 @@ export const toParameters = (filters: GivenFilters): Record<string, string> =>
       .map(([name, value]) => [name, String(value)]),
   )
 
-/** Return the address of a page with filters. They stand in the fragment, which no browser sends to a server. */
+/** Put filters into a URL's fragment, which browsers never send to a server. */
 export function urlWithFilters(page: string, filters: GivenFilters): string {
   const fragment = String(new URLSearchParams(toParameters(filters)))
   return fragment ? `${page}#${fragment}` : page
@@ -57,7 +69,7 @@ export function urlWithFilters(page: string, filters: GivenFilters): string {
 /** Return the address of the table with these filters. */
 export const tableAddress = (filters: GivenFilters = {}): string => urlWithFilters(TABLE, filters)
 
-/** Return the filters of a fragment or of a saved view, without any that are unknown. */
+/** Parse a URL fragment or a saved view, ignoring unknown filters. */
 export function parseFilters(given: string | Record<string, string>): TableFilters {
   const parameters = new URLSearchParams(typeof given === 'string' ? given.replace(/^#/, '') : given)
   const filters: Record<string, string | number | boolean> = {}

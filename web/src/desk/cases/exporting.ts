@@ -4,8 +4,9 @@ import type { ExportedCase } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { nameOfCode, readNames } from '../../district/names'
 import { stateInList } from '../../steps/caseState'
-import { now } from '../../time/clock'
-import { t as ofArchive } from '../archive/words'
+import { localDay } from '../../time/calendar'
+import { sleep } from '../../lib/async'
+import { t as archiveWords } from '../archive/words'
 import type { TableFilters } from './address'
 import { toRequestBody } from './filterState'
 import { t } from './words'
@@ -15,14 +16,13 @@ export const AT_ONCE = 500
 const TRIES = 4
 const RETRY_DELAY_S = 2
 const MIN_SATISFIED_SCORE = 4
-const DISTRICT_AHEAD_MS = 8 * 3_600_000
 
 const toDate = (at: string | null): Date | null => (at ? new Date(at) : null)
 /** The closure `satisfied` stands for any score. */
 const closureLabel = ({ closure, score }: ExportedCase): string | undefined =>
-  closure === 'satisfied' && score && score < MIN_SATISFIED_SCORE ? t.rated : ofArchive.closures[closure ?? '']
+  closure === 'satisfied' && score && score < MIN_SATISFIED_SCORE ? t.rated : archiveWords.closures[closure ?? '']
 
-/** A file gets passed on, so it holds no confidential words, whoever has made it. */
+/** Exports get passed around, so they never contain confidential text. */
 export const textOf = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
 
 const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
@@ -49,14 +49,14 @@ async function fetchCaseIds(filters: TableFilters): Promise<string[]> {
   return ids
 }
 
-/** One lost answer does not end an export of minutes. */
+/** Fetch a batch of rows, with retries so that one failure does not end a long export. */
 export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
   try {
     return (await api.post('/cases/table/rows', { case_ids: ids })).items
   } catch (error) {
     const problem = error instanceof Problem ? error : null
     if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error
-    await new Promise(done => setTimeout(done, 1000 * (problem?.retryAfterS ?? RETRY_DELAY_S)))
+    await sleep(1000 * (problem?.retryAfterS ?? RETRY_DELAY_S))
     return rowsOf(ids, triesLeft - 1)
   }
 }
@@ -66,22 +66,21 @@ export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<Exported
  * The file is made on this device, so that no server keeps a copy of it. Throws: Problem, Unreachable, Error.
  */
 export async function exportCases(
-  what: TableFilters | string[],
-  report: (done: number, all: number) => void,
-  stop: AbortSignal,
+  source: TableFilters | string[],
+  onProgress: (done: number, all: number) => void,
+  signal: AbortSignal,
 ): Promise<number | null> {
-  const [ids] = await Promise.all([Array.isArray(what) ? what : fetchCaseIds(what), readNames(true)])
+  const [ids] = await Promise.all([Array.isArray(source) ? source : fetchCaseIds(source), readNames(true)])
   const workbook = new Workbook(COLUMNS.map(([name, width]) => ({ name: t.columns[name], width })))
   let written = 0
-  for (let done = 0; done < ids.length && !stop.aborted; done += AT_ONCE) {
-    report(done, ids.length)
+  for (let done = 0; done < ids.length && !signal.aborted; done += AT_ONCE) {
+    onProgress(done, ids.length)
     const rows = await rowsOf(ids.slice(done, done + AT_ONCE))
     workbook.add(rows.map(row => COLUMNS.map(([, , cell]) => cell(row))))
     written += rows.length
   }
-  if (stop.aborted) return null
-  report(ids.length, ids.length)
-  const today = new Date(now() + DISTRICT_AHEAD_MS).toISOString().slice(0, 10)
-  save(await workbook.finish(), `${t.title}-${today}.xlsx`)
+  if (signal.aborted) return null
+  onProgress(ids.length, ids.length)
+  save(await workbook.finish(), `${t.title}-${localDay()}.xlsx`)
   return written
 }

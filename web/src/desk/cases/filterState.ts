@@ -3,21 +3,22 @@ import { readAddress, type Reading } from '../../api/answers'
 import type { Body } from '../../api/routes'
 import { communities } from '../../district/names'
 import { isOffered } from '../../session/session'
+import { nameOf } from '../../words/words'
 import { urlWithFilters, parseFilters, toParameters, type GivenFilters, type TableFilters } from './address'
 
-/** The filters of the open page, which its address keeps. */
+/** The page's filters, kept in sync with the URL fragment. */
 export function useFilters(): ShallowRef<TableFilters> {
   const page = location.pathname
   const filters = shallowRef(parseFilters(location.hash))
-  watch(filters, now => history.replaceState(history.state, '', urlWithFilters(page, now)), { flush: 'sync' })
-  function follow(): void {
-    const named = parseFilters(location.hash)
-    if (location.pathname === page && !areFiltersEqual(named, filters.value)) filters.value = named
+  watch(filters, current => history.replaceState(history.state, '', urlWithFilters(page, current)), { flush: 'sync' })
+  function syncFromUrl(): void {
+    const urlFilters = parseFilters(location.hash)
+    if (location.pathname === page && !areFiltersEqual(urlFilters, filters.value)) filters.value = urlFilters
   }
   // A link to the same page changes the address without an event of its own.
   const events = ['popstate', 'hashchange', 'click']
-  events.forEach(name => addEventListener(name, follow))
-  onScopeDispose(() => events.forEach(name => removeEventListener(name, follow)))
+  events.forEach(name => addEventListener(name, syncFromUrl))
+  onScopeDispose(() => events.forEach(name => removeEventListener(name, syncFromUrl)))
   return filters
 }
 
@@ -28,27 +29,22 @@ export const areFiltersEqual = (one: GivenFilters, other: GivenFilters): boolean
 export const mergeFilters = (filters: TableFilters, changes: GivenFilters): TableFilters =>
   parseFilters(toParameters({ ...filters, ...changes }))
 
-/** Return filters as the API takes them. The cases of a community that has ended are found wherever they have gone. */
+/** Convert filters for the API. A dissolved community's cases are matched wherever they have moved. */
 export function toRequestBody(filters: TableFilters): Body<'/cases/table/ids'> {
   const { community, ...others } = filters
   const hasEnded = !filters.work && communities.value.some(each => each.code === community && !isOffered(each))
   return (hasEnded ? { ...others, ever_in: community } : filters) as Body<'/cases/table/ids'>
 }
 
-const DAY_MS = 86_400_000
-
-/** Return a later or an earlier day; nothing for what is no day. */
-export function shifted(day: string | undefined, days: number): string {
-  const ms = Date.parse(day ?? '')
-  return Number.isNaN(ms) ? '' : new Date(ms + days * DAY_MS).toISOString().slice(0, 10)
-}
+export const toOptions = (items: { code: string; name_zh: string; name_en: string }[]) =>
+  items.map(item => ({ value: item.code, label: nameOf(item) }))
 
 export interface PostReading<Value> extends Reading<Value> {
-  /** The answer is that of the present request, not of an earlier one. */
+  /** False while the result of an earlier request is still shown. */
   isCurrent: ComputedRef<boolean>
 }
 
-/** Show the answer to a POST that only reads, and keep it current. It does not stay on the device. */
+/** Like `read`, for a search sent by POST. The result is not stored on the device. */
 export function readByPost<Request, Value>(
   request: () => Request,
   ask: (body: Request) => Promise<Value>,
@@ -57,9 +53,9 @@ export function readByPost<Request, Value>(
   const keys = new WeakMap<object, string>()
   const reading = readAddress(key, {
     isPrivate: true,
-    async ask(asked) {
+    async ask(requestKey) {
       const answer = await ask(request())
-      keys.set(answer as object, asked)
+      keys.set(answer as object, requestKey)
       return answer
     },
   })

@@ -72,6 +72,7 @@ const zh = {
   all: '全部案件',
   open: '在办',
   handedOver: '交接给我的',
+  manageViews: '管理视图',
   save: '保存视图',
   name: '名称',
   nameHow: '查找的文字不会保存，因为其中可能有姓名。',
@@ -94,6 +95,7 @@ const zh = {
 
   // The export
   export: '导出 Excel',
+  exportInBrowser: '要导出，请在浏览器中打开本页。',
   exportSelected: '导出已选',
   exporting: (done: number, all: number): string =>
     all ? `正在导出 ${count(done)}/${count(all)}，请留在本页` : '正在准备导出',
@@ -185,6 +187,7 @@ const en: typeof zh = {
   all: 'All cases',
   open: 'Open',
   handedOver: 'Handed over to me',
+  manageViews: 'Manage views',
   save: 'Save this view',
   name: 'Name',
   nameHow: 'The words that you search for are not saved, since they may name somebody.',
@@ -205,6 +208,7 @@ const en: typeof zh = {
     `${step}: ${n} done.${refused ? ` ${refused} not done and still selected; each row says why.` : ''}`,
 
   export: 'Export to Excel',
+  exportInBrowser: 'To export, open this page in a browser.',
   exportSelected: 'Export the selection',
   exporting: (done, all) =>
     all ? `Exporting ${count(done)} of ${count(all)}; stay on this page` : 'Preparing the export',

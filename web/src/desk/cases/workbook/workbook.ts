@@ -1,16 +1,17 @@
+import { UTC_OFFSET_MS } from '../../../time/calendar'
+import { DAY_MS } from '../../../time/clock'
 import parts from './parts.json'
 import { Entry, zip } from './zip'
 
-/** A text stays a text, whatever it looks like: never a formula, a number or a date. */
+/** A string is always written as text, never as a formula, a number or a date. */
 export type Cell = string | number | Date | null | undefined
 
 /** The styles of `parts.json`. */
 const [TEXT, TIME, HEADING] = [1, 2, 3]
 const TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
-const DAY_MS = 86_400_000
 /** A spreadsheet counts days from 1899-12-30, and knows no time zone: it gets the district's time. */
-const EPOCH_DAYS = 25_569 + 8 / 24
-/** What XML cannot hold. */
+const EPOCH_DAYS = 25_569 + UTC_OFFSET_MS / DAY_MS
+/** Characters that XML does not allow. */
 const UNWRITABLE = /[^\t\n\r -\ufffd]/g
 
 const escapeXml = (text: string): string =>
@@ -57,7 +58,9 @@ export class Workbook {
   }
 
   finish(): Promise<Blob> {
-    this.sheet.append(`</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rows}"/></worksheet>`)
+    this.sheet.append(
+      `</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rows}"/></worksheet>`,
+    )
     const others = Object.entries(parts.files).map(([name, xml]) => new Entry(name, parts.declaration + xml))
     return zip([...others, this.sheet], TYPE)
   }

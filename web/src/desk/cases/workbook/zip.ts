@@ -10,7 +10,7 @@ const VERSION = 20
 const DATE = 0x21
 const utf8 = new TextEncoder()
 
-/** Takes bytes as they come. Older browsers cannot compress; their file is larger, and as valid. */
+/** Create a streaming compressor. Older browsers store the bytes uncompressed. */
 function createCompressor(): { method: number; write(bytes: Uint8Array<ArrayBuffer>): void; end(): Promise<Blob> } {
   const Compression = Reflect.get(globalThis, 'CompressionStream') as typeof CompressionStream | undefined
   if (!Compression) {
@@ -33,7 +33,7 @@ function createCompressor(): { method: number; write(bytes: Uint8Array<ArrayBuff
 
 /** One file of an archive. */
 export class Entry {
-  readonly packed = createCompressor()
+  readonly compressor = createCompressor()
   size = 0
   crc = 0
 
@@ -50,7 +50,7 @@ export class Entry {
     for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8)
     this.crc = ~crc >>> 0
     this.size += bytes.length
-    this.packed.write(bytes)
+    this.compressor.write(bytes)
   }
 }
 
@@ -61,8 +61,8 @@ const concatBytes = (...all: number[][]) => Uint8Array.from(all.flat())
 /** Return the archive of some files. */
 export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
   const [files, directory]: [Blob[], Blob[]] = [[], []]
-  for (const { name, packed, size, crc } of entries) {
-    const [method, data] = [packed.method, await packed.end()]
+  for (const { name, compressor, size, crc } of entries) {
+    const [method, data] = [compressor.method, await compressor.end()]
     const sizes = [crc, data.size, size].flatMap(uint32)
     const common = [...[VERSION, 0, method, 0, DATE].flatMap(uint16), ...sizes, ...[name.length, 0].flatMap(uint16)]
     const place = [...[0, 0, 0].flatMap(uint16), ...[0, new Blob(files).size].flatMap(uint32)]
@@ -70,6 +70,12 @@ export async function zip(entries: readonly Entry[], type: string): Promise<Blob
     files.push(new Blob([concatBytes(uint32(0x04034b50), common), name, data]))
   }
   const counts = [0, 0, entries.length, entries.length].flatMap(uint16)
-  const end = concatBytes(uint32(0x06054b50), counts, uint32(new Blob(directory).size), uint32(new Blob(files).size), uint16(0))
+  const end = concatBytes(
+    uint32(0x06054b50),
+    counts,
+    uint32(new Blob(directory).size),
+    uint32(new Blob(files).size),
+    uint16(0),
+  )
   return new Blob([...files, ...directory, end], { type })
 }
