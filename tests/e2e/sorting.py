@@ -70,6 +70,7 @@ def go_to(page: Page, case_id: str) -> None:
     """Go through the list to a case by keyboard."""
     page.locator("article .channel").wait_for()
     page.locator(f"[data-waiting='{case_id}']").wait_for(state="attached")
-    while (current := open_case(page)) != case_id:
-        ids = page.locator("[data-waiting]").evaluate_all("rows => rows.map(row => row.dataset.waiting)")
-        page.keyboard.press("j" if ids.index(case_id) > ids.index(current) else "k")
+    position = "row => [...row.closest('ol').children].indexOf(row.closest('li'))"
+    wanted, current = page.locator(f"[data-waiting='{case_id}']"), page.locator(".queue [aria-current=true]")
+    while distance := wanted.evaluate(position) - current.evaluate(position):
+        page.keyboard.press("j" if distance > 0 else "k")

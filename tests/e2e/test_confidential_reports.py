@@ -20,7 +20,7 @@ VERSION = "有居民反映公交站旁的路灯不亮。"
 def write_version(desk: Page) -> None:
     desk.get_by_label("转办稿", exact=True).fill(VERSION)
     check(desk)
-    desk.get_by_role("dialog").get_by_role("button", name="写转办稿").click()
+    desk.locator(".redact button.main").last.click()
 
 
 def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
@@ -71,7 +71,7 @@ def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_vers
     assert NAME not in district.person(WORKER).get(f"/cases/{case_id}").text
 
     desk = sit_down("dispatcher", "/desk/triage")
-    waiting = desk.get_by_role("region", name="中心待办").get_by_role("button").filter(has_text=text)
+    waiting = desk.locator(".queue li", has_text="等转办稿").get_by_role("button").filter(has_text=text)
     waiting.wait_for()
     waiting.click()
     write_version(desk)
@@ -89,7 +89,7 @@ def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_repo
     assert district.person("clerk-c02").post(f"/cases/{case_id}/contact").status_code == 403
     desk = sit_down("dispatcher", "/desk/triage")
     desk.get_by_role("button").filter(has_text=text).filter(has_text="等您回访").click()
-    desk.get_by_role("dialog").locator("button.main").click()
+    desk.locator(".task button.main").click()
     desk.get_by_role("link", name=number).wait_for()
     desk.locator("section.heard button").first.click()
     reporter.case_when(case_id, "closed")
@@ -100,7 +100,7 @@ def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(
     case_id = trail.report(category=None, text="小王要了两条鱼才肯盖章。")
     desk = sit_down("dispatcher", "/desk/triage")
     choose(desk, case_id)
-    desk.get_by_role("button", name="设为保密").wait_for()
+    desk.get_by_text("设为保密").wait_for(state="attached")
     desk.keyboard.press("Enter")
     desk.get_by_role("combobox").fill("收礼")
     desk.get_by_role("option", name="检举控告").click()

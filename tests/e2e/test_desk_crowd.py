@@ -70,6 +70,7 @@ def test_a_merge_into_a_case_found_by_search_says_which_dangers_it_leaves_out(
     for case_id in (plain, danger):
         choose(desk, case_id)
         desk.keyboard.press("x")
+    desk.locator("footer").get_by_text("其他操作").click()
     desk.get_by_role("button", name="查找主案").click()
     dialog = desk.get_by_role("dialog")
     dialog.get_by_role("searchbox").fill(mark)

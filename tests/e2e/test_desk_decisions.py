@@ -50,14 +50,13 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     case_id = made.json()["case_id"]
     assert dispatcher.post(f"/cases/{case_id}/question", {"question": "是哪一盏？"}).ok
     triage = sit_down("dispatcher", "/desk/triage")
-    triage.locator("summary", has_text="等待答复").click()
     triage.get_by_role("button", name=mark).click()
-    dialog = triage.get_by_role("dialog")
-    expect(dialog.get_by_text("是哪一盏？")).to_be_visible()
+    pane = triage.locator(".task")
+    expect(pane.get_by_text("是哪一盏？")).to_be_visible()
     check(triage)
-    dialog.get_by_role("button", name="代录答复").click()
-    dialog.locator("textarea").fill("东门第二盏")
-    dialog.locator("form button.main").click()
+    pane.get_by_role("button", name="代录答复").click()
+    pane.locator("textarea").fill("东门第二盏")
+    pane.locator("form button.main").click()
     choose(triage, case_id)
     expect(triage.locator("article[data-case]").get_by_text("东门第二盏")).to_be_visible()
     assert dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202"}).ok

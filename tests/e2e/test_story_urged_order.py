@@ -40,7 +40,7 @@ def test_an_order_is_found_on_top_urged_and_answered(district: District, sit_dow
         re.compile(r"/orders\?(waiting=signature|overdue=true)"), lambda route: route.fulfill(json=unsigned)
     )
     centre.get_by_role("link", name="分类").click()
-    on_top = centre.get_by_role("region", name="催办督办").get_by_role("link", name=word)
+    on_top = centre.locator(".queue li", has_text="工单超期").get_by_role("button", name=word)
     expect(on_top).to_contain_text("0353-2296000", timeout=WAIT_MS)
     on_top.click()
     expect(centre.get_by_role("link", name="0353-2296000", exact=True)).to_be_visible(timeout=WAIT_MS)

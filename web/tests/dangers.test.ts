@@ -19,7 +19,7 @@ test('a new danger is not hidden behind a selected one, even if it was added to 
   const items = [danger('煤气味', 2), danger('电梯困人', 3), danger('有人落水', 4)]
   fakeServer(() => json({ items }))
   const page = document.createElement('div')
-  mount(page, Dangers, { chosen: ['煤气味'] })
+  mount(page, Dangers, { selectedIds: ['煤气味'] })
   const asked = () => page.querySelector('[data-danger]')?.getAttribute('data-danger')
   await waitUntil(asked)
   items.push(danger('着火了', 1))

@@ -36,8 +36,8 @@ def test_nothing_about_a_late_result_is_taken_on_trust(
     trail.case_when(case_id, "answered")
 
     page = sit_down(DISPATCHER, "/desk/triage")
-    page.get_by_text("办结时间待认定").click()
-    page.get_by_role("link", name=text).click()
+    page.locator(".queue li", has_text="办结时间待认定").get_by_role("button", name=text).click()
+    page.get_by_role("link", name="到案件页办理").click()
     page.get_by_role("button", name="认定办结时间").click()
     page.get_by_text("是", exact=True).click()
     page.get_by_role("textbox", name="原因").fill("网格员证实当天已修好")

@@ -61,7 +61,7 @@ def test_a_leader_finds_a_case_without_an_order_and_changes_the_instruction(page
 def test_a_dispatcher_answers_a_supervision_from_the_top_of_the_day(page: Page, client: str) -> None:
     serve(page, "dispatcher", {})
     page.goto(f"{client}/desk/triage")
-    page.get_by_role("link", name="今天派遣").click()
+    page.get_by_role("button", name="今天派遣").click()
     page.get_by_label("进展和预计完成时间").fill("正在核实")
     with page.expect_request("**/supervision/progress") as sent:
         page.get_by_role("button", name="反馈进展").click()

@@ -6,33 +6,35 @@ import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
-import { uuid } from '../../lib/uuid'
 import { t } from './words'
 
-/** Dangers that are read and answered together. One that has left `open` was answered elsewhere, and that answer stands. */
+/** Answers several dangers at once. One missing from `open` was answered elsewhere and is left alone. */
 const props = defineProps<{ dangers: OpenDanger[]; open: OpenDanger[]; nameOf: (code: string) => string }>()
 const emit = defineEmits<{ answered: [danger: OpenDanger] }>()
 
-// Where the grid worker has been alerted, it is more than a suspicion: the dispatcher has to tick it herself.
+// A danger whose grid worker was alerted is more than a suspicion, so it starts unchecked.
 const checkedIds = ref(props.dangers.filter(each => each.status === 'suspected').map(each => each.case_id))
-/** Whether each that was answered here is confirmed. */
+/** The answers given here by case id: true for confirmed, false for dismissed. */
 const answers = shallowReactive(new Map<string, boolean>())
-const isUnanswered = ({ case_id: id }: OpenDanger): boolean => !answers.has(id) && props.open.some(each => each.case_id === id)
+const isUnanswered = ({ case_id: id }: OpenDanger): boolean =>
+  !answers.has(id) && props.open.some(each => each.case_id === id)
 const canAnswer = (danger: OpenDanger): boolean => isUnanswered(danger) || answers.has(danger.case_id)
-const checkedDangers = computed(() => props.dangers.filter(each => isUnanswered(each) && checkedIds.value.includes(each.case_id)))
+const checkedDangers = computed(() =>
+  props.dangers.filter(each => isUnanswered(each) && checkedIds.value.includes(each.case_id)),
+)
 const sending = useAction()
 const errors = shallowReactive(new Map<string, string>())
 const unansweredCount = computed(() => props.dangers.filter(isUnanswered).length)
-/** The dialog covers these, and some may have come since it opened. */
+/** The number of other open dangers, which the dialog hides. */
 const unlistedCount = computed(
   () => props.open.filter(({ case_id: id }) => !props.dangers.some(each => each.case_id === id)).length,
 )
 
 /** Send one answer, and return whether its outcome is known. */
-async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Promise<boolean> {
+async function send(danger: OpenDanger, isConfirmed: boolean): Promise<boolean> {
   const step = isConfirmed ? 'confirmation' : 'dismissal'
   try {
-    await api.post(url(`/cases/{case_id}/danger/${step}`, danger), {}, { key })
+    await api.post(url(`/cases/{case_id}/danger/${step}`, danger), {})
     errors.delete(danger.case_id)
     answers.set(danger.case_id, isConfirmed)
     emit('answered', danger)
@@ -45,13 +47,12 @@ async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Prom
 
 const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
   sending.run(async () => {
-    const unsure = new Map<OpenDanger, string>()
+    const toRetry: OpenDanger[] = []
     for (const each of dangers) {
-      const key = uuid()
-      if (canAnswer(each) && !(await send(each, isConfirmed, key))) unsure.set(each, key)
+      if (canAnswer(each) && !(await send(each, isConfirmed))) toRetry.push(each)
     }
-    // Only now, so that one slow case does not hold up the others twice.
-    for (const [each, key] of unsure) if (canAnswer(each)) await send(each, isConfirmed, key)
+    // Retry at the end, so that one slow case does not delay the others twice.
+    for (const each of toRetry) if (canAnswer(each)) await send(each, isConfirmed)
     refreshAll()
   })
 </script>

@@ -18,11 +18,13 @@ import RescuerPhone from '../danger/RescuerPhone.vue'
 import { usePause } from './pause'
 import { t } from './words'
 
-/**
- * The dangers that no dispatcher has answered, one at a time, and first that of a case which is `chosen` on the page.
- * The others are quoted below it. With `only`, that of one case, and without keys.
- */
-const props = defineProps<{ only?: string; chosen?: string[] }>()
+/** The dispatcher's alarm: shows one unanswered danger with its buttons, and lists the others below it. */
+const props = defineProps<{
+  /** Limits the alarm to this case, and turns off the shortcuts. */
+  only?: string
+  /** The cases selected on the page. Their dangers are shown first. */
+  selectedIds?: string[]
+}>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
 
 const OverLimitDangers = defineAsyncComponent(() => import('./OverLimitDangers.vue'))
@@ -42,22 +44,24 @@ const unanswered = computed(() =>
 )
 const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
 const openDangers = computed(() => unanswered.value.filter(each => !overLimitDangers.value.includes(each)))
-/** The one to which the dispatcher has leafed, until another case is chosen. */
+/** The danger that the dispatcher asked to see. Cleared when the selection changes. */
 const pinnedId = ref('')
 watch(
-  () => props.chosen?.join(),
+  () => props.selectedIds?.join(),
   () => (pinnedId.value = ''),
 )
-/** A danger that arrives never takes the place of one that is being read. */
-const current = computed<(typeof openDangers.value)[number] | undefined>(
+/** A new danger never replaces the one being read. */
+const current = computed<OpenDanger | undefined>(
   shown =>
     openDangers.value.find(each => each.case_id === pinnedId.value) ??
-    openDangers.value.find(each => props.chosen?.includes(each.case_id)) ??
+    openDangers.value.find(each => props.selectedIds?.includes(each.case_id)) ??
     openDangers.value.find(each => each.case_id === shown?.case_id) ??
     openDangers.value[0],
 )
-const showNext = () => (pinnedId.value = openDangers.value[(openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length]!.case_id)
-/** With which answer each was first listed: added words can make a new danger of an old report. */
+const showNext = () =>
+  (pinnedId.value =
+    openDangers.value[(openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length]!.case_id)
+/** The number of the response in which each danger first appeared. An addition can make an old report a new danger. */
 const arrivals = shallowRef(new Map<string, number>())
 let responseCount = 0
 watch(reading.answer, answer => {
@@ -71,21 +75,26 @@ const certainFirst = (one: OpenDanger, other: OpenDanger): number =>
   Number(!!other.certain) - Number(!!one.certain) || newestFirst(one, other)
 const others = computed(() => openDangers.value.filter(each => each !== current.value).sort(certainFirst))
 const rescueDepartment = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
-const titleOf = ({ certain, status }: OpenDanger): string =>
-  certain === false ? t.possible : status === 'suspected' ? t.suspected : t.title
+const heading = computed(() => {
+  if (current.value?.certain === false) return t.possible
+  return current.value?.status === 'suspected' ? t.suspected : t.title
+})
 const similarDangers = computed(() =>
   openDangers.value.filter(
     each => each.words && each.words === current.value?.words && each.community === current.value.community,
   ),
 )
-/** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
+/** A snapshot of the similar dangers for the dialog, so that a later arrival is not answered unread. */
 const group = shallowRef<OpenDanger[]>()
-const isOtherCaseSelected = computed(() => !!props.chosen?.length && !props.chosen.includes(current.value?.case_id ?? ''))
-/** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation is never asked about. */
+const isOtherCaseSelected = computed(
+  () => !!props.selectedIds?.length && !props.selectedIds.includes(current.value?.case_id ?? ''),
+)
+/** A dismissal that could be a mistake needs a second press. Confirming a danger never does. */
 const isConfirmingDismissal = ref(false)
-watch([() => current.value?.case_id, () => props.chosen?.join()], () => (isConfirmingDismissal.value = false))
-const excerpt = ({ text }: OpenDanger): string => (text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords)
-/** Answered dangers stay in their group's list, and later answers no longer name their places. */
+watch([() => current.value?.case_id, () => props.selectedIds?.join()], () => (isConfirmingDismissal.value = false))
+const excerpt = ({ text }: OpenDanger): string =>
+  text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords
+/** Accumulated across responses, because the dialog still lists dangers after they are answered. */
 const names = shallowRef(reading.answer.value?.names)
 watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
 const nameOf = (code: string): string => named(names.value, code)
@@ -100,7 +109,7 @@ watch(
   { immediate: true },
 )
 
-// On a phone the box is taller than what is left of it on the screen: no danger's buttons may show without its text.
+// On a phone, scroll so that a danger's buttons never show without its text.
 const box = ref<HTMLElement>()
 watch(
   () => current.value?.case_id,
@@ -117,28 +126,36 @@ const clock = useNow()
 const statusText = computed(() => {
   const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = current.value!
   if (lead && !movesTo && (rescue || !UNCLASSIFIED.includes(state))) return t.isWith(nameOf(lead))
-  const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
-  const next = movesTo ? t.movesTo(nameOf(movesTo)) : lead ? t.goesTo(nameOf(lead)) : t.needsCategory
+  const secondsLeft = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
+  const dispatchText = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
   return [
     status === 'alerted' && t.workerKnows,
-    next,
-    leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60),
+    movesTo ? t.movesTo(nameOf(movesTo)) : dispatchText,
+    secondsLeft !== null && t.confirmsIn(Math.floor(secondsLeft / 60), secondsLeft % 60),
   ]
     .filter(Boolean)
     .join(' ')
 })
 
-/** The text, split around the words by which it was recognised. */
-const pieces = computed(() => {
-  const [text, words] = [inOneLanguage(current.value!.text), current.value!.words]
-  const at = words ? text.indexOf(words) : -1
-  return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
+/** The report's text, split around the words that triggered the alarm. */
+const highlighted = computed(() => {
+  const text = inOneLanguage(current.value!.text)
+  const match = current.value!.words ?? ''
+  const start = text.indexOf(match)
+  return start < 0 ? { before: text } : { before: text.slice(0, start), match, after: text.slice(start + match.length) }
 })
+
+const withAge = (danger: OpenDanger, ...facts: unknown[]): string =>
+  [...facts, formatRelative(Date.parse(danger.reported_at))].filter(Boolean).join(' · ')
+const formatOrigin = (danger: OpenDanger): string =>
+  withAge(danger, danger.number, nameOf(danger.community), nameOf(danger.grid), danger.address)
+const formatSummary = (danger: OpenDanger): string =>
+  withAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, nameOf(danger.grid))
 
 const sending = useAction()
 const isDisabled = computed(() => sending.busy || isPaused.value)
-const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
-// After a failure the line stays: it has the only button with which to try again.
+const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isCorrection: boolean }>()
+// Keep the notice after a failure: it holds the only retry button.
 watch([lastDecision, () => sending.error || sending.busy], ([, isUnsettled], _before, onCleanup) => {
   if (isUnsettled) return
   const timer = setTimeout(() => (lastDecision.value = undefined), NOTICE_MS)
@@ -154,12 +171,12 @@ function adviseCalling(error: unknown) {
   if (!isFinal(error)) sending.error += ` ${t.callInstead}`
 }
 
-function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
+function answer(danger: OpenDanger, isConfirmed: boolean, isCorrection = false) {
   void sending.run(async () => {
     try {
       await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {})
       markAnswered(danger)
-      lastDecision.value = { danger, isConfirmed, isChange }
+      lastDecision.value = { danger, isConfirmed, isCorrection }
     } finally {
       refreshAll()
     }
@@ -169,16 +186,19 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
 const confirm = () => answer(current.value!, true)
 
 function dismiss() {
-  if (!(isOtherCaseSelected.value || props.only || !wide.matches) || isConfirmingDismissal.value) return answer(current.value!, false)
+  const needsSecondPress = isOtherCaseSelected.value || props.only || !wide.matches
+  if (!needsSecondPress || isConfirmingDismissal.value) return answer(current.value!, false)
   isConfirmingDismissal.value = true
   pause()
 }
 
-const byKey = (does: () => void) => () => current.value && !isPaused.value && does()
+const whenReady = (action: () => void) => () => {
+  if (current.value && !isPaused.value) action()
+}
 if (!props.only) {
   useKeys([
-    { keys: ['y'], name: () => t.confirm, does: byKey(confirm) },
-    { keys: ['f'], name: () => t.dismiss, does: byKey(dismiss) },
+    { keys: ['y'], name: () => t.confirm, does: whenReady(confirm) },
+    { keys: ['f'], name: () => t.dismiss, does: whenReady(dismiss) },
   ])
 }
 </script>
@@ -187,15 +207,15 @@ if (!props.only) {
   <div class="dangers">
     <section v-if="current" ref="box" :aria-label="t.title" :data-danger="current.case_id">
       <div class="about">
-        <div role="status"><h2>{{ titleOf(current) }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
+        <div role="status"><h2>{{ heading }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
         <template v-if="!only">
-          <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!current.text">{{ t.noWords }}</template></p>
-          <p>{{ [current.number, nameOf(current.community), nameOf(current.grid), current.address, formatRelative(Date.parse(current.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a></p>
+          <p class="text" tabindex="0">{{ highlighted.before }}<mark v-if="highlighted.match">{{ highlighted.match }}</mark>{{ highlighted.after }}<template v-if="!current.text">{{ t.noWords }}</template></p>
+          <p>{{ formatOrigin(current) }} · <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a></p>
         </template>
         <p><b v-if="current.denied">{{ t.denied }}</b> {{ statusText }} <RescuerPhone v-if="rescueDepartment(current)" :department="rescueDepartment(current)" :community="current.community" :name="nameOf(rescueDepartment(current))" /> <b v-if="current.withheld">{{ t.withheld }}</b></p>
         <CallInDanger v-if="!only" :key="current.case_id" :of="current.case_id" :anonymous="!!current.anonymous" />
       </div>
-      <div class="answers">
+      <div class="answers wrap">
         <button type="button" class="button main" :disabled="isDisabled" @click="confirm">{{ t.confirm }} <KeyCap v-if="!only" of="y" /></button>
         <button type="button" class="button" :disabled="isDisabled || isConfirmingDismissal" @click="dismiss">{{ t.dismiss }} <KeyCap v-if="!only" of="f" /></button>
         <button v-if="similarDangers.length > 1" type="button" class="button" @click="group = similarDangers">{{ t.together(similarDangers.length) }}</button>
@@ -206,12 +226,12 @@ if (!props.only) {
         <button type="button" class="button" :disabled="isDisabled" @click="dismiss">{{ t.thisOne }} <KeyCap v-if="!only" of="f" /></button>
         <button type="button" class="button plain" @click="isConfirmingDismissal = false">{{ t.leaveIt }}</button>
       </p>
-      <p v-else-if="chosen?.length" class="which">{{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}</p>
+      <p v-else-if="selectedIds?.length" class="which">{{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}</p>
     </section>
     <!-- The key scrolls the list back to its top when a new one arrives. -->
     <div v-if="current && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
       <p v-for="each in others" :key="each.case_id">
-        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark> {{ [excerpt(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), formatRelative(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark> {{ formatSummary(each) }}</span>
         <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="pinnedId = each.case_id">{{ t.showThis }}</button>
       </p>
     </div>
@@ -224,8 +244,8 @@ if (!props.only) {
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(excerpt(lastDecision.danger)) }}</a>
       <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescueDepartment(lastDecision.danger)" :department="rescueDepartment(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescueDepartment(lastDecision.danger))" />
-      <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
-      <button v-if="!lastDecision.isChange" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+      <a v-if="lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
+      <button v-if="!lastDecision.isCorrection" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
   </div>
 </template>
@@ -274,14 +294,6 @@ h2 small {
 mark {
   background: var(--seal);
   color: var(--paper);
-}
-a {
-  text-decoration: underline;
-}
-.answers {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
 }
 .which {
   flex-basis: 100%;

@@ -8,25 +8,27 @@ import type { OpenDanger } from '../../api/types'
 import { usePause } from './pause'
 import { t } from './words'
 
-/** The dangers that guests have sent beyond the day's limit, with those of the same words and grid in one line. */
+/** Dangers that guests reported beyond the daily limit, grouped by text and grid. */
 const props = defineProps<{ dangers: OpenDanger[]; nameOf: (code: string) => string }>()
 
 const groups = computed(() => {
-  const alike = new Map<string, OpenDanger[]>()
+  const groupsByKey = new Map<string, OpenDanger[]>()
   for (const each of props.dangers) {
     const key = [each.grid, each.text.replace(/\d+/g, '')].join()
-    alike.set(key, [...(alike.get(key) ?? []), each])
+    groupsByKey.set(key, [...(groupsByKey.get(key) ?? []), each])
   }
-  // What stands alone is likeliest to be real.
-  return [...alike.values()].sort((a, b) => a.length - b.length)
+  // A unique report is the likeliest to be real.
+  return [...groupsByKey.values()].sort((a, b) => a.length - b.length)
 })
 const sending = useAction()
 const dismissedCount = ref(0)
 const { isPaused, pause } = usePause()
-// The next line moves up to where the answered one stood.
+// The next row moves under the pointer when one is answered.
 watch(
   () => props.dangers.length,
-  (now, before) => now < before && pause(),
+  (count, previousCount) => {
+    if (count < previousCount) pause()
+  },
 )
 
 const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
@@ -85,6 +87,5 @@ li {
 a {
   flex: 1 1 12rem;
   overflow-wrap: anywhere;
-  text-decoration: underline;
 }
 </style>

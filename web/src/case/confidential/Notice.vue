@@ -4,14 +4,15 @@ import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { t } from './words'
 
-/** That a case is confidential, and what others read in place of its report. */
+/** Says who can read a confidential case, and shows its redacted version. */
 const props = defineProps<{ view: CaseView }>()
 const isComplaint = computed(() => props.view.restriction?.procedure === 'complaint')
+const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.readers))
 </script>
 
 <template>
   <section class="confidential" :aria-label="t.confidential">
-    <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : isComplaint ? t.complaintReaders : t.readers }}</p>
+    <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : readers }}</p>
     <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
     <div v-if="view.redaction">
       <p class="soft">{{ isComplaint ? t.complaintRedaction : t.redaction }}</p>

@@ -14,13 +14,10 @@ const zh = {
   passedOn: (place: boolean, files: number): string =>
     [place ? '附具体位置' : '不附具体位置（紧急件除外）', files ? `附${files}个文件` : '不附照片和文件'].join('，'),
   write: '写转办稿',
+  dialogTitle: '给部门看的内容',
+  save: '保存转办稿',
   correct: '修改转办稿',
   mark: '设为保密',
-  waiting: '中心待办',
-  toRedact: '已派出，等转办稿',
-  toCheck: '等您核查',
-  toVisit: '等您回访',
-  visit: '核查回访',
 }
 
 const en: typeof zh = {
@@ -41,13 +38,10 @@ const en: typeof zh = {
       files ? `with ${files} of the files` : 'without photos and files',
     ].join('; '),
   write: 'Write the department’s version',
+  dialogTitle: 'What the department reads',
+  save: 'Save the version',
   correct: 'Correct the version',
   mark: 'Mark as confidential',
-  waiting: 'Waiting for the centre',
-  toRedact: 'Sent; needs its version',
-  toCheck: 'Check the result',
-  toVisit: 'Call the reporter',
-  visit: 'Check and return visit',
 }
 
 /** The texts about confidential reports. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
@@ -12,8 +12,10 @@ import { ActionForm } from '../../steps/lazyForm'
 import { forStep } from '../../steps/redaction'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import RedactionForm from './RedactionForm.vue'
+
+const RedactionForm = defineAsyncComponent(() => import('./RedactionForm.vue'))
 
 /** The confidentiality of the report that is open at the triage desk. */
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
@@ -23,10 +25,10 @@ const isExcluding = ref(false)
 const sending = useAction()
 let pendingDecision: ((version: number) => void) | undefined
 
-/** Open the form, which needs the report to be confidential; `then` is a decision that has waited for it. */
-async function openRedaction(then?: (version: number) => void) {
+/** Mark the report as confidential if necessary, then open the form. `onSaved` gets the case's new version. */
+async function openRedaction(onSaved?: (version: number) => void) {
   if (props.view && !props.view.confidential) await markConfidential()
-  pendingDecision = then
+  pendingDecision = onSaved
   isWriting.value = true
 }
 
@@ -43,24 +45,20 @@ function finishExclusion() {
 
 const markConfidential = () =>
   sending.run(() => api.post(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
-defineExpose({ write: openRedaction })
+
+function redactIfConfidential() {
+  if (props.view?.confidential) void openRedaction()
+}
+useKeys([{ keys: ['w'], name: () => t.write, does: redactIfConfidential }])
+defineExpose({ openRedaction, markConfidential })
 </script>
 
 <template>
-  <div class="confidentiality">
-    <Notice v-if="view?.confidential" :view="view">
+      <Notice v-if="view?.confidential" :view="view">
       <button type="button" class="button" @click="openRedaction()">{{ view.redaction ? t.correct : t.write }} <KeyCap of="w" /></button>
       <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
     </Notice>
-    <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="markConfidential">{{ t.mark }}</button>
     <ErrorMessage :error="sending.error" />
     <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="forStep(view, 'name_accused')" step="name_accused" @done="finishExclusion" @cancel="isExcluding = false" /></Sheet>
-    <Sheet v-model="isWriting" :title="t.write"><RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" /></Sheet>
-  </div>
+    <Sheet v-model="isWriting" :title="t.dialogTitle"><RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" /></Sheet>
 </template>
-
-<style scoped>
-.confidentiality {
-  grid-column: 1 / -1;
-}
-</style>

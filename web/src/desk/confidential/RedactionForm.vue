@@ -3,12 +3,13 @@ import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
+import { t } from '../../case/confidential/words'
 import { ActionForm } from '../../steps/lazyForm'
 import { forStep } from '../../steps/redaction'
-import { t as ofForms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import Listing from '../../ui/Listing.vue'
 
-/** A confidential report, and the form for what others read in its place. */
+/** Shows a confidential report above the form for its redacted version. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
 const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
@@ -18,23 +19,19 @@ const view = reading.answer
 
 <template>
   <Listing :reading="reading" :empty="false" nothing="">
-    <div v-if="view" class="redact">
+    <div v-if="view" class="redact stack">
       <blockquote>
         <p v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)" :key="each!">{{ each }}</p>
         <p v-if="view.address" class="soft">{{ view.address }}</p>
       </blockquote>
       <Listen v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
-      <p class="soft">{{ ofForms.outcomes.redact }}</p>
-      <ActionForm :key="view.redaction?.text ?? ''" :view="forStep(view, 'redact')" step="redact" is-fixed @done="emit('done', $event as CaseReceipt)" />
+      <p class="soft">{{ stepWords.outcomes.redact }}</p>
+      <ActionForm :key="view.redaction?.text ?? ''" :view="forStep(view, 'redact')" step="redact" is-fixed :submit-label="t.save" @done="emit('done', $event as CaseReceipt)" />
     </div>
   </Listing>
 </template>
 
 <style scoped>
-.redact {
-  display: grid;
-  gap: var(--gap-3);
-}
 blockquote {
   max-height: 30vh;
   margin: 0;

@@ -1,32 +1,26 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { TriageItem, TriagePage } from '../../api/types'
+import type { TriageItem } from '../../api/types'
 import { now } from '../../time/clock'
 import { named } from '../../words/words'
 import { findLargestCluster } from './clusters'
+import { useTriage } from './state'
 import { t } from './words'
 
-/** Many reports that may have one cause, such as a burst main: each alone would wait for its turn. */
-const props = defineProps<{ items: TriageItem[]; names: TriagePage['names'] }>()
-const emit = defineEmits<{ select: [reports: TriageItem[]] }>()
+/** Points out many reports that may have one cause, such as a burst main. */
+const { queue, selection } = useTriage()
+const cluster = computed(() => findLargestCluster(queue.reports, now()))
 
-const cluster = computed(() => findLargestCluster(props.items, now()))
+function selectOnly(reports: TriageItem[]) {
+  selection.ids.clear()
+  for (const report of reports) selection.ids.add(report.case_id)
+  queue.open(reports[0]?.case_id)
+}
 </script>
 
 <template>
   <p v-if="cluster" class="crowd">
-    {{ t.crowd(named(names, cluster.community), cluster.reports.length, named(names, cluster.category)) }}
-    <button type="button" class="button plain" @click="emit('select', cluster.reports)">{{ t.selectCrowd }}</button>
+    {{ t.crowd(named(queue.names, cluster.community), cluster.reports.length, named(queue.names, cluster.category)) }}
+    <button type="button" class="button plain" @click="selectOnly(cluster.reports)">{{ t.selectCrowd }}</button>
   </p>
 </template>
-
-<style scoped>
-.crowd {
-  padding: var(--gap-2) var(--gap-4);
-  border-left: 6px solid var(--lantern);
-  background: var(--lantern-pale);
-}
-.button {
-  padding-inline: 0;
-}
-</style>

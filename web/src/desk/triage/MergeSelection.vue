@@ -15,18 +15,25 @@ const suggestedCategory = (report: TriageItem) => report.suggestions?.[0]?.categ
 const categoryCounts = new Map<string | undefined, number>()
 for (const category of props.reports.map(suggestedCategory))
   if (category) categoryCounts.set(category, (categoryCounts.get(category) ?? 0) + 1)
-/** How many of the reports seem to be of this one's category. */
 const sameCategoryCount = (report: TriageItem): number => categoryCounts.get(suggestedCategory(report)) ?? 0
 const largestCount = Math.max(0, ...categoryCounts.values())
-const main = shallowRef(likeliestMain(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!)
+const main = shallowRef(
+  likeliestMain(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!,
+)
 const checkedIds = ref(props.reports.map(each => each.case_id))
-/** It seems to be of another category than the main case. Those stand first, the rarest on top. */
-const isOdd = ({ suggestions: [likeliest] = [] }: TriageItem): boolean =>
-  !!likeliest && likeliest.category !== (main.value.suggestions?.[0] ?? likeliest).category
+function isOutlier(report: TriageItem): boolean {
+  const category = suggestedCategory(report)
+  const mainCategory = suggestedCategory(main.value)
+  return !!category && !!mainCategory && category !== mainCategory
+}
+/** Reports of another category come first, the rarest on top. */
 const others = computed(() =>
   props.reports
     .filter(each => each.case_id !== main.value.case_id)
-    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one)) || sameCategoryCount(one) - sameCategoryCount(other)),
+    .sort(
+      (one, other) =>
+        Number(isOutlier(other)) - Number(isOutlier(one)) || sameCategoryCount(one) - sameCategoryCount(other),
+    ),
 )
 const checkedReports = computed(() => others.value.filter(each => checkedIds.value.includes(each.case_id)))
 const leftOut = computed(() => dangersLeftOut(main.value, checkedReports.value))
@@ -42,10 +49,10 @@ const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): str
       <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main.category) }}</blockquote>
       <p>{{ formatPlaceAndTime(main) }}</p>
     </div>
-    <MergeWarnings :why="differences(main, reportsToMerge)" :left-out="leftOut" :merged="reportsToMerge.length" @merge="emit('merge', main, reportsToMerge)" />
+    <MergeWarnings :differences="differences(main, reportsToMerge)" :left-out="leftOut" :merge-count="reportsToMerge.length" @merge="emit('merge', main, reportsToMerge)" />
     <ul>
       <li v-for="each in others" :key="each.case_id">
-        <label><input v-model="checkedIds" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ formatPlaceAndTime(each) }}</small><small v-if="isOdd(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
+        <label><input v-model="checkedIds" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ formatPlaceAndTime(each) }}</small><small v-if="isOutlier(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
         <button type="button" class="button plain" @click="main = each">{{ t.makeMain }}</button>
       </li>
     </ul>

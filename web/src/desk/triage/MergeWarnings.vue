@@ -2,11 +2,11 @@
 import type { TriageItem } from '../../api/types'
 import { caseTitle } from '../../district/title'
 import type { Difference } from '../../steps/merging'
-import { t as ofForms } from '../../steps/words'
+import { t as stepWords } from '../../steps/words'
 import { t } from './words'
 
-/** What a dispatcher must know before a merge: which reports it leaves out, and how the `merged` others differ. */
-defineProps<{ why: Difference[]; leftOut: TriageItem[]; merged: number }>()
+/** Warns of dangers that a merge leaves out, and of differences from the main case. */
+defineProps<{ differences: Difference[]; leftOut: TriageItem[]; mergeCount: number }>()
 const emit = defineEmits<{ merge: [] }>()
 </script>
 
@@ -18,8 +18,8 @@ const emit = defineEmits<{ merge: [] }>()
         <li v-for="each in leftOut" :key="each.case_id">{{ caseTitle(each.excerpt, each.category) }} <small class="soft">{{ each.number }}</small></li>
       </ul>
     </template>
-    <p v-for="each in why" :key="each" class="doubt" role="alert">{{ ofForms.differs[each] }}</p>
-    <button v-if="merged" type="button" class="button main" :autofocus="!why.length && !leftOut.length" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(merged) : t.mergeAnyway }}</button>
+    <p v-for="each in differences" :key="each" class="doubt" role="alert">{{ stepWords.differs[each] }}</p>
+    <button v-if="mergeCount" type="button" class="button main" :autofocus="!differences.length && !leftOut.length" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(mergeCount) : t.mergeAnyway }}</button>
   </div>
 </template>
 

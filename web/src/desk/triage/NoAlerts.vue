@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { adviceFor, isReached } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 
-/** Warns a dispatcher whom no channel reaches. Changes of cases do not concern it, so it asks once. */
+/** Warns a dispatcher who has no notification channel. Loaded once, since case updates do not affect it. */
 const ONCE = { canWait: true, isPushed: true }
 const contacts = read(() => '/me/contacts', ONCE).answer
 const settings = read(() => '/me/notifications', ONCE).answer
@@ -21,9 +21,7 @@ const advice = computed(() => contacts.value && adviceFor(false, contacts.value)
 
 <style scoped>
 details {
-  margin-bottom: var(--gap-2);
-  padding: 0 var(--gap-4);
-  background: var(--lantern-pale);
+  color: var(--lantern);
   font-size: var(--size-s);
 }
 summary {

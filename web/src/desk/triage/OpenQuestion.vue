@@ -18,7 +18,6 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
 
 <template>
   <template v-if="view">
-    <p><a :href="`/cases/${id}`">{{ view.number }}</a></p>
     <p>{{ caseTitle(view.text, view.category) }}</p>
     <p><strong>{{ t.question }}</strong> {{ view.question }}</p>
     <CallToAsk :view="view" />
@@ -28,8 +27,6 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
 
 <style scoped>
 p {
-  margin-bottom: var(--gap-3);
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -1,54 +1,69 @@
 <script setup lang="ts">
 import { nextTick, watch } from 'vue'
-import type { TriageItem, TriagePage } from '../../api/types'
-import { refusals } from '../../case/centre/triageDecisions'
-import { t as ofConfidential } from '../../case/confidential/words'
+import { t as confidentialWords } from '../../case/confidential/words'
 import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
 import { formatRelative } from '../../time/format'
+import { useKeys } from '../../ui/keys'
 import { named } from '../../words/words'
+import StatusLabel, { type Tone } from '../cases/StatusLabel.vue'
+import { t as tableWords } from '../cases/words'
+import { useTriage } from './state'
 import { t } from './words'
 
-/** What waits to be decided: danger first, then in the order in which it is due. */
 const props = defineProps<{
-  items: TriageItem[]
-  names: TriagePage['names']
-  current: string
-  selected: ReadonlySet<string>
-  /** Only the list may scroll: above it stands something that has to be read. */
-  holdsPage: boolean
+  /** Scroll only the list, so that an alarm above it stays in view. */
+  keepsPageScroll: boolean
 }>()
-const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string, asRange: boolean] }>()
+const { queue, selection } = useTriage()
 
-const placeOf = ({ address, grid }: TriageItem): string => address || named(props.names, grid)
-const dueOf = (item: TriageItem): string => {
-  if (!item.due_at) return ''
-  return (isPast(item.due_at) ? t.late : t.dueIn)(formatRelative(Date.parse(item.due_at)))
+const TONES: Record<string, Tone> = { danger: 'danger', failed: 'error', unheard: 'error', question: 'neutral' }
+
+function formatDeadline(dueAt: string): string {
+  const relativeTime = formatRelative(Date.parse(dueAt))
+  return isPast(dueAt) ? t.late(relativeTime) : t.dueIn(relativeTime)
 }
 
-function showCurrent() {
+async function scrollToCurrent() {
+  await nextTick()
   const top = scrollY
   document.querySelector('.queue [aria-current=true]')?.scrollIntoView({ block: 'nearest' })
-  if (props.holdsPage) scrollTo({ top })
+  if (props.keepsPageScroll) scrollTo({ top })
 }
-watch(
-  () => props.current,
-  () => nextTick(showCurrent),
-)
+watch(() => queue.currentRow?.key, scrollToCurrent)
+// Only a report's pane has the buttons that act on a selection.
+watch(selection.ids, ([firstId]) => {
+  if (firstId && !queue.currentReport) queue.open(firstId)
+})
+
+useKeys([
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => queue.move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => queue.move(-1) },
+  { keys: ['x'], name: () => t.select, does: () => selection.toggle(queue.currentReport?.case_id) },
+  { keys: ['v'], name: () => tableWords.selectRange, does: () => selection.toggle(queue.currentReport?.case_id, true) },
+  { keys: ['*'], name: () => t.selectAll, does: selection.toggleAll },
+  { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
+])
 </script>
 
 <template>
   <ol class="queue">
-    <li v-for="each in items" :key="each.case_id" :data-waiting="each.case_id" :class="{ selected: selected.has(each.case_id) }">
-      <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${t.select} ${each.number}`" @click="emit('select', each.case_id, $event.shiftKey)">
-      <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
-        <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
-        <span class="soft place"><strong v-if="each.city_urgency">{{ t.cityUrgency(each.city_urgency) }} · </strong>{{ placeOf(each) }}</span>
-        <span v-if="each.danger" class="mark danger">{{ t.danger }}<template v-if="refusals.has(each.case_id)"> · {{ t.returned }}</template></span>
-        <span v-else-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
-        <span v-else-if="each.confidential && !each.held_by && !isPast(each.due_at)" class="mark held">{{ ofConfidential.confidential }}</span>
-        <span v-else-if="each.held_by" class="mark held">{{ t.heldBy(each.held_by) }}</span>
-        <span v-else class="mark" :class="{ late: isPast(each.due_at) }">{{ dueOf(each) }}</span>
+    <li v-for="{ key, kinds, report, tasks: [task] } in queue.rows" :key="key" :data-waiting="report?.case_id" :data-task="task?.caseId" :class="{ selected: selection.ids.has(key) }">
+      <input v-if="report" type="checkbox" tabindex="-1" :checked="selection.ids.has(key)" :aria-label="`${t.select} ${report.number}`" @click="selection.toggle(key, $event.shiftKey)">
+      <button type="button" :tabindex="report ? -1 : 0" :aria-current="key === queue.currentRow?.key" @click="queue.open(key)">
+        <span class="text">{{ report ? caseTitle(report.excerpt, report.category) : task?.title }}</span>
+        <span class="soft meta">
+          <template v-for="kind in kinds" :key="kind">
+            <StatusLabel v-if="kind !== 'report'" :tone="TONES[kind] ?? 'waiting'">{{ t.kinds[kind] }}</StatusLabel>
+          </template>
+          <template v-if="report">
+            <StatusLabel v-if="report.confidential" tone="active">{{ confidentialWords.confidential }}</StatusLabel>
+            <span class="place"><strong v-if="report.city_urgency">{{ t.cityUrgency(report.city_urgency) }} · </strong>{{ report.address || named(queue.names, report.grid) }}</span>
+            <span v-if="report.held_by" class="held">{{ t.heldBy(report.held_by) }}</span>
+            <span v-else-if="report.due_at && !report.danger" :class="{ fault: isPast(report.due_at) }">{{ formatDeadline(report.due_at) }}</span>
+          </template>
+          <span v-else class="place">{{ task?.detail }}</span>
+        </span>
       </button>
     </li>
   </ol>
@@ -62,7 +77,6 @@ li {
 }
 button {
   display: grid;
-  gap: 0 var(--gap-3);
   width: 100%;
   min-height: 4rem;
   padding: var(--gap-2) var(--gap-4) var(--gap-2) 2.5rem;
@@ -72,7 +86,7 @@ button {
   text-align: left;
   cursor: pointer;
   align-content: center;
-  grid-template-columns: minmax(0, 1fr) auto;
+  grid-template-columns: minmax(0, 1fr);
 }
 button:hover {
   background: var(--sunk);
@@ -100,22 +114,14 @@ input {
 }
 .text {
   font-weight: 550;
-  grid-column: 1 / -1;
 }
-.mark {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-variant-numeric: tabular-nums;
+.meta {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--gap-2);
 }
-.late {
-  color: var(--seal);
-}
-.danger {
-  padding: 0 0.375rem;
-  border-radius: 4px;
-  background: var(--seal);
-  color: var(--paper);
-  font-weight: 650;
+.place {
+  flex: 1 1 4rem;
 }
 .held {
   color: var(--lantern);

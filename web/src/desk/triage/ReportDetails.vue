@@ -8,27 +8,24 @@ import { named, words } from '../../words/words'
 import type { CaseDetails } from './details'
 import { t } from './words'
 
-/** One report, as large as it has to be read. */
-const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
+const props = defineProps<{ item: TriageItem; names: TriagePage['names']; details: CaseDetails | undefined }>()
 
 const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))
 const PlaceSuggestions = defineAsyncComponent(() => import('./PlaceSuggestions.vue'))
 const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
 
-const hasRecording = computed(() => props.opened?.view.evidence.some(({ kind }) => kind === 'sound'))
-const text = computed(() => props.item.text || props.opened?.view.text || props.item.excerpt)
-/** What was asked, answered and added after the report. */
-const later = computed(() => {
-  const { question, answer, additions = [] } = props.opened?.view ?? {}
-  const asked = question
-    ? [
-        [t.question, question],
-        [t.answer, answer ?? t.noAnswer],
-      ]
-    : []
-  return [...asked, ...additions.map(each => [t.addition, each.text])].filter(([, said]) => said && said !== text.value)
+const hasRecording = computed(() => props.details?.view.evidence.some(({ kind }) => kind === 'sound'))
+const text = computed(() => props.item.text || props.details?.view.text || props.item.excerpt)
+/** The question, answer and additions that followed the report. */
+const followUps = computed(() => {
+  const { question, answer, additions = [] } = props.details?.view ?? {}
+  return [
+    { label: t.question, text: question, isFromReporter: false },
+    { label: t.answer, text: question && (answer ?? t.noAnswer), isFromReporter: !!answer },
+    ...additions.map(addition => ({ label: t.addition, text: addition.text, isFromReporter: true })),
+  ].filter(entry => entry.text && entry.text !== text.value)
 })
-const files = computed(() => props.opened?.files.filter(({ url, kind }) => url && kind !== 'sound') ?? [])
+const files = computed(() => props.details?.files.filter(({ url, kind }) => url && kind !== 'sound') ?? [])
 const place = computed(() => [props.item.community, props.item.grid].map(code => named(props.names, code)).join(' · '))
 </script>
 
@@ -37,20 +34,20 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
     <header class="soft">
       <a :href="`/cases/${item.case_id}`">{{ item.number }}</a>
       <time :datetime="item.reported_at" :title="formatDateTime(item.reported_at)">{{ t.reported }} {{ formatRelative(Date.parse(item.reported_at)) }}</time>
-      <template v-if="opened">
-        <span class="channel">{{ t.channels[opened.view.channel] ?? opened.view.channel }}</span>
-        <span v-if="opened.view.anonymous">{{ opened.view.confidential ? t.anonymous : t.noContact }}</span>
-        <span v-if="opened.view.supporters">{{ t.supporters(opened.view.supporters) }}</span>
-        <a v-if="opened.view.merged_count" :href="`/cases/${item.case_id}`">{{ t.merged(opened.view.merged_count) }}</a>
+      <template v-if="details">
+        <span class="channel">{{ t.channels[details.view.channel] ?? details.view.channel }}</span>
+        <span v-if="details.view.anonymous">{{ details.view.confidential ? t.anonymous : t.noContact }}</span>
+        <span v-if="details.view.supporters">{{ t.supporters(details.view.supporters) }}</span>
+        <a v-if="details.view.merged_count" :href="`/cases/${item.case_id}`">{{ t.merged(details.view.merged_count) }}</a>
       </template>
     </header>
     <p class="words">{{ text || words.noWords }}</p>
-    <template v-for="([label, said], index) in later" :key="`${item.case_id} ${index}`">
-      <p class="later"><span class="soft">{{ label }}</span> {{ said }}</p>
-      <UseAsPlace v-if="opened && allows(opened.view, 'correct_place') && label !== t.question && said !== t.noAnswer" :view="opened.view" :text="said!" @done="refreshAll()" />
+    <template v-for="(entry, index) in followUps" :key="`${item.case_id} ${index}`">
+      <p class="later"><span class="soft">{{ entry.label }}</span> {{ entry.text }}</p>
+      <UseAsPlace v-if="details && allows(details.view, 'correct_place') && entry.isFromReporter" :view="details.view" :text="entry.text!" @done="refreshAll()" />
     </template>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
-    <PlaceSuggestions v-if="opened && allows(opened.view, 'correct_place')" :key="`place ${item.case_id}`" :view="opened.view" :text="text ?? ''" @done="refreshAll()" />
+    <PlaceSuggestions v-if="details && allows(details.view, 'correct_place')" :key="`place ${item.case_id}`" :view="details.view" :text="text ?? ''" @done="refreshAll()" />
     <Listen v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">
@@ -58,7 +55,6 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
         <a v-else :href="file.url!" target="_blank"><img :src="file.url!" :alt="words.photoOf(index + 1)" :width="file.width ?? undefined" :height="file.height ?? undefined"></a>
       </li>
     </ul>
-    <p v-else-if="opened" class="soft">{{ t.noPictures }}</p>
   </article>
 </template>
 
@@ -77,9 +73,6 @@ header {
   flex-wrap: wrap;
   gap: 0 var(--gap-4);
   font-variant-numeric: tabular-nums;
-}
-header a {
-  color: inherit;
 }
 .words {
   max-width: 34em;

@@ -1,61 +1,46 @@
 <script setup lang="ts">
-import type { SimilarCase } from '../../api/types'
+import { computed } from 'vue'
 import { caseTitle } from '../../district/title'
 import { stateInList } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import { words } from '../../words/words'
-import type { CaseDetails } from './details'
+import { caseDetails, thumbnailUrl } from './details'
+import { useTriage } from './state'
 import { t } from './words'
 
-/** Open cases that may be the same, beside each other; one of them is the one to merge into. */
-defineProps<{ cases: SimilarCase[]; opened: Map<string, CaseDetails>; selected: number }>()
-const marked = defineModel<number>({ required: true })
-const emit = defineEmits<{ merge: [] }>()
-
-const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
-  found?.files
-    .map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null))
-    .find(Boolean)
+/** Open cases that may be duplicates. The highlighted one is the target of a merge. */
+const { merge, selection } = useTriage()
+const cards = computed(() =>
+  merge.similarCases.map(item => {
+    const details = caseDetails.get(item.case_id)
+    return { item, view: details?.view, thumbnail: details?.files.map(thumbnailUrl).find(Boolean) }
+  }),
+)
 </script>
 
 <template>
-  <section :aria-label="t.similar">
-    <h2>{{ t.similar }}<span class="soft">{{ t.similarHow }}</span></h2>
+  <section class="stack" :aria-label="t.similar">
+    <h3>{{ t.similar }}</h3>
     <ul>
-      <li v-for="(each, index) in cases" :key="each.case_id" :class="{ marked: index === marked }">
-        <button type="button" class="card" :aria-pressed="index === marked" @click="marked = index">
-          <img v-if="pictureOf(opened.get(each.case_id))" :src="pictureOf(opened.get(each.case_id))!" alt="">
-          <span class="text">{{ caseTitle(opened.get(each.case_id)?.view.text ?? each.excerpt, opened.get(each.case_id)?.view.category) }}</span>
-          <span v-if="opened.get(each.case_id)?.view.address">{{ opened.get(each.case_id)!.view.address }}</span>
-          <span class="soft">{{ each.number }}</span>
+      <li v-for="({ item, view, thumbnail }, index) in cards" :key="item.case_id" :class="{ marked: index === merge.similarIndex }">
+        <button type="button" class="card" :aria-pressed="index === merge.similarIndex" @click="merge.similarIndex = index">
+          <img v-if="thumbnail" :src="thumbnail" alt="">
+          <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view?.category) }}</span>
+          <span v-if="view?.address">{{ view.address }}</span>
+          <span class="soft">{{ item.number }}</span>
           <span class="soft">
-            {{ each.distance_m === null ? '' : t.away(words.metres(each.distance_m)) }}
-            <template v-if="opened.get(each.case_id)">{{ formatDateTime(opened.get(each.case_id)!.view.reported_at) }} · {{ stateInList(opened.get(each.case_id)!.view) }}</template>
+            {{ item.distance_m === null ? '' : t.away(words.metres(item.distance_m)) }}
+            <template v-if="view">{{ formatDateTime(view.reported_at) }} · {{ stateInList(view) }}</template>
           </span>
         </button>
-        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <KeyCap v-if="selected < 2" of="m" /></button>
+        <button v-if="index === merge.similarIndex" type="button" class="button" :title="t.similarHow" @click="merge.intoSimilar">{{ selection.ids.size > 1 ? t.mergeAllInto(selection.ids.size) : t.mergeInto }} <KeyCap v-if="selection.ids.size < 2" of="m" /></button>
       </li>
     </ul>
   </section>
 </template>
 
 <style scoped>
-section {
-  display: grid;
-  align-content: start;
-  gap: var(--gap-3);
-}
-h2 {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: 0 var(--gap-3);
-  font-size: var(--size-m);
-}
-h2 .soft {
-  font-weight: 400;
-}
 ul {
   display: grid;
   gap: var(--gap-3);

@@ -1,4 +1,5 @@
 import type { TriageItem } from '../../api/types'
+import { DAY_MS } from '../../time/clock'
 
 type ReportSummary = Pick<TriageItem, 'category' | 'community' | 'confidential' | 'reported_at' | 'suggestions'>
 
@@ -12,23 +13,25 @@ export interface Cluster<Report> {
 const MIN_REPORTS = 5
 /** A suggestion below this is a guess. */
 const MIN_CONFIDENCE = 0.2
-const WITHIN_MS = 86_400_000
 
 function likelyCategory({ category, suggestions }: ReportSummary): string | null {
   const [likeliest] = suggestions ?? []
   return category ?? (likeliest && likeliest.share >= MIN_CONFIDENCE ? likeliest.category : null)
 }
 
-/** Return the largest crowd among the reports of the last day, if there is one. Confidential ones join none. */
-export function findLargestCluster<Report extends ReportSummary>(waiting: readonly Report[], now: number): Cluster<Report> | undefined {
-  const crowds = new Map<string, Cluster<Report>>()
-  for (const each of waiting) {
-    const category = likelyCategory(each)
-    if (!category || each.confidential || now - Date.parse(each.reported_at) > WITHIN_MS) continue
-    const key = `${each.community} ${category}`
-    if (!crowds.has(key)) crowds.set(key, { community: each.community, category, reports: [] })
-    crowds.get(key)!.reports.push(each)
+/** Return the largest cluster among the reports of the last day, if there is one. Confidential ones are ignored. */
+export function findLargestCluster<Report extends ReportSummary>(
+  reports: readonly Report[],
+  now: number,
+): Cluster<Report> | undefined {
+  const clusters = new Map<string, Cluster<Report>>()
+  for (const report of reports) {
+    const category = likelyCategory(report)
+    if (!category || report.confidential || now - Date.parse(report.reported_at) > DAY_MS) continue
+    const key = `${report.community} ${category}`
+    if (!clusters.has(key)) clusters.set(key, { community: report.community, category, reports: [] })
+    clusters.get(key)!.reports.push(report)
   }
-  const [largest] = [...crowds.values()].sort((one, other) => other.reports.length - one.reports.length)
+  const [largest] = [...clusters.values()].sort((one, other) => other.reports.length - one.reports.length)
   return largest && largest.reports.length >= MIN_REPORTS ? largest : undefined
 }

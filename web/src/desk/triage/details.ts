@@ -3,7 +3,6 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseView, EvidenceFile, TriageItem } from '../../api/types'
 
-/** What is known of a report beyond the list. */
 export interface CaseDetails {
   view: CaseView
   files: EvidenceFile[]
@@ -11,32 +10,30 @@ export interface CaseDetails {
 
 export const caseDetails = shallowReactive(new Map<string, CaseDetails>())
 
-/** Which version of each case has been asked for. */
 const requestedVersions = new Map<string, number>()
 
 type CaseReference = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null }
 
-/** Fetch cases with their pictures before somebody comes to them, unless that version is here already. */
+/** Load cases and their pictures before they are opened, once for each version. */
 export function prefetchDetails(cases: readonly CaseReference[]): void {
-  for (const known of cases) {
-    const { case_id: id, version } = known
+  for (const item of cases) {
+    const { case_id: id, version } = item
     if (requestedVersions.get(id) === version) continue
     requestedVersions.set(id, version)
-    void loadDetails(known).then(
-      found => caseDetails.set(id, found),
+    void loadDetails(item).then(
+      details => caseDetails.set(id, details),
       () => requestedVersions.delete(id),
     )
   }
 }
+
+export const thumbnailUrl = (file: EvidenceFile) => (file.kind === 'photo' ? file.url : file.poster_url)
 
 async function loadDetails({ case_id: id, picture }: CaseReference): Promise<CaseDetails> {
   const [view, files] = await Promise.all([
     api.get(url('/cases/{case_id}', { case_id: id })),
     picture === null ? [] : api.get(url('/cases/{case_id}/evidence', { case_id: id })).then(({ items }) => items),
   ])
-  for (const { kind, url, poster_url: poster } of files) {
-    const shown = kind === 'photo' ? url : poster
-    if (shown) new Image().src = shown
-  }
+  for (const thumbnail of files.map(thumbnailUrl)) if (thumbnail) new Image().src = thumbnail
   return { view, files }
 }

@@ -8,7 +8,7 @@ interface Department {
   removed?: boolean
 }
 
-/** Return the choices of lead: the `likely` departments in their order, the category's own, then the others. */
+/** List the options for the lead: the `likely` departments, the category's default, then the rest. */
 export function leadOptions(
   departments: readonly Department[],
   likely: readonly string[],

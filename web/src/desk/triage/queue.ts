@@ -1,138 +1,124 @@
-import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
-import { readAddress, REST_MS, type Reading } from '../../api/answers'
+import { computed, onScopeDispose, proxyRefs, shallowRef, watch, type Ref } from 'vue'
+import { readAddress, REST_MS } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { TriageItem, TriagePage } from '../../api/types'
+import type { TriagePage } from '../../api/types'
 import { decidedVersions, refusals, waiting } from '../../case/centre/triageDecisions'
 import { toParameters, type TableFilters } from '../cases/address'
 import { prefetchDetails } from './details'
+import { buildRows, type QueueRow } from './rows'
+import { useTasks } from './tasks'
 
-export interface Queue {
-  reading: Reading<TriagePage>
-  /** The answer for the present filters. */
-  page: ComputedRef<TriagePage | null>
-  /** What waits for a decision, in the order in which it is decided. */
-  items: ComputedRef<TriageItem[]>
-  /** The case on the screen. It stays there when a colleague decides it: a key press never meets another one. */
-  current: ShallowRef<TriageItem | undefined>
-  /** It waits no longer. */
-  isGone: ComputedRef<boolean>
-  choose: (caseId: string | undefined) => void
-  /** Go on by so many cases. */
-  move: (by: number) => void
-  /** The case to decide after those that leave the queue now. */
-  after: (leaving: ReadonlySet<string>) => TriageItem | undefined
-}
+/** A short first page fills the screen quickly. */
+const FIRST_PAGE_SIZE = 25
+const PAGE_SIZE = 100
+const REFILL_THRESHOLD = 40
+const PREFETCH_COUNT = 6
 
-/** What fills the screen is drawn first, and the rest follows by itself. */
-const FIRST = 25
-const AT_ONCE = 100
-/** The list is read again when fewer are left of it, although it has more. */
-const FEW = 40
-/** How many cases are fetched before somebody comes to them. */
-const AHEAD = 6
-/** Cases like this one are fetched once somebody stays with it. */
-const LOOKED_AT_MS = 400
-
-/** The reports to classify: the next ones are on this device before they are needed. */
-export function useQueue(filters: Ref<TableFilters>): Queue {
-  // What was refused has to be found in the list, wherever it stands.
-  let limit = refusals.size ? AT_ONCE : FIRST
-  const narrowed = computed(() => {
+/** Load the reports to classify, without those just decided on this device. */
+function useReports(filters: Ref<TableFilters>) {
+  const query = computed(() => {
     const { q, category, street, community, grid, since, until } = filters.value
     return toParameters({ q, category, street, community, grid, since, until })
   })
-  const key = (): string => JSON.stringify(narrowed.value)
-  const isNarrowed = (): boolean => Object.keys(narrowed.value).length > 0
-  /** The filters that each answer was given for. */
-  const keys = new WeakMap<TriagePage, string>()
-  const reading = readAddress(() => (isNarrowed() ? key() : url('/desks/triage', { order: 'due' })), {
-    // Only the whole list stays on the device: the words of a filter may name somebody.
-    isPrivate: isNarrowed,
-    async ask() {
-      if (!isNarrowed()) return api.get(url('/desks/triage', { order: 'due', limit }))
-      const asked = key()
-      const page = await api.post('/desks/triage/search', { ...narrowed.value, order: 'due', limit: AT_ONCE })
-      keys.set(page, asked)
-      return page
+  /** Undefined without filters. */
+  const queryKey = computed(() => (Object.keys(query.value).length ? JSON.stringify(query.value) : undefined))
+  const queryKeyByPage = new WeakMap<TriagePage, string>()
+  // A report whose decision failed may lie beyond the short page.
+  let limit = refusals.size ? PAGE_SIZE : FIRST_PAGE_SIZE
+  const reading = readAddress(() => queryKey.value ?? url('/desks/triage', { order: 'due' }), {
+    // Search words may name somebody, so filtered results are not stored.
+    isPrivate: () => !!queryKey.value,
+    async ask(key) {
+      if (!queryKey.value) return api.get(url('/desks/triage', { order: 'due', limit }))
+      const result = await api.post('/desks/triage/search', { ...query.value, order: 'due', limit: PAGE_SIZE })
+      queryKeyByPage.set(result, key)
+      return result
     },
   })
-  // No key may act on the reports of other filters while the answer is on its way.
+  limit = PAGE_SIZE
+
+  /** Null while new filters are loading, so that no shortcut acts on the old results. */
   const page = computed(() => {
-    const found = reading.answer.value
-    return found && keys.get(found) === (isNarrowed() ? key() : undefined) ? found : null
+    const result = reading.answer.value
+    return result && queryKeyByPage.get(result) === queryKey.value ? result : null
   })
-  limit = AT_ONCE
-  const current = shallowRef<TriageItem>()
-  /** Where it stands in the list, or stood. */
-  const at = shallowRef(0)
-  watch(key, () => choose(undefined), { flush: 'sync' })
-
-  const items = computed(() => {
-    const leaving = new Set([...waiting.values()].map(({ caseId }) => caseId))
-    const left = (page.value?.items ?? []).filter(
-      ({ case_id: id, version }) => !leaving.has(id) && version > (decidedVersions.get(id) ?? 0),
+  const undecided = computed(() => {
+    const pendingIds = new Set([...waiting.values()].map(({ caseId }) => caseId))
+    return (page.value?.items ?? []).filter(
+      ({ case_id: id, version }) => !pendingIds.has(id) && version > (decidedVersions.get(id) ?? 0),
     )
-    // What was refused comes back to the top.
-    return [...left.filter(each => refusals.has(each.case_id)), ...left.filter(each => !refusals.has(each.case_id))]
   })
-  const placeOf = (id: string | undefined): number => items.value.findIndex(each => each.case_id === id)
 
-  function choose(id: string | undefined): void {
-    const found = placeOf(id)
-    current.value = items.value[found]
-    at.value = Math.max(0, found)
+  let refillTimer: ReturnType<typeof setTimeout> | undefined
+  watch([undecided, reading.answer], () => {
+    if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reading.answer.value?.next_cursor) return
+    refillTimer = setTimeout(() => void reading.refresh().finally(() => (refillTimer = undefined)), REST_MS)
+  })
+  onScopeDispose(() => clearTimeout(refillTimer))
+  return { reading, page, undecided, queryKey }
+}
+
+export type Queue = ReturnType<typeof useQueue>
+
+/** The dispatcher's queue, and which of its rows is open. */
+export function useQueue(filters: Ref<TableFilters>) {
+  const { reading, page, undecided, queryKey } = useReports(filters)
+  const tasks = useTasks()
+  const rows = computed(() => {
+    // A filter hides the tasks, except those that may concern a danger.
+    const visibleTasks = tasks.value.filter(task => !queryKey.value || task.isDanger || task.kind === 'unheard')
+    return buildRows(undecided.value, visibleTasks, id => refusals.has(id))
+  })
+  /** It stays open when a colleague handles it, so that a key press never hits a different case. */
+  const currentRow = shallowRef<QueueRow>()
+  /** The open row's last known position. */
+  let currentIndex = 0
+  const findIndex = (key: string | undefined): number => rows.value.findIndex(row => row.key === key)
+  const isCurrentGone = computed(() => !!currentRow.value && findIndex(currentRow.value.key) < 0)
+
+  /** List all reports, starting at the open row and wrapping around. */
+  const upcomingReports = () =>
+    [...rows.value.slice(currentIndex), ...rows.value.slice(0, currentIndex)].flatMap(row => row.report ?? [])
+
+  function open(key: string | undefined): void {
+    const index = findIndex(key)
+    currentRow.value = rows.value[index]
+    currentIndex = Math.max(0, index)
+    prefetchDetails(upcomingReports().slice(0, PREFETCH_COUNT))
   }
 
-  watch(
-    items,
-    () => {
-      const found = placeOf(current.value?.case_id)
-      if (found >= 0) choose(current.value!.case_id)
-      else if (!current.value) choose(nextOf(items.value, new Set())?.case_id)
-      prefetchDetails(items.value.slice(at.value, at.value + AHEAD))
-    },
-    { immediate: true },
-  )
-  watch(current, (now, _, onCleanup) => {
-    prefetchDetails(items.value.slice(at.value, at.value + AHEAD))
-    const timer = setTimeout(
-      () => prefetchDetails(now?.similar?.map(({ case_id }) => ({ case_id, version: 0 })) ?? []),
-      LOOKED_AT_MS,
-    )
-    onCleanup(() => clearTimeout(timer))
-  })
-  refill(reading, items)
+  function move(direction: 1 | -1): void {
+    const isNextAtSameIndex = direction > 0 && (isCurrentGone.value || !currentRow.value)
+    const index = isNextAtSameIndex ? currentIndex : currentIndex + direction
+    open(rows.value[Math.min(Math.max(0, index), rows.value.length - 1)]?.key)
+  }
 
-  const isGone = computed(() => !!current.value && placeOf(current.value.case_id) < 0)
-  return {
-    reading,
+  /** Prefer a report whose decision failed, then one that no colleague has open. */
+  function nextReportId(excludedIds: string[] = []): string | undefined {
+    const reports = upcomingReports().filter(report => !excludedIds.includes(report.case_id))
+    const next = reports.find(report => refusals.has(report.case_id)) ?? reports.find(report => !report.held_by)
+    return (next ?? reports[0])?.case_id
+  }
+
+  watch(queryKey, () => open(undefined), { flush: 'sync' })
+  watch(rows, () => {
+    if (!isCurrentGone.value) open(currentRow.value?.key ?? nextReportId())
+  })
+
+  return proxyRefs({
     page,
-    items,
-    current,
-    isGone,
-    choose,
-    move(by) {
-      // The next one has moved up to where this one stood.
-      const wanted = at.value + (isGone.value && by > 0 ? by - 1 : by)
-      choose(items.value[Math.min(Math.max(0, wanted), items.value.length - 1)]?.case_id)
-    },
-    after: leaving => nextOf([...items.value.slice(at.value), ...items.value.slice(0, at.value)], leaving),
-  }
-}
-
-/** First what has come back, then the next one that nobody else is working on. */
-function nextOf(items: TriageItem[], leaving: ReadonlySet<string>): TriageItem | undefined {
-  const left = items.filter(({ case_id: id }) => !leaving.has(id))
-  return left.find(({ case_id: id }) => refusals.has(id)) ?? left.find(({ held_by: holder }) => !holder) ?? left[0]
-}
-
-/** Read the list again before its end is reached. */
-function refill(reading: Reading<TriagePage>, items: ComputedRef<TriageItem[]>): void {
-  let timer: ReturnType<typeof setTimeout> | undefined
-  watch([items, reading.answer], () => {
-    if (timer || items.value.length >= FEW || !reading.answer.value?.next_cursor) return
-    timer = setTimeout(() => void reading.refresh().finally(() => (timer = undefined)), REST_MS)
+    loadedAt: reading.at,
+    error: reading.problem,
+    names: computed(() => reading.answer.value?.names ?? {}),
+    isFiltered: computed(() => !!queryKey.value),
+    rows,
+    reports: computed(() => rows.value.flatMap(row => row.report ?? [])),
+    currentRow,
+    currentReport: computed(() => currentRow.value?.report),
+    isCurrentGone,
+    open,
+    move,
+    nextReportId,
   })
-  onScopeDispose(() => clearTimeout(timer))
 }

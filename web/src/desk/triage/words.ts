@@ -9,19 +9,33 @@ const zh = {
 
   // The list
   cityUrgency: (said: string): string => `12345：${said}`,
-  danger: '危及人身',
+  kinds: {
+    danger: '危及人身',
+    failed: '没有办成',
+    unheard: '语音待听',
+    redaction: '等转办稿',
+    supervised: '督办',
+    erasure: '涂黑待复核',
+    overdue: '工单超期',
+    check: '等您核查',
+    visit: '等您回访',
+    timeClaim: '办结时间待认定',
+    question: '等待答复',
+  },
+  unsigned: '未签收',
+  allOverdue: '查看全部超期工单',
+  decideOnCasePage: '到案件页办理',
+  showPhone: '查看上报人电话',
+  recordVisit: '登记回访结果',
+  noSimilar: '附近没有相似的在办案件',
   dangerRules: '危险识别规则',
   heldBy: (name: string): string => `${name}正在办理`,
   dueIn: (when: string): string => `${when}到期`,
   late: (when: string): string => `${when}已到期`,
-  returned: '没有办成',
   cameBack: (n: number): string => `有${n}件未能处理，点此查看`,
 
   // The case
-  noPictures: '没有照片',
-  place: '地点',
   reported: '上报',
-  channel: '来源',
   channels: {
     app: '手机',
     web: '网页',
@@ -91,8 +105,6 @@ const zh = {
   // Asking
   question: '问题',
   questionHow: '上报人有两个工作日答复，超期本次办理结束；有并案或附议的，回到待分类。',
-  asked: (n: number, isMore: boolean): string => `${n}${isMore ? '件以上' : '件'}等待答复`,
-  askedOne: '等待答复',
   send: '发送',
 
   // What was done
@@ -151,18 +163,32 @@ const en: typeof zh = {
   allDoneHow: 'New reports appear here by themselves.',
 
   cityUrgency: said => `12345: ${said}`,
-  danger: 'Danger to life',
+  kinds: {
+    danger: 'Danger to life',
+    failed: 'Not done',
+    unheard: 'Unheard recording',
+    redaction: 'Needs its version',
+    supervised: 'Supervised',
+    erasure: 'Erasure to review',
+    overdue: 'Overdue order',
+    check: 'Check the result',
+    visit: 'Call the reporter',
+    timeClaim: 'Overdue result',
+    question: 'Awaiting an answer',
+  },
+  unsigned: 'not signed',
+  allOverdue: 'All overdue orders',
+  decideOnCasePage: 'Decide on the case’s page',
+  showPhone: 'Show the reporter’s number',
+  recordVisit: 'Record the return visit',
+  noSimilar: 'No similar open case nearby',
   dangerRules: 'Danger rules',
   heldBy: name => `${name} is working on it`,
   dueIn: when => `due ${when}`,
   late: when => `was due ${when}`,
-  returned: 'Not done',
   cameBack: n => `${n} could not be decided; open the first`,
 
-  noPictures: 'No pictures',
-  place: 'Place',
   reported: 'Reported',
-  channel: 'Source',
   channels: {
     app: 'App',
     web: 'Web',
@@ -228,8 +254,6 @@ const en: typeof zh = {
 
   question: 'Question',
   questionHow: 'The reporter has two working days to answer, or the case ends. One that others follow comes back here.',
-  asked: (n, isMore) => `${n}${isMore ? ' or more' : ''} awaiting an answer`,
-  askedOne: 'Awaiting an answer',
   send: 'Send',
 
   done: {

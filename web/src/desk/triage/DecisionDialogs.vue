@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import type { CaseSummary, CaseView, RefuseCase } from '../../api/types'
+import { ActionForm } from '../../steps/lazyForm'
+import { kindsWithDepartments, offeredKinds } from '../../steps/work'
+import Finder from '../../ui/Finder.vue'
+import Sheet from '../../ui/Sheet.vue'
+import { likelyCategories } from '../../words/likely'
+import { named } from '../../words/words'
+import { t as tableWords } from '../cases/words'
+import { leadOptions } from './leads'
+import MainCaseForm from './MainCaseForm.vue'
+import MergeSelection from './MergeSelection.vue'
+import MergeWarnings from './MergeWarnings.vue'
+import QuestionForm from './QuestionForm.vue'
+import RefusalForm from './RefusalForm.vue'
+import { useTriage } from './state'
+import { t } from './words'
+
+export type DialogName = 'category' | 'lead' | 'refusal' | 'question' | 'mainCase' | 'split'
+
+defineProps<{ view: CaseView | undefined }>()
+const dialog = defineModel<DialogName | null>({ required: true })
+const emit = defineEmits<{ classify: [category: string] }>()
+const { queue, decisions, merge } = useTriage()
+
+const departments = read(() => '/reference/departments').answer
+const firstTarget = computed(() => decisions.targets[0])
+const categories = computed(() => kindsWithDepartments(departments.value?.items ?? []))
+const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))
+
+const close = () => (dialog.value = null)
+const sheetProps = (name: DialogName) => ({ modelValue: dialog.value === name, 'onUpdate:modelValue': close })
+
+function classify(category: string) {
+  close()
+  emit('classify', category)
+}
+
+function setLead(option: { key: string; name: string }) {
+  close()
+  decisions.lead = option.key ? option : undefined
+}
+
+function refuse(body: RefuseCase) {
+  close()
+  decisions.decide('refusal', body, t.done.refusal())
+}
+
+function askReporter(question: string) {
+  close()
+  decisions.decide('question', { question }, t.done.question())
+}
+
+function mergeInto(main: CaseSummary) {
+  close()
+  merge.into(main, main)
+}
+
+function finishSplit() {
+  close()
+  decisions.notify(t.isSplit)
+  refreshAll()
+}
+</script>
+
+<template>
+  <Sheet v-bind="sheetProps('category')" :title="t.choose"><Finder :items="categories" :label="t.category" :likely="query => likelyCategories(query, offeredKinds)" @chosen="classify($event.key)" /></Sheet>
+  <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead"><Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" /></Sheet>
+  <Sheet v-bind="sheetProps('refusal')" :title="t.refuse"><RefusalForm @refuse="refuse" /></Sheet>
+  <Sheet v-bind="sheetProps('question')" :title="t.ask"><QuestionForm :case-id="firstTarget?.case_id ?? ''" @ask="askReporter" /></Sheet>
+  <Sheet v-bind="sheetProps('mainCase')" :title="t.findMain"><MainCaseForm v-if="firstTarget" :except="firstTarget.case_id" @merge="mergeInto" /></Sheet>
+  <Sheet v-bind="sheetProps('split')" :title="t.split">
+    <p>{{ view?.text }}</p>
+    <ActionForm v-if="view" :view="view" step="split" @done="finishSplit" @cancel="close" />
+  </Sheet>
+  <Sheet :model-value="!!merge.unconfirmed" :title="t.merge" @update:model-value="merge.unconfirmed = undefined">
+    <MergeWarnings v-if="merge.unconfirmed" :differences="merge.unconfirmed.differences" :left-out="merge.unconfirmed.leftOut" :merge-count="merge.unconfirmed.reports.length" @merge="merge.send(merge.unconfirmed.main, merge.unconfirmed.reports)" />
+  </Sheet>
+  <Sheet :model-value="!!merge.previewedReports" :title="t.mergeSelected" @update:model-value="merge.previewedReports = undefined">
+    <MergeSelection v-if="merge.previewedReports" :reports="merge.previewedReports" :name-of="code => named(queue.names, code)" @merge="merge.send" />
+  </Sheet>
+</template>

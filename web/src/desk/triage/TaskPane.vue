@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { readNames } from '../../district/names'
+import { useKeys } from '../../ui/keys'
+import RedactionForm from '../confidential/RedactionForm.vue'
+import CaseWork from '../queue/CaseWork.vue'
+import Visit from '../visits/Visit.vue'
+import Listen from '../../case/voice/Listen.vue'
+import OpenQuestion from './OpenQuestion.vue'
+import type { Task } from './rows'
+import { t } from './words'
+
+const { task } = defineProps<{ task: Task }>()
+const emit = defineEmits<{ done: [] }>()
+void readNames()
+
+const isVisit = task.kind === 'visit' || task.kind === 'check'
+const visit = ref<InstanceType<typeof Visit>>()
+if (isVisit)
+  useKeys([
+    { keys: ['t'], name: () => t.showPhone, does: () => visit.value?.reveal() },
+    { keys: [...'012345n'], name: () => t.recordVisit, does: key => visit.value?.press(key) },
+  ])
+</script>
+
+<template>
+  <div class="task">
+    <Visit v-if="isVisit" :id="task.caseId" ref="visit" @done="emit('done')" />
+    <div v-else-if="['redaction', 'question', 'unheard'].includes(task.kind)" class="stack">
+      <h2>{{ t.kinds[task.kind] }}</h2>
+      <p class="soft">{{ task.detail }} · <a :href="`/cases/${task.caseId}`">{{ t.openCase }}</a></p>
+      <RedactionForm v-if="task.kind === 'redaction'" :id="task.caseId" @done="emit('done')" />
+      <OpenQuestion v-else-if="task.kind === 'question'" :id="task.caseId" @done="emit('done')" />
+      <template v-else>
+        <p>{{ task.title }}</p>
+        <Listen :id="task.caseId" @done="emit('done')" />
+      </template>
+    </div>
+    <CaseWork v-else :id="task.caseId">
+      <template #now>
+        <a v-if="task.kind === 'overdue'" href="/desk/urging">{{ t.allOverdue }}</a>
+        <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">{{ t.decideOnCasePage }}</a>
+      </template>
+    </CaseWork>
+  </div>
+</template>
+
+<style scoped>
+.task {
+  position: relative;
+  overflow: auto;
+}
+.stack {
+  max-width: 48rem;
+  padding: var(--gap-6);
+}
+</style>

@@ -1,0 +1,83 @@
+import { computed, proxyRefs, ref, shallowRef, watch } from 'vue'
+import { errorMessage } from '../../api/action'
+import type { TriageItem } from '../../api/types'
+import { enqueueDecisions, refusals, undo, type Step, type StepBody } from '../../case/centre/triageDecisions'
+import type { Queue } from './queue'
+import { t } from './words'
+
+const NOTICE_MS = 8000
+
+export type Decisions = ReturnType<typeof useDecisions>
+
+/** Applies a decision to the selected reports or the open one, announces it, and opens the next report. */
+export function useDecisions(queue: Queue, selectedIds: Set<string>) {
+  const notice = shallowRef<{ text: string; mainCaseId?: string | undefined }>()
+  /** Overrides the category's lead department for the next classification. */
+  const lead = ref<{ key: string; name: string }>()
+  /** The reports that the next decision applies to. There are none while a task is open. */
+  const targets = computed(() => {
+    if (!queue.currentReport) return []
+    return selectedIds.size ? queue.reports.filter(report => selectedIds.has(report.case_id)) : [queue.currentReport]
+  })
+
+  function notify(text: string, mainCaseId?: string): void {
+    notice.value = { text, mainCaseId }
+  }
+
+  function decide<S extends Step>(
+    step: S,
+    body: StepBody<S>,
+    message: string,
+    reports: readonly TriageItem[] = targets.value,
+  ): void {
+    const current = queue.currentReport
+    if (!current || !reports.length) return
+    const ids = reports.map(report => report.case_id)
+    const nextId = queue.isCurrentGone || ids.includes(current.case_id) ? queue.nextReportId(ids) : current.case_id
+    if (queue.isCurrentGone && !selectedIds.size) notify(t.gone(current.number))
+    else {
+      enqueueDecisions(reports.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
+      notify(ids.length > 1 ? t.several(message, ids.length) : message, (body as { master?: string }).master)
+    }
+    selectedIds.clear()
+    lead.value = undefined
+    queue.open(nextId)
+  }
+
+  function undoLast(): void {
+    const [caseId] = undo()
+    notify(caseId ? t.undone : t.tooLate)
+    if (caseId) queue.open(caseId)
+  }
+
+  /** Drop a refusal once a colleague has decided its report, or the danger that caused it is dismissed. */
+  function dropObsoleteRefusals(): void {
+    if (!queue.page || queue.isFiltered) return
+    for (const [id, { decision, problem }] of refusals) {
+      const report = queue.page.items.find(item => item.case_id === id)
+      if (!report) notify(t.wasFaster(decision.number, errorMessage(problem)))
+      if (!report || (problem.code === 'danger_would_be_lost' && !report.danger)) refusals.delete(id)
+    }
+  }
+
+  watch(() => queue.page, dropObsoleteRefusals)
+  watch(
+    () => queue.currentRow?.key,
+    () => {
+      if (!selectedIds.size) lead.value = undefined
+    },
+  )
+  // A success message is no longer true once part of the decision is refused.
+  watch(
+    () => refusals.size,
+    (count, previousCount) => {
+      if (count > previousCount) notice.value = undefined
+    },
+  )
+  watch(notice, (_new, _old, onCleanup) => {
+    const timer = setTimeout(() => (notice.value = undefined), NOTICE_MS)
+    onCleanup(() => clearTimeout(timer))
+  })
+
+  return proxyRefs({ notice, lead, targets, notify, decide, undoLast })
+}

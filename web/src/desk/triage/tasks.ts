@@ -1,0 +1,78 @@
+import { computed, type ComputedRef } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { CasePage } from '../../api/types'
+import { dueOf } from '../../case/queue/due'
+import { caseTitle, inOneLanguage } from '../../district/title'
+import { endOfDay } from '../../time/calendar'
+import { named } from '../../words/words'
+import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from '../urging/behind'
+import type { Task } from './rows'
+import { t } from './words'
+
+const DEFERRED = { canWait: true }
+/** An order stays overdue after it is urged, so listing them all would bury new reports. Dangers are exempt. */
+const MAX_OVERDUE_ROWS = 2
+
+const joinDetails = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ')
+
+function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
+  return (page?.items ?? []).map(item => ({
+    kind: kind === 'visit' && item.state !== 'checked' ? 'check' : kind,
+    caseId: item.case_id,
+    title: caseTitle(item.excerpt, item.category),
+    detail: joinDetails(item.address || named(page?.names, item.grid), dueOf(item.due_at)?.text),
+  }))
+}
+
+function useOverdueTasks(): ComputedRef<Task[]> {
+  const pages = [UNSIGNED, OVERDUE].map(filter => read(() => url('/orders', { ...filter, limit: 10 }), DEFERRED).answer)
+  const dutyPhones = read(() => '/duty-phones', DEFERRED).answer
+  return computed(() => {
+    const names = Object.assign({}, ...pages.map(page => page.value?.names))
+    return joined(pages.map(page => page.value))
+      .filter((order, index) => order.danger || index < MAX_OVERDUE_ROWS)
+      .map(order => ({
+        kind: 'overdue',
+        caseId: order.case_id,
+        title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
+        detail: joinDetails(
+          whomToRing(order, names, dutyPhones.value?.phones),
+          order.state === 'offered' ? t.unsigned : dueOf(firstDue(order)?.due_at)?.text,
+        ),
+        isDanger: !!order.danger,
+      }))
+  })
+}
+
+/** Load the dispatcher's tasks, after the reports have been shown. */
+export function useTasks(): ComputedRef<Task[]> {
+  const unheard = read(() => url('/cases', { unheard: true, order: 'due' }), DEFERRED).answer
+  const redactions = read(() => url('/cases', { to_redact: true, order: 'due' }), DEFERRED).answer
+  const visits = read(() => url('/cases', { follow_up: true, order: 'due' }), DEFERRED).answer
+  const timeClaims = read(() => url('/cases', { time_claimed: true, order: 'oldest' }), DEFERRED).answer
+  const questions = read(() => url('/cases', { state: 'awaiting_reporter', order: 'due' }), DEFERRED).answer
+  const supervisions = read(() => '/centre-supervisions', DEFERRED).answer
+  const erasures = read(() => '/erasures', { ...DEFERRED, isPrivate: true }).answer
+  const overdueTasks = useOverdueTasks()
+  return computed(() => [
+    ...caseTasks('unheard', unheard.value),
+    ...caseTasks('redaction', redactions.value),
+    ...caseTasks('visit', visits.value),
+    ...caseTasks('timeClaim', timeClaims.value),
+    ...caseTasks('question', questions.value),
+    ...overdueTasks.value,
+    ...(supervisions.value?.items ?? []).map<Task>(item => ({
+      kind: 'supervised',
+      caseId: item.case_id,
+      title: inOneLanguage(item.excerpt ?? '') || item.number,
+      detail: joinDetails(dueOf(endOfDay(item.due_on))?.text, item.text),
+    })),
+    ...(erasures.value?.items ?? []).map<Task>(item => ({
+      kind: 'erasure',
+      caseId: item.case_id,
+      title: item.number,
+      detail: '',
+    })),
+  ])
+}
