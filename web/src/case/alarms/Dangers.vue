@@ -205,7 +205,7 @@ if (!props.only) {
 
 <template>
   <div class="dangers">
-    <section v-if="current" ref="box" :aria-label="t.title" :data-danger="current.case_id">
+    <section v-if="current" ref="box" class="wrap" :aria-label="t.title" :data-danger="current.case_id">
       <div class="about">
         <div role="status"><h2>{{ heading }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
         <template v-if="!only">
@@ -255,9 +255,6 @@ if (!props.only) {
   display: none;
 }
 .dangers > section {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: var(--gap-3) var(--gap-6);
   padding: var(--gap-3) var(--gap-4);
   border-left: 6px solid var(--seal);

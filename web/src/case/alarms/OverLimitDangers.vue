@@ -50,7 +50,7 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
     <h2>{{ t.flood }} · {{ dangers.length }}</h2>
     <p>{{ t.floodHow }}</p>
     <ul>
-      <li v-for="group in groups" :key="group[0]!.case_id">
+      <li v-for="group in groups" :key="group[0]!.case_id" class="wrap">
         <a :href="`/cases/${group[0]!.case_id}`">{{ group[0]!.text || t.noWords }}</a>
         <span>{{ nameOf(group[0]!.grid) }} {{ group[0]!.address }} · {{ t.reports(group.length) }}</span>
         <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group.slice(0, 1), 'confirmation')">{{ t.confirm }}</button>
@@ -78,10 +78,6 @@ ul {
   overflow: auto;
 }
 li {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2);
   padding-block: var(--gap-1);
 }
 a {

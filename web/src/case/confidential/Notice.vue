@@ -11,7 +11,7 @@ const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.reade
 </script>
 
 <template>
-  <section class="confidential" :aria-label="t.confidential">
+  <section class="confidential card" :aria-label="t.confidential">
     <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : readers }}</p>
     <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
     <div v-if="view.redaction">
@@ -26,11 +26,8 @@ const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.reade
 
 <style scoped>
 .confidential {
-  display: grid;
   justify-items: start;
   gap: var(--gap-2);
-  padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--round);
   background: var(--river-pale);
 }
 .redaction {

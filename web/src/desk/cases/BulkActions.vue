@@ -1,13 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { TableRow } from '../../api/types'
+import { preloadComponent } from '../../lib/preload'
 import { hasRole } from '../../session/session'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import BulkForm, { type BulkStep, type ErrorsByCase } from './BulkForm.vue'
+import type { BulkStep, ErrorsByCase } from './BulkForm.vue'
 import { t } from './words'
+
+const BulkForm = preloadComponent(() => import('./BulkForm.vue'))
 
 /** The actions for the selected cases: the likeliest as a button, the others in a menu. */
 const { rows } = defineProps<{ rows: TableRow[] }>()

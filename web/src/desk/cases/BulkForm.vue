@@ -32,7 +32,7 @@ const { step, rows, onDone } = defineProps<{
 
 const BATCH_SIZE = 100
 const isHandOver = step === 'handOver'
-const form = useForm({ draft: isHandOver && 'bulk hand-over', initial: { category: '', lead: '', to: '', note: '' } })
+const form = useForm({ draft: isHandOver && 'bulk-hand-over', initial: { category: '', lead: '', to: '', note: '' } })
 const { values } = form
 const colleaguesUrl = url('/cases/{case_id}/colleagues', rows[0]!)
 const colleagues = isHandOver ? read(() => colleaguesUrl, { isPrivate: true }) : undefined

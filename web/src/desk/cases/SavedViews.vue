@@ -37,7 +37,7 @@ const toFilters = ({ parameters }: SavedFilter): TableFilters =>
 const parametersToSave = computed(() => toParameters({ ...filters.value, q: '' }))
 const canSave = computed(() => Object.keys(parametersToSave.value).length > 0)
 const isDialogOpen = ref(false)
-const form = useForm({ draft: 'table view', initial: { name: '' } })
+const form = useForm({ draft: 'table-view', initial: { name: '' } })
 
 async function saveView() {
   const name = form.values.name.trim()

@@ -63,7 +63,7 @@ useKeys([
 </script>
 
 <template>
-  <footer>
+  <footer class="wrap">
     <p v-if="selection.ids.size" class="chosen" role="status">{{ t.selected(selection.ids.size) }} <button type="button" class="button plain" @click="selection.ids.clear()">{{ t.clear }} <KeyCap of="escape" /></button></p>
     <div class="likely wrap" role="group" :aria-label="t.suggested">
       <button v-for="(suggestion, index) in suggestions" :key="suggestion.category" type="button" class="button" :class="{ main: isConfident && !index }" :title="t.suggestedHow" @click="emit('classify', suggestion.category)">
@@ -89,11 +89,6 @@ useKeys([
 
 <style scoped>
 footer {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--gap-2) var(--gap-4);
   padding: var(--gap-3) var(--gap-8);
   border-top: 1px solid var(--line);
   background: var(--paper);

@@ -13,21 +13,12 @@ const emit = defineEmits<{ merge: [] }>()
 <template>
   <div class="stack">
     <template v-if="leftOut.length">
-      <p class="doubt" role="alert">{{ t.leftOut(leftOut.length) }}</p>
+      <p class="fault" role="alert">{{ t.leftOut(leftOut.length) }}</p>
       <ul>
         <li v-for="each in leftOut" :key="each.case_id">{{ caseTitle(each.excerpt, each.category) }} <small class="soft">{{ each.number }}</small></li>
       </ul>
     </template>
-    <p v-for="each in differences" :key="each" class="doubt" role="alert">{{ stepWords.differs[each] }}</p>
+    <p v-for="each in differences" :key="each" class="fault" role="alert">{{ stepWords.differs[each] }}</p>
     <button v-if="mergeCount" type="button" class="button main" :autofocus="!differences.length && !leftOut.length" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(mergeCount) : t.mergeAnyway }}</button>
   </div>
 </template>
-
-<style scoped>
-.doubt {
-  padding: var(--gap-2) var(--gap-4);
-  border-radius: var(--round);
-  background: var(--seal-pale);
-  color: var(--seal);
-}
-</style>

@@ -30,8 +30,8 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
 </script>
 
 <template>
-  <article :data-case="item.case_id">
-    <header class="soft">
+  <article class="stack" :data-case="item.case_id">
+    <header class="soft wrap">
       <a :href="`/cases/${item.case_id}`">{{ item.number }}</a>
       <time :datetime="item.reported_at" :title="formatDateTime(item.reported_at)">{{ t.reported }} {{ formatRelative(Date.parse(item.reported_at)) }}</time>
       <template v-if="details">
@@ -46,10 +46,10 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
       <p class="later"><span class="soft">{{ entry.label }}</span> {{ entry.text }}</p>
       <UseAsPlace v-if="details && allows(details.view, 'correct_place') && entry.isFromReporter" :view="details.view" :text="entry.text!" @done="refreshAll()" />
     </template>
-    <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
+    <p class="place wrap"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
     <PlaceSuggestions v-if="details && allows(details.view, 'correct_place')" :key="`place ${item.case_id}`" :view="details.view" :text="text ?? ''" @done="refreshAll()" />
     <Listen v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
-    <ul v-if="files.length" class="pictures">
+    <ul v-if="files.length" class="pictures wrap">
       <li v-for="(file, index) in files" :key="file.media_id">
         <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" controls preload="none" />
         <a v-else :href="file.url!" target="_blank"><img :src="file.url!" :alt="words.photoOf(index + 1)" :width="file.width ?? undefined" :height="file.height ?? undefined"></a>
@@ -61,37 +61,13 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
 <style scoped>
 .later {
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
-}
-article {
-  display: grid;
-  align-content: start;
-  gap: var(--gap-3);
-}
-header {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--gap-4);
-  font-variant-numeric: tabular-nums;
 }
 .words {
   max-width: 34em;
   font-size: 1.375rem;
   font-weight: 600;
   line-height: 1.5;
-  overflow-wrap: anywhere;
   white-space: pre-wrap;
-}
-.place {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: 0 var(--gap-3);
-}
-.pictures {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-3);
 }
 .pictures img,
 .pictures video {

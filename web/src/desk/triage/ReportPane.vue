@@ -66,7 +66,7 @@ function classify(code: string) {
 <template>
   <div class="open">
     <div class="stack">
-      <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.kinds.failed }}</strong> {{ errorMessage(refusal.problem) }}</p>
+      <p v-if="refusal" class="fault" role="alert"><strong>{{ t.kinds.failed }}</strong> {{ errorMessage(refusal.problem) }}</p>
       <p v-if="queue.isCurrentGone" class="notice" role="status">{{ t.gone(report.number) }}</p>
       <Colleague v-else :id="report.case_id" :key="report.case_id" />
       <ReportDetails :item="report" :names="queue.names" :details="caseDetails.get(report.case_id)" />
@@ -97,10 +97,6 @@ function classify(code: string) {
   border-radius: var(--round);
   background: var(--lantern-pale);
   color: var(--lantern);
-}
-.notice.late {
-  background: var(--seal-pale);
-  color: var(--seal);
 }
 @media (min-width: 80rem) {
   .open {

@@ -52,7 +52,6 @@ li {
   gap: var(--gap-2);
 }
 .card {
-  display: grid;
   gap: var(--gap-1);
   padding: var(--gap-3);
   border: 1px solid var(--line);
