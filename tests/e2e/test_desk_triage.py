@@ -216,3 +216,13 @@ def test_a_dispatcher_whom_no_alert_reaches_is_told_whom_to_ask(sit_down: SitDow
     desk.get_by_text("关掉页面就收不到危险警报").click()
     expect(desk.get_by_text("请找区里的运维人员")).to_be_visible()
     check(desk)
+
+
+def test_a_report_opens_with_its_map_and_the_history_of_its_place(
+    district: District, sit_down: SitDown
+) -> None:
+    (earlier_id,), (case_id,) = report(district, 1), report(district, 1)
+    triage = sit_down("dispatcher", "/desk/triage")
+    choose(triage, case_id)
+    triage.locator(".detail .leaflet-container").wait_for()
+    triage.locator(f".earlier a[href='/cases/{earlier_id}']").first.wait_for()

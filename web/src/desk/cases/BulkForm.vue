@@ -41,7 +41,7 @@ const targets = computed(() => rows.filter(row => row !== mainCase.value))
 
 async function sendInBatches(bulkStep: Exclude<BulkStep, 'handOver'>, cases: TableRow[]): Promise<ErrorsByCase> {
   const fieldsByStep = {
-    merge: { master: mainCase.value?.case_id },
+    merge: { master: mainCase.value?.case_id ?? '' },
     classify: { category: values.category, lead: values.lead || null },
     archive: {},
   }

@@ -19,7 +19,7 @@ onMounted(() => document.getElementById('main-case')?.focus())
 
 <template>
   <AppForm :form="form" :action="() => emit('merge', main!)" :submit-label="t.mergeInto" :disabled="!main">
-    <FormField id="main-case" :label="stepWords.fields.master">
+    <FormField id="main-case" :label="stepWords.fields.master!">
       <CaseField id="main-case" v-model="form.values.caseId" :except="except" @found="main = $event" />
     </FormField>
   </AppForm>
