@@ -116,7 +116,9 @@ def test_a_clerk_records_return_visits_by_one_key_each(trail: Trail, sit_down: S
         desk.keyboard.press("t")
         desk.get_by_role("link", name=PHONE).wait_for()
 
+    desk.set_viewport_size({"width": 1366, "height": 768})
     call("东门")
+    expect(desk.get_by_role("button", name="没有解决")).to_be_in_viewport(ratio=1)
     check(desk)
     desk.keyboard.press("4")
     desk.get_by_text("已结案：满意").wait_for()

@@ -13,7 +13,7 @@ const { frame } = vi.hoisted(() => ({
 }))
 vi.mock('../src/phone/Frame.vue', frame)
 vi.mock('../src/desk/Panes.vue', frame)
-vi.mock('../src/desk/orders/Order.vue', frame)
+vi.mock('../src/desk/orders/OrderPane.vue', frame)
 vi.mock('../src/case/steering/Tools.vue', frame)
 vi.mock('../src/phone/day', () => ({ keepOrders: () => {} }))
 

@@ -14,7 +14,7 @@ import {
   type Line,
 } from '../src/case/story'
 import { t } from '../src/case/words'
-import { addedOnSlip, sentBackOnSlip } from '../src/desk/orders/slipNotes'
+import { additionNotes, reworkNotes } from '../src/desk/orders/slipNotes'
 
 const NAMES = {
   department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
@@ -154,8 +154,8 @@ test("a recall is the dispatcher's step, and the system's reason for it is told 
 
 test('a slip shows an answer with its question, of which a long one is cut', () => {
   const onSlip = (question: string) =>
-    addedOnSlip(
-      buildTimeline([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
+    additionNotes(
+      storyOf([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
     )
   expect(onSlip('是东门吗？')).toEqual([{ text: '问：是东门吗？ 答：是' }])
   expect(onSlip('门'.repeat(200))).toEqual([{ text: `问：${'门'.repeat(50)}… 答：是` }])
@@ -204,7 +204,7 @@ test('redirects are told as the guidance centre’s and counted by cycle; an off
 
 test('a slip says whose words sent the work back', () => {
   const onSlip = (step: string, detail: Record<string, string>) =>
-    sentBackOnSlip(buildTimeline([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
+    reworkNotes(storyOf([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
   expect(onSlip('fail_check', { reason: '还不亮', afar_reason: '在对面看的' })).toEqual([
     '核查意见：还不亮',
     '核查地点的说明：在对面看的',

@@ -15,46 +15,46 @@ import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
 import { words } from '../../words/words'
 import CaseBrief from '../queue/CaseBrief.vue'
-import Facts from '../queue/Facts.vue'
+import DetailList from '../queue/DetailList.vue'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
-import Returns from './Returns.vue'
+import EarlierReturns from './EarlierReturns.vue'
 import { t } from './words'
 
-/** One decision of the guidance centre: who asks for what and why, and the answer. */
+/** An order that needs the guidance centre's decision: an extension, a suspension or another department. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [notice: string] }>()
 
-const found = read(() => url('/orders/{order_id}', { order_id: props.id }))
-const order = found.answer
+const orderQuery = read(() => url('/orders/{order_id}', { order_id: props.id }))
+const order = orderQuery.answer
 
 const step = ref('')
 const sending = useAction()
-const steps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
-const suggested = computed(() => order.value?.ending?.suggested)
-/** A department that has returned the case itself is not chosen by one key. */
-const returnedBefore = ref<string[]>()
-const isDisputed = computed(() => !!returnedBefore.value?.includes(suggested.value ?? ''))
-const canFollow = computed(() => {
-  const isKnown = !order.value?.designates || !!returnedBefore.value
-  return steps.value.has('redirect') && !!suggested.value && isKnown && !isDisputed.value
+const allowedSteps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
+const suggestedDepartment = computed(() => order.value?.ending?.suggested)
+/** Departments that already returned this case. Redirecting to one of them needs the full form. */
+const earlierReturners = ref<string[]>()
+const isDisputed = computed(() => !!earlierReturners.value?.includes(suggestedDepartment.value ?? ''))
+const canFollowSuggestion = computed(() => {
+  const isHistoryKnown = !order.value?.designates || !!earlierReturners.value
+  return allowedSteps.value.has('redirect') && !!suggestedDepartment.value && isHistoryKnown && !isDisputed.value
 })
-const who = computed(() => nameOfCode(order.value?.department))
-/** A link, or a colleague who was quicker, can leave an order open that waits for nothing. */
+const departmentName = computed(() => nameOfCode(order.value?.department))
+/** The order needs no decision: it was opened from a link, or a colleague was quicker. */
 const isDecided = computed(
-  () => !order.value?.asked && order.value?.state !== 'offered' && !steps.value.has('redirect'),
+  () => !order.value?.asked && order.value?.state !== 'offered' && !allowedSteps.value.has('redirect'),
 )
-const what = computed(() => {
+const heading = computed(() => {
   if (isDecided.value) return t.decided
   const { asked, state } = order.value!
   if (asked)
     return asked.kind === 'extension'
-      ? t.asks.extension(who.value, asked.days!)
-      : t.asks.suspension(who.value, formatFullDate(asked.review_on!))
-  if (state === 'offered') return t.notSigned(who.value)
-  return (state === 'recalled' ? t.recalledFrom : t.returned)(who.value)
+      ? t.asks.extension(departmentName.value, asked.days!)
+      : t.asks.suspension(departmentName.value, formatFullDate(asked.review_on!))
+  if (state === 'offered') return t.notSigned(departmentName.value)
+  return (state === 'recalled' ? t.recalledFrom : t.returned)(departmentName.value)
 })
-const why = computed(() => {
+const reasonText = computed(() => {
   const { asked, ending } = order.value!
   return [asked?.reason && t.reasons[asked.reason], asked?.text, inOneLanguage(ending?.text ?? '')]
     .filter(Boolean)
@@ -68,68 +68,65 @@ async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>,
   })
 }
 
-/** Grant what is asked for as it is asked for; or give the order to the department that was suggested. */
+/** Grant the request unchanged, or redirect the order to the suggested department. */
 function agree() {
-  if (steps.value.has('grant_extension'))
-    void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, t.granted)
-  else if (steps.value.has('grant_suspension'))
-    void decide(
-      url('/orders/{order_id}/suspension/grant', { order_id: props.id }),
-      { review_on: order.value!.asked!.review_on! },
-      t.granted,
-    )
-  else if (canFollow.value)
-    void decide(
-      url('/orders/{order_id}/redirection', { order_id: props.id }),
-      { department: suggested.value! },
-      t.redirected,
-    )
+  const ids = { order_id: props.id }
+  if (allowedSteps.value.has('grant_extension')) {
+    void decide(url('/orders/{order_id}/extension/grant', ids), {}, t.granted)
+  } else if (allowedSteps.value.has('grant_suspension')) {
+    const body = { review_on: order.value!.asked!.review_on! }
+    void decide(url('/orders/{order_id}/suspension/grant', ids), body, t.granted)
+  } else if (canFollowSuggestion.value) {
+    void decide(url('/orders/{order_id}/redirection', ids), { department: suggestedDepartment.value! }, t.redirected)
+  }
 }
-const open = (...wanted: string[]) => (step.value = wanted.find(each => steps.value.has(each)) ?? '')
-const deny = () => open('deny_extension', 'deny_suspension')
-const redirect = () => open('redirect', 'recall')
+const openFirstAllowed = (...candidates: string[]) =>
+  (step.value = candidates.find(each => allowedSteps.value.has(each)) ?? '')
+const deny = () => openFirstAllowed('deny_extension', 'deny_suspension')
+const redirect = () => openFirstAllowed('redirect', 'recall')
 defineExpose({ agree, deny, redirect })
 
-const canGrant = computed(() => steps.value.has('grant_extension') || steps.value.has('grant_suspension'))
-const AFTER: Record<string, () => string> = {
+const canGrant = computed(() => allowedSteps.value.has('grant_extension') || allowedSteps.value.has('grant_suspension'))
+const STEPS_WITH_OWN_BUTTON = ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']
+const NOTICE_BY_STEP: Record<string, () => string> = {
   deny_extension: () => t.denied,
   deny_suspension: () => t.denied,
   redirect: () => t.redirected,
   recall: () => t.recalled,
 }
-/** The form closes before it says that it is done. */
-let last = ''
-watch(step, opened => (last = opened || last))
-const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
+/** The form clears `step` before it emits `done`. */
+let lastStep = ''
+watch(step, opened => (lastStep = opened || lastStep))
+const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
 </script>
 
 <template>
-  <Listing :reading="found" :empty="false" nothing="">
-    <Work v-if="order" :number="order.number" :title="what" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
+  <Listing :reading="orderQuery" :empty="false" nothing="">
+    <Work v-if="order" :number="order.number" :title="heading" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
       <template #now>
         <Colleague v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <TimeLeft v-else :due="order.redirect_by" />
         <Designation :order="order" />
-        <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggested)) }}</p>
+        <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggestedDepartment)) }}</p>
         <template v-if="!step">
           <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <KeyCap of="y" /></button>
-          <button v-else-if="canFollow" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <KeyCap of="y" /></button>
+          <button v-else-if="canFollowSuggestion" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggestedDepartment)) }} <KeyCap of="y" /></button>
           <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <KeyCap of="n" /></button>
-          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <KeyCap of="r" /></button>
+          <button v-if="allowedSteps.has('redirect')" type="button" class="button" :class="{ main: !canFollowSuggestion }" @click="redirect">{{ canFollowSuggestion ? t.other : t.redirect }} <KeyCap of="r" /></button>
         </template>
         <ErrorMessage :error="sending.error" />
-        <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
+        <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : STEPS_WITH_OWN_BUTTON" @done="onStepDone" />
       </template>
-      <p v-if="why" class="why">{{ why }}</p>
-      <Facts
+      <p v-if="reasonText" class="why">{{ reasonText }}</p>
+      <DetailList
         :items="[
           [t.legalBasis, order.ending?.legal_basis],
-          [t.suggested, suggested && nameOfCode(suggested)],
+          [t.suggested, suggestedDepartment && nameOfCode(suggestedDepartment)],
           [t.askedAt, order.asked && formatDateTime(order.asked.asked_at)],
         ]"
       />
-      <Returns v-if="steps.has('redirect')" :order="order" @found="returnedBefore = $event" />
+      <EarlierReturns v-if="allowedSteps.has('redirect')" :order="order" @loaded="earlierReturners = $event" />
       <CaseBrief v-if="!order.sandbox" :id="order.case_id" />
     </Work>
   </Listing>

@@ -8,9 +8,10 @@ export const hasReplied = ({ notes = [] }: MeetingView): boolean => notes.some((
 export const wasHeld = ({ members, items, certified = [] }: MeetingView): boolean =>
   members != null || items.some(({ outcome }) => outcome) || certified.length > 0
 
-/** Return how a meeting has ended, or what it waits for from the reader. */
-export function stateOf(meeting: MeetingView): string {
+/** Return a meeting's status label: how it ended, or what the user still has to do. */
+export function meetingStatus(meeting: MeetingView): string {
   if (meeting.closed_at) return wasHeld(meeting) ? t.closed : t.calledOff
   if (hasRole('committee')) return hasReplied(meeting) ? '' : t.toReply
-  return meeting.members == null ? t.attendance : meeting.quorum ? '' : t.noQuorum
+  if (meeting.members == null) return t.attendance
+  return meeting.quorum ? '' : t.noQuorum
 }

@@ -10,17 +10,18 @@ import { marksOf } from '../../case/steering/marks'
 import Tools from '../../case/steering/Tools.vue'
 import { inOneLanguage } from '../../district/title'
 import { runConcurrently } from '../../lib/async'
+import { printPage } from '../../print/print'
 import { formatRelative } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { named, words } from '../../words/words'
 import Filters from '../queue/Filters.vue'
-import { useQueue, type Line } from '../queue/queue'
+import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import OrderWork from './Order.vue'
+import OrderPane from './OrderPane.vue'
 import { t } from './words'
 
-/** 工单: what a department has to do, by its due time; any number is signed at once. */
+/** 工单: a department's orders by deadline. They can be signed in bulk. */
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   mine: { mine: 'true', order: 'due' },
@@ -33,27 +34,23 @@ const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, stri
 }
 const MissingTexts = defineAsyncComponent(() => import('../../case/steering/MissingTexts.vue'))
 const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
-const views = computed(() =>
-  Object.fromEntries([
-    ...Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }] as const),
-    ...(colleagues.value?.items ?? [])
-      .filter(({ account_id: id }) => id !== callerId())
-      .map(
-        ({ account_id: id, name }) =>
-          [id, { name: t.ordersOf(name), parameters: { assignee: id, order: 'due' } }] as const,
-      ),
-  ]),
-)
-
+const views = computed(() => {
+  const standardViews = Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }])
+  const colleagueViews = (colleagues.value?.items ?? [])
+    .filter(({ account_id: id }) => id !== callerId())
+    .map(({ account_id: id, name }) => [id, { name: t.ordersOf(name), parameters: { assignee: id, order: 'due' } }])
+  return Object.fromEntries([...standardViews, ...colleagueViews])
+})
 const filter = ref(FILTERS.open!)
 const search = ref('')
-const field = ref<InstanceType<typeof SearchField>>()
+const searchField = ref<InstanceType<typeof SearchField>>()
 const orders = readList(() => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value), 50)
 const page = orders.answer
 const items = computed(() => page.value?.items ?? [])
-const isToSign = (key: string) => items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
+const needsSignature = (key: string) =>
+  items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
 
-const lines = computed<Line[]>(() =>
+const rows = computed<QueueRow[]>(() =>
   items.value.map(order => ({
     key: order.order_id,
     title: inOneLanguage(order.excerpt ?? '') || named(page.value?.names, order.category),
@@ -68,48 +65,50 @@ const lines = computed<Line[]>(() =>
       .join(' · '),
     due: dueOf(order.due_at),
     isDanger: order.danger,
-    waits: [...marksOf(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
+    status: [...marksOf(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
   })),
 )
 
 const queue = useQueue(
-  () => lines.value,
+  () => rows.value,
   [
     { keys: ['s'], name: () => t.sign, does: () => void sign() },
     { keys: ['e'], name: () => t.complete, does: (): void => void (step.value = 'complete') },
-    { keys: ['p'], name: () => t.print, does: () => print() },
-    { keys: ['/'], name: () => t.find, does: () => (field.value?.$el as HTMLElement).focus() },
+    { keys: ['p'], name: () => t.print, does: printPage },
+    { keys: ['/'], name: () => t.find, does: () => (searchField.value?.$el as HTMLElement).focus() },
   ],
-  true,
+  { canPick: true },
 )
-const { chosen, picked, notice, step } = queue
-queue.follow(() => [search.value, filter.value])
-const toSign = computed(() => (picked.value.length ? picked.value : [chosen.value]).filter(isToSign))
-const print = () => window.print()
+const { selectedKey, checkedKeys, notice, step } = queue
+queue.resetOnChange(() => [search.value, filter.value])
+const idsToSign = computed(() =>
+  (checkedKeys.value.length ? checkedKeys.value : [selectedKey.value]).filter(needsSignature),
+)
 
 async function sign() {
-  const orderIds = toSign.value
+  const orderIds = idsToSign.value
   if (!orderIds.length) return
   const failed = await runConcurrently(orderIds, id =>
     api.post(url('/department/orders/{order_id}/signature', { order_id: id }), {}),
   )
-  const [why] = failed.values()
+  const [firstError] = failed.values()
+  const signedCount = orderIds.length - failed.size
   notice.value = [
-    orderIds.length - failed.size && t.signed(orderIds.length - failed.size),
-    why && t.notSigned(failed.size, errorMessage(why)),
+    signedCount && t.signed(signedCount),
+    firstError && t.notSigned(failed.size, errorMessage(firstError)),
   ]
     .filter(Boolean)
     .join(' ')
-  picked.value = [...failed.keys()]
+  checkedKeys.value = [...failed.keys()]
   await orders.refresh()
 }
 
-/** The desk goes on to the next order at once, so the list says what has become of the last. */
-const lastCompleted = ref('')
+/** The next order opens at once, so the list links back to the one just completed. */
+const lastCompletedId = ref('')
 
-function done(what: string) {
-  if (what === t.completed) lastCompleted.value = chosen.value
-  notice.value = what
+function onDone(message: string) {
+  if (message === t.completed) lastCompletedId.value = selectedKey.value
+  notice.value = message
   step.value = ''
   queue.advance()
   void orders.refresh()
@@ -117,15 +116,15 @@ function done(what: string) {
 </script>
 
 <template>
-  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="orders" :nothing="search ? t.notFound : t.nothing" can-pick>
+  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="orders" :nothing="search ? t.notFound : t.nothing" can-pick>
     <template #tools>
-      <SearchField ref="field" v-model="search" :label="t.find" />
+      <SearchField ref="searchField" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
       <Tools />
       <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
-      <p v-if="lastCompleted" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompleted}`">{{ t.openIt }}</a></p>
+      <p v-if="lastCompletedId" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompletedId}`">{{ t.openIt }}</a></p>
     </template>
-    <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <KeyCap of="s" /></button></template>
-    <OrderWork v-if="chosen" :id="chosen" :key="chosen" v-model:step="step" @sign="sign" @done="done" />
+    <template #bulk><button type="button" class="button main" :disabled="!idsToSign.length" @click="sign">{{ t.signAll(idsToSign.length) }} <KeyCap of="s" /></button></template>
+    <OrderPane v-if="selectedKey" :id="selectedKey" :key="selectedKey" v-model:step="step" @sign="sign" @done="onDone" />
   </Queue>
 </template>

@@ -6,24 +6,26 @@ import Pictures from '../../case/Pictures.vue'
 import { nameOfCode } from '../../district/names'
 import { caseTitle } from '../../district/title'
 import { formatDateTime } from '../../time/format'
-import Facts from './Facts.vue'
+import DetailList from './DetailList.vue'
 import { t } from './words'
 
-/** The case behind something else that is decided. */
+/** A summary of the case behind an order or agenda item. With `short`, only its title. */
 const props = defineProps<{ id: string; short?: boolean }>()
-const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
-const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
+const caseView = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
+const evidence = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
 const place = computed(() =>
-  [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '),
+  [nameOfCode(caseView.value?.community), nameOfCode(caseView.value?.grid), caseView.value?.address]
+    .filter(Boolean)
+    .join(' '),
 )
 </script>
 
 <template>
-  <section v-if="view">
-    <h3>{{ caseTitle(view.text, view.category) }}</h3>
+  <section v-if="caseView">
+    <h3>{{ caseTitle(caseView.text, caseView.category) }}</h3>
     <template v-if="!short">
-      <Pictures :files="files?.items ?? []" />
-      <Facts :items="[[t.place, place], [t.category, nameOfCode(view.category)], [t.reported, formatDateTime(view.reported_at)]]" />
+      <Pictures :files="evidence?.items ?? []" />
+      <DetailList :items="[[t.place, place], [t.category, nameOfCode(caseView.category)], [t.reported, formatDateTime(caseView.reported_at)]]" />
       <a :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </section>

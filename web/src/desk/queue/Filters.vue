@@ -7,90 +7,98 @@ import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { account, categories, isOffered, places } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** What a list shows: one of its views, a place, a category; and what somebody has saved of these. */
+/** Filters a queue by view, place and category, and manages the user's saved filters. */
 const props = defineProps<{
   list: 'cases' | 'orders' | 'department_orders'
   views: Record<string, { name: string; parameters: Record<string, string> }>
-  /** What the list is narrowed by. */
+  /** The kind of place to filter by. */
   by: 'community' | 'grid'
 }>()
 const parameters = defineModel<Record<string, string>>({ required: true })
 
-/** Whether two filters show the same, in whatever order. */
-const isSame = (one: Record<string, string>, other: Record<string, string>): boolean =>
-  Object.keys({ ...one, ...other }).every(key => key === 'order' || one[key] === other[key])
+/** Compare two filters, ignoring their sort order. */
+const isSameFilter = (a: Record<string, string>, b: Record<string, string>): boolean =>
+  Object.keys({ ...a, ...b }).every(key => key === 'order' || a[key] === b[key])
 
-const SAVED = 'saved '
-const [first] = Object.keys(props.views) as [string]
-const view = ref(first)
+const SAVED_PREFIX = 'saved '
+const [defaultView] = Object.keys(props.views) as [string]
+const view = ref(defaultView)
 const place = ref('')
 const street = ref('')
 const category = ref('')
-const name = ref('')
-const narrowing = ref(false)
-const sending = useAction({ concurrent: true })
-const saved = ref<SavedFilter[]>([])
+const form = useForm({ draft: `filter-name ${props.list}`, initial: { name: '' } })
+const { values } = form
+const isDialogOpen = ref(false)
+const deleting = useAction({ concurrent: true })
+const savedFilters = ref<SavedFilter[]>([])
 
-const own = account.value?.community
-const offered = computed(() => {
-  const grids = places.value.filter(({ tier, parent }) => tier === 'grid' && (!own || parent === own))
+const ownCommunity = account.value?.community
+const placeOptions = computed(() => {
+  const grids = places.value.filter(({ tier, parent }) => tier === 'grid' && (!ownCommunity || parent === ownCommunity))
   return (props.by === 'community' ? communities.value : grids).filter(
     each => isOffered(each) && (!street.value || each.street === street.value),
   )
 })
-const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
-const chosen = computed(() => ({
-  ...(props.views[view.value] ?? props.views[first]!).parameters,
+const categoryOptions = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
+const currentFilter = computed(() => ({
+  ...(props.views[view.value] ?? props.views[defaultView]!).parameters,
   ...(place.value && { [props.by]: place.value }),
   ...(street.value && { street: street.value }),
   ...(category.value && { category: category.value }),
 }))
-const isNarrow = computed(() => !!(street.value || place.value || category.value))
-watch(chosen, wanted => {
-  if (!isSame(wanted, parameters.value)) parameters.value = wanted
+const hasCriteria = computed(() => !!(street.value || place.value || category.value))
+watch(currentFilter, filter => {
+  if (!isSameFilter(filter, parameters.value)) parameters.value = filter
 })
 
-const readSaved = async () => {
-  const found = await api.get('/me/filters').catch(() => null)
-  if (found) saved.value = found.items.filter(({ list }) => list === props.list)
+const loadSavedFilters = async () => {
+  const page = await api.get('/me/filters').catch(() => null)
+  if (page) savedFilters.value = page.items.filter(({ list }) => list === props.list)
 }
 void readNames()
-void afterPageLoads().then(readSaved)
+void afterPageLoads().then(loadSavedFilters)
 
-/** One choice for both: the views of the list, and one's own. */
-const shown = computed({
-  get: () => SAVED + saved.value.find(each => isSame(each.parameters, chosen.value))?.name,
-  set: wanted => open(wanted),
-})
-const selected = computed({
-  get: () => (saved.value.some(each => SAVED + each.name === shown.value) ? shown.value : view.value),
-  set: open,
+/** The drop-down's value: the saved filter that matches the current criteria, or else the view. */
+const selectedOption = computed({
+  get() {
+    const match = savedFilters.value.find(filter => isSameFilter(filter.parameters, currentFilter.value))
+    return match ? SAVED_PREFIX + match.name : view.value
+  },
+  set(option) {
+    const match = savedFilters.value.find(filter => SAVED_PREFIX + filter.name === option)
+    if (match) applyFilter(match)
+    else view.value = option
+  },
 })
 
-function open(wanted: string) {
-  const kept = saved.value.find(each => SAVED + each.name === wanted)
-  if (!kept) return void (view.value = wanted)
-  const { [props.by]: where = '', street: office = '', category: what = '', ...rest } = kept.parameters
-  street.value = office
-  place.value = where
-  category.value = what
-  view.value = Object.keys(props.views).find(key => isSame(props.views[key]!.parameters, rest)) ?? first
+function applyFilter(filter: SavedFilter) {
+  const { [props.by]: savedPlace, street: savedStreet, category: savedCategory, ...rest } = filter.parameters
+  street.value = savedStreet ?? ''
+  place.value = savedPlace ?? ''
+  category.value = savedCategory ?? ''
+  view.value = Object.keys(props.views).find(key => isSameFilter(props.views[key]!.parameters, rest)) ?? defaultView
+  isDialogOpen.value = false
 }
 
-const change = (action: () => Promise<unknown>) => sending.run(() => action().then(readSaved))
-const pathOf = (of: string) => url('/me/filters/{name}', { name: of })
-const save = () =>
-  change(async () => {
-    await api.put(pathOf(name.value.trim()), { list: props.list, parameters: chosen.value })
-    name.value = ''
+async function saveFilter() {
+  await api.put(url('/me/filters/{name}', { name: values.name.trim() }), {
+    list: props.list,
+    parameters: currentFilter.value,
   })
-const forget = (of: string) => change(() => api.delete(pathOf(of)))
+  void loadSavedFilters()
+}
+
+const deleteFilter = (name: string) =>
+  deleting.run(() => api.delete(url('/me/filters/{name}', { name })).then(loadSavedFilters))
 
 function clear() {
   street.value = place.value = category.value = ''
@@ -99,14 +107,14 @@ function clear() {
 
 <template>
   <div class="filters">
-    <select v-model="selected" class="input" :aria-label="t.filters">
+    <select v-model="selectedOption" class="input" :aria-label="t.filters">
       <option v-for="(each, key) in views" :key="key" :value="key">{{ each.name }}</option>
-      <optgroup v-if="saved.length" :label="t.savedFilters">
-        <option v-for="each in saved" :key="each.name" :value="SAVED + each.name">{{ each.name }}</option>
+      <optgroup v-if="savedFilters.length" :label="t.savedFilters">
+        <option v-for="each in savedFilters" :key="each.name" :value="SAVED_PREFIX + each.name">{{ each.name }}</option>
       </optgroup>
     </select>
-    <button type="button" class="button" :class="{ narrow: isNarrow }" @click="narrowing = true">{{ t.filters }}</button>
-    <Sheet v-model="narrowing" :title="t.filters">
+    <button type="button" class="button" :class="{ narrow: hasCriteria }" @click="isDialogOpen = true">{{ t.filters }}</button>
+    <Sheet v-model="isDialogOpen" :title="t.filters">
       <div class="fields">
         <select v-if="by === 'community' && (streets.length || street)" v-model="street" class="input" :aria-label="t.street" @change="place = ''">
           <option value="">{{ t.everyStreet }}</option>
@@ -114,27 +122,26 @@ function clear() {
         </select>
         <select v-model="place" class="input" :aria-label="t.place">
           <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>
-          <option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <select v-model="category" class="input" :aria-label="t.category">
           <option value="">{{ t.everyCategory }}</option>
-          <option v-for="each in kinds" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <option v-for="each in categoryOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <button v-if="isNarrow" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
+        <button v-if="hasCriteria" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
       </div>
       <h3>{{ t.savedFilters }}</h3>
-      <p v-if="!saved.length" class="soft">{{ t.noSaved }}</p>
+      <p v-if="!savedFilters.length" class="soft">{{ t.noSaved }}</p>
       <ul v-else>
-        <li v-for="each in saved" :key="each.name">
-          <button type="button" class="button plain" @click="open(SAVED + each.name), (narrowing = false)">{{ each.name }}</button>
-          <button type="button" class="button plain" :aria-label="t.forget(each.name)" @click="forget(each.name)">×</button>
+        <li v-for="each in savedFilters" :key="each.name">
+          <button type="button" class="button plain" @click="applyFilter(each)">{{ each.name }}</button>
+          <button type="button" class="button plain" :aria-label="t.forget(each.name)" @click="deleteFilter(each.name)">×</button>
         </li>
       </ul>
-      <form @submit.prevent="save">
-        <input v-model="name" class="input" :aria-label="t.saveAs" :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
-        <button class="button">{{ t.saveAs }}</button>
-      </form>
-      <ErrorMessage :error="sending.error" />
+      <AppForm :form="form" :action="saveFilter" :submit-label="t.saveAs" class="inline" secondary>
+        <TextField v-model="values.name" name="name" :label="t.saveAs" hide-label :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required />
+      </AppForm>
+      <ErrorMessage :error="deleting.error" />
     </Sheet>
   </div>
 </template>
@@ -167,9 +174,6 @@ li {
   border-top: 1px solid var(--line);
 }
 form {
-  display: grid;
-  gap: var(--gap-2);
   margin-top: var(--gap-3);
-  grid-template-columns: minmax(0, 1fr) auto;
 }
 </style>

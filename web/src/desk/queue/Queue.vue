@@ -4,53 +4,53 @@ import type { List, Reading } from '../../api/answers'
 import { readNames } from '../../district/names'
 import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
-import type { Line, Queue } from './queue'
+import type { QueueRow, QueueState } from './queue'
 import { t } from './words'
 
-/** A list of what waits, and beside it what is open. */
+/** A work queue beside the selected item. Its state comes from `useQueue`. */
 const props = defineProps<{
   title: string
-  lines: Line[]
-  queue: Queue
+  rows: QueueRow[]
+  queue: QueueState
   reading: Reading<unknown> & Partial<List<unknown>>
   nothing?: string
   canPick?: boolean
 }>()
 
-const { chosen, picked, notice, choose, pick } = props.queue
+const { selectedKey, checkedKeys, notice, choose, toggleChecked } = props.queue
 void readNames()
-const late = computed(() => props.lines.filter(({ due }) => due?.isLate).length)
-const hasAll = computed(() => !!props.lines.length && picked.value.length === props.lines.length)
-const pickAll = () => (picked.value = hasAll.value ? [] : props.lines.map(({ key }) => key))
+const lateCount = computed(() => props.rows.filter(({ due }) => due?.isLate).length)
+const isAllChecked = computed(() => !!props.rows.length && checkedKeys.value.length === props.rows.length)
+const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.rows.map(({ key }) => key))
 </script>
 
 <template>
-  <Panes :title="title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="title" :chosen="!!selectedKey" @back="choose('')">
     <template #list>
       <div class="tools">
         <slot name="tools" />
         <div class="count">
-          <label v-if="canPick && lines.length"><input type="checkbox" :checked="hasAll" @change="pickAll"> {{ t.pickAll }}</label>
-          <span class="soft" role="status">{{ reading.answer.value ? t.count(lines.length, !!reading.hasMore?.()) : '' }}<b v-if="late" class="late"> · {{ t.lateCount(late) }}</b></span>
+          <label v-if="canPick && rows.length"><input type="checkbox" :checked="isAllChecked" @change="toggleAll"> {{ t.pickAll }}</label>
+          <span class="soft" role="status">{{ reading.answer.value ? t.count(rows.length, !!reading.hasMore?.()) : '' }}<b v-if="lateCount" class="late"> · {{ t.lateCount(lateCount) }}</b></span>
         </div>
       </div>
       <div class="queue">
         <div class="rows">
-          <Listing :reading="reading" :empty="!lines.length" :nothing="nothing ?? t.allDone">
+          <Listing :reading="reading" :empty="!rows.length" :nothing="nothing ?? t.allDone">
             <ol>
-              <li v-for="each in lines" :key="each.key" :class="{ canPick, current: each.key === chosen }">
-                <label v-if="canPick" class="pick"><input type="checkbox" :checked="picked.includes(each.key)" :aria-label="t.pick(each.title)" @change="pick(each.key)"></label>
-                <button type="button" :aria-current="each.key === chosen" @click="choose(each.key)">
-                  <span class="title" :class="{ wide: !each.waits }"><b v-if="each.isDanger" class="danger">{{ t.danger }}</b> {{ each.title }}</span>
-                  <span v-if="each.waits" class="waits">{{ each.waits }}</span>
-                  <span class="soft note">{{ each.note }}</span>
-                  <span v-if="each.due" class="due" :class="{ late: each.due.isLate }">{{ each.due.text }}</span>
+              <li v-for="row in rows" :key="row.key" :class="{ canPick, current: row.key === selectedKey }">
+                <label v-if="canPick" class="pick"><input type="checkbox" :checked="checkedKeys.includes(row.key)" :aria-label="t.pick(row.title)" @change="toggleChecked(row.key)"></label>
+                <button type="button" :aria-current="row.key === selectedKey" @click="choose(row.key)">
+                  <span class="title" :class="{ wide: !row.status }"><b v-if="row.isDanger" class="danger">{{ t.danger }}</b> {{ row.title }}</span>
+                  <span v-if="row.status" class="waits">{{ row.status }}</span>
+                  <span class="soft note">{{ row.note }}</span>
+                  <span v-if="row.due" class="due" :class="{ late: row.due.isLate }">{{ row.due.text }}</span>
                 </button>
               </li>
             </ol>
           </Listing>
         </div>
-        <footer v-if="picked.length"><span>{{ t.picked(picked.length) }}</span><slot name="bulk" /></footer>
+        <footer v-if="checkedKeys.length"><span>{{ t.picked(checkedKeys.length) }}</span><slot name="bulk" /></footer>
       </div>
     </template>
     <slot />

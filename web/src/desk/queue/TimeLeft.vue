@@ -5,25 +5,25 @@ import { categories } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
-/** How much time is left, until when, and why. */
+/** Shows the time left, the deadline, and the category's time limit. */
 const props = defineProps<{
   due: string | null | undefined
   category?: string | null
   provisional?: boolean | undefined
 }>()
-const left = computed(() => dueOf(props.due))
-const why = computed(() => {
-  const [, n, unit] =
-    /^(\d+)(\D+)$/.exec(categories.value.find(({ code }) => code === props.category)?.limit ?? '') ?? []
-  return n && unit ? t.limit(n, unit) : ''
+const remaining = computed(() => dueOf(props.due))
+const limitText = computed(() => {
+  const limit = categories.value.find(({ code }) => code === props.category)?.limit ?? ''
+  const [, amount, unit] = /^(\d+)(\D+)$/.exec(limit) ?? []
+  return amount && unit ? t.limit(amount, unit) : ''
 })
 </script>
 
 <template>
-  <div v-if="left">
-    <p class="left" :class="{ late: left.isLate }">{{ left.text }}</p>
+  <div v-if="remaining">
+    <p class="left" :class="{ late: remaining.isLate }">{{ remaining.text }}</p>
     <p>{{ t.dueAt(formatDateTime(due!)) }}</p>
-    <p v-if="why" class="soft">{{ why }}</p>
+    <p v-if="limitText" class="soft">{{ limitText }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </div>
 </template>

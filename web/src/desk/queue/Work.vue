@@ -3,21 +3,21 @@ import { computed } from 'vue'
 import { LONGEST_HEADING, titleOf } from '../../case/course'
 import { t } from './words'
 
-/** One thing that waits: what it is about, and beside it what can be done now; on narrow screens that comes first. */
+/** The layout of a work item: details on the left, actions (slot `now`) on the right or, on narrow screens, first. */
 const props = defineProps<{ number: string; title: string; about?: string }>()
 
-const isLong = computed(() => props.title.length > LONGEST_HEADING)
+const isTitleLong = computed(() => props.title.length > LONGEST_HEADING)
 </script>
 
 <template>
   <article>
     <header>
       <p class="soft number">{{ number }}</p>
-      <h2>{{ isLong ? titleOf(title) : title }}</h2>
+      <h2>{{ isTitleLong ? titleOf(title) : title }}</h2>
       <p v-if="about" class="soft">{{ about }}</p>
     </header>
     <section class="now" :aria-label="t.now"><slot name="now" /></section>
-    <div class="facts"><p v-if="isLong" class="whole">{{ title }}</p><slot /></div>
+    <div class="facts"><p v-if="isTitleLong" class="whole">{{ title }}</p><slot /></div>
   </article>
 </template>
 

@@ -3,18 +3,17 @@ import { dueOf } from '../../case/queue/due'
 import { caseTitle } from '../../district/title'
 import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
-import type { Line } from './queue'
+import type { QueueRow } from './queue'
 
 type Case = CasePage['items'][number]
 
-/** Return the cases of a page as the lines of a desk's list. */
-export function linesOf(page: CasePage | null, waits: (each: Case) => string = () => ''): Line[] {
-  return (page?.items ?? []).map(each => ({
-    key: each.case_id,
-    title: caseTitle(each.excerpt, each.category),
-    note: [named(page?.names, each.grid), formatRelative(Date.parse(each.reported_at))].join(' · '),
-    due: dueOf(each.due_at),
-    isDanger: each.danger,
-    waits: waits(each),
+export function toQueueRows(page: CasePage | null, statusLabel: (item: Case) => string = () => ''): QueueRow[] {
+  return (page?.items ?? []).map(item => ({
+    key: item.case_id,
+    title: caseTitle(item.excerpt, item.category),
+    note: [named(page?.names, item.grid), formatRelative(Date.parse(item.reported_at))].join(' · '),
+    due: dueOf(item.due_at),
+    isDanger: item.danger,
+    status: statusLabel(item),
   }))
 }

@@ -6,14 +6,15 @@ import { dueOf } from '../../case/queue/due'
 import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
 import { named } from '../../words/words'
-import { t as ofQueue } from '../queue/words'
+import { t as queueWords } from '../queue/words'
 import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
 import { t } from './words'
 
-/** The top of the dispatcher's day: supervised cases without a department, the first overdue orders, and whom to ring. */
-const [COUNTED, SHOWN] = [10, 2]
+/** A summary for the dispatcher: supervised cases without a department, and the most overdue orders. */
+const MAX_COUNTED = 10
+const MAX_SHOWN = 2
 const pages = [UNSIGNED, OVERDUE].map(
-  filter => read(() => url('/orders', { ...filter, limit: COUNTED }), { canWait: true }).answer,
+  filter => read(() => url('/orders', { ...filter, limit: MAX_COUNTED }), { canWait: true }).answer,
 )
 const phones = read(() => '/duty-phones', { canWait: true }).answer
 const supervised = read(() => '/centre-supervisions', { canWait: true }).answer
@@ -32,8 +33,8 @@ const hasMore = computed(() => pages.some(page => page.value?.next_cursor))
   </section>
   <section v-if="orders.length" class="behind" :aria-label="t.title">
     <a href="/desk/urging"><strong>{{ t.behind(orders.length, hasMore) }}</strong></a>
-    <a v-for="each in orders.slice(0, SHOWN)" :key="each.order_id" class="order" :href="`/desk/urging#${each.case_id}`">
-      <span><b v-if="each.danger" class="fault">{{ ofQueue.danger }}</b> {{ inOneLanguage(each.excerpt ?? '') || named(names, each.category) }}</span>
+    <a v-for="each in orders.slice(0, MAX_SHOWN)" :key="each.order_id" class="order" :href="`/desk/urging#${each.case_id}`">
+      <span><b v-if="each.danger" class="fault">{{ queueWords.danger }}</b> {{ inOneLanguage(each.excerpt ?? '') || named(names, each.category) }}</span>
       <small>{{ whomToRing(each, names, phones?.phones) }} · {{ each.state === 'offered' ? t.unsigned : dueOf(firstDue(each)?.due_at)?.text }}</small>
     </a>
   </section>

@@ -7,36 +7,38 @@ import type { OrderView } from '../../api/types'
 import { dueOf } from '../../case/queue/due'
 import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
+import { canDownload } from '../../lib/capabilities'
 import { hasRole } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { named, words } from '../../words/words'
-import { useQueue, type Line } from '../queue/queue'
+import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
-import Urged from './Urged.vue'
+import UrgedCase from './UrgedCase.vue'
 import { t } from './words'
 
-/** 催办督办: the orders that are overdue, and the cases under supervision. An inspector begins with the latter. */
+/** 催办督办: overdue orders and supervised cases. Inspectors start on the supervised ones. */
 const view = ref<keyof typeof t.views>(hasRole('dispatcher') ? 'behind' : 'supervised')
 const FILTERS = {
   behind: OVERDUE,
   offered: { state: 'offered', order: 'due' },
   supervised: { supervised: true },
 } as const
-const listed = readList(() => url('/orders', FILTERS[view.value]), 50)
-const unsigned = readList(() => url('/orders', UNSIGNED), 50)
+const viewOrders = readList(() => url('/orders', FILTERS[view.value]), 50)
+const unsignedOrders = readList(() => url('/orders', UNSIGNED), 50)
 const phones = read(() => '/duty-phones').answer
-const atCentre = read(() => '/centre-supervisions').answer
-const readings = computed(() => (view.value === 'behind' ? [unsigned, listed] : [listed]))
-const reading = {
-  ...listed,
-  hasMore: () => readings.value.some(({ hasMore }) => hasMore()),
-  more: () => readings.value.forEach(({ hasMore, more }) => hasMore() && more()),
+const centreCases = read(() => '/centre-supervisions').answer
+const activeLists = computed(() => (view.value === 'behind' ? [unsignedOrders, viewOrders] : [viewOrders]))
+const combinedList = {
+  ...viewOrders,
+  hasMore: () => activeLists.value.some(({ hasMore }) => hasMore()),
+  more: () => activeLists.value.filter(list => list.hasMore()).forEach(list => list.more()),
 }
 
-const isLateToSign = (order: OrderView) => unsigned.answer.value?.items.some(each => each.order_id === order.order_id)
+const isLateToSign = (order: OrderView) =>
+  unsignedOrders.answer.value?.items.some(each => each.order_id === order.order_id)
 
-function standingOf({ state, parts = [] }: OrderView): string {
+function statusLabel({ state, parts = [] }: OrderView): string {
   if (parts.some(each => each.urged_at)) return t.urged
   if (state === 'signed' && parts.some(each => each.progress)) return t.answered
   return state === 'offered' ? t.unsigned : (words.orderStates[state] ?? '')
@@ -47,63 +49,64 @@ function dueAt(order: OrderView): string | null | undefined {
   return order.state === 'completed' ? null : endOf(order.supervision.due_on)
 }
 
-function labelledDue(order: OrderView) {
+function deadlineLabel(order: OrderView) {
   const due = dueOf(dueAt(order))
   if (due && view.value === 'supervised' && order.supervision) return { ...due, text: t.ofSupervision(due.text) }
   if (!due || due.isLate || order.state !== 'offered') return due
   return isLateToSign(order) ? { text: t.lateToSign, isLate: true } : { ...due, text: t.ofCompletion(due.text) }
 }
 
-/** Supervised cases that no department has stand before all orders. */
-const centreLines = computed<Line[]>(() =>
-  (view.value === 'supervised' ? (atCentre.value?.items ?? []) : []).map(each => {
+/** Supervised cases without a department. They are listed before the orders. */
+const centreRows = computed<QueueRow[]>(() =>
+  (view.value === 'supervised' ? (centreCases.value?.items ?? []) : []).map(each => {
     const due = dueOf(endOf(each.due_on))!
     return {
       key: each.case_id,
       title: inOneLanguage(each.excerpt ?? '') || each.number,
       note: each.number,
       due: { ...due, text: t.ofSupervision(due.text) },
-      waits: t.atCentre,
+      status: t.atCentre,
     }
   }),
 )
 
-const orderLines = computed<Line[]>(() => {
-  const pages = readings.value.map(({ answer }) => answer.value)
-  const [orders, names] = [joined(pages), Object.assign({}, ...pages.map(page => page?.names))]
-  if (view.value === 'supervised') orders.sort((one, other) => (dueAt(one) ?? '').localeCompare(dueAt(other) ?? ''))
+const orderRows = computed<QueueRow[]>(() => {
+  const pages = activeLists.value.map(({ answer }) => answer.value)
+  const orders = joined(pages)
+  const names = Object.assign({}, ...pages.map(page => page?.names))
+  if (view.value === 'supervised') orders.sort((a, b) => (dueAt(a) ?? '').localeCompare(dueAt(b) ?? ''))
   return orders.map(order => ({
     key: order.case_id,
     title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
     note: whomToRing(order, names, phones.value?.phones),
-    due: labelledDue(order),
+    due: deadlineLabel(order),
     isDanger: order.danger,
-    waits: [view.value !== 'supervised' && order.supervision && t.views.supervised, standingOf(order)]
+    status: [view.value !== 'supervised' && order.supervision && t.views.supervised, statusLabel(order)]
       .filter(Boolean)
       .join(' · '),
   }))
 })
-const lines = computed(() => [
-  ...centreLines.value,
-  ...orderLines.value.filter(line => !centreLines.value.some(({ key }) => key === line.key)),
+const rows = computed(() => [
+  ...centreRows.value,
+  ...orderRows.value.filter(row => !centreRows.value.some(({ key }) => key === row.key)),
 ])
-const queue = useQueue(() => lines.value)
-const { chosen } = queue
-queue.follow(() => view.value)
+const queue = useQueue(() => rows.value)
+const { selectedKey } = queue
+queue.resetOnChange(() => view.value)
 
 const exporting = useAction()
 const exportAll = () => exporting.run(async () => (await import('./exporting')).exportSupervised())
 </script>
 
 <template>
-  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="reading" :nothing="t.nothing[view]">
+  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="combinedList" :nothing="t.nothing[view]">
     <template #tools>
       <select v-model="view" class="input" :aria-label="t.title">
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
       </select>
-      <button v-if="view === 'supervised' && lines.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
+      <button v-if="canDownload && view === 'supervised' && rows.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
       <ErrorMessage :error="exporting.error" />
     </template>
-    <Urged v-if="chosen" :id="chosen" :key="chosen" />
+    <UrgedCase v-if="selectedKey" :id="selectedKey" :key="selectedKey" />
   </Queue>
 </template>

@@ -9,18 +9,18 @@ import { AT_ONCE, rowsOf, textOf } from '../cases/exporting'
 import { Workbook } from '../cases/workbook/workbook'
 import { t } from './words'
 
-const WIDTHS = [25, 50, 20, 14, 50, 17, 50]
-const ALL = 100_000
+const COLUMN_WIDTHS = [25, 50, 20, 14, 50, 17, 50]
+const MAX_ORDERS = 100_000
 
 /** Return the cases under supervision, the earliest date first. */
-function supervised({ items, names }: OrderPage, atCentre: CentreSupervision[]) {
-  const ofCentre = atCentre.map(each => ({
+function listSupervisedCases({ items, names }: OrderPage, atCentre: CentreSupervision[]) {
+  const centreRows = atCentre.map(each => ({
     ...each,
     unit: '',
     state: t.atCentre,
     progress: each.entries.filter(({ due_on: day }) => !day).pop()?.text,
   }))
-  const ofOrders = items.flatMap(({ supervision, ...order }) =>
+  const orderRows = items.flatMap(({ supervision, ...order }) =>
     supervision && !atCentre.some(each => each.case_id === order.case_id)
       ? {
           ...supervision,
@@ -32,22 +32,22 @@ function supervised({ items, names }: OrderPage, atCentre: CentreSupervision[]) 
         }
       : [],
   )
-  return [...ofCentre, ...ofOrders].sort((one, other) => one.due_on.localeCompare(other.due_on))
+  return [...centreRows, ...orderRows].sort((a, b) => a.due_on.localeCompare(b.due_on))
 }
 
 /** Save all cases under supervision as an .xlsx file. Throws: Problem, Unreachable. */
 export async function exportSupervised(): Promise<void> {
   const [orders, atCentre] = await Promise.all([
-    readPages(url('/orders', { supervised: true, limit: ALL })),
+    readPages(url('/orders', { supervised: true, limit: MAX_ORDERS })),
     api.get('/centre-supervisions'),
   ])
-  const left = supervised(orders, atCentre.items)
-  const workbook = new Workbook(t.columns.map((name, at) => ({ name, width: WIDTHS[at]! })))
-  while (left.length) {
-    const some = left.splice(0, AT_ONCE)
-    const texts = new Map((await rowsOf(some.map(each => each.case_id))).map(row => [row.case_id, textOf(row)]))
+  const remaining = listSupervisedCases(orders, atCentre.items)
+  const workbook = new Workbook(t.columns.map((name, index) => ({ name, width: COLUMN_WIDTHS[index]! })))
+  while (remaining.length) {
+    const batch = remaining.splice(0, AT_ONCE)
+    const texts = new Map((await rowsOf(batch.map(each => each.case_id))).map(row => [row.case_id, textOf(row)]))
     workbook.add(
-      some.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
+      batch.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
         number,
         texts.get(id),
         unit,

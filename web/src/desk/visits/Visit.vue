@@ -5,130 +5,120 @@ import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
-import { now } from '../../time/clock'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
-import CaseWork from '../queue/CaseWork.vue'
+import CasePane from '../queue/CasePane.vue'
 import { t } from './words'
 
 const DeskSteps = defineAsyncComponent(() => import('../../case/steps/DeskSteps.vue'))
 const Actions = defineAsyncComponent(() => import('../../steps/Actions.vue'))
 
-/** One return visit: any check that comes first, the number to call, then what the reporter says. */
+/** One return visit: shows the reporter's number and records their verdict. A pending check comes first. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [notice: string] }>()
 
-const work = ref<InstanceType<typeof CaseWork>>()
-const view = computed(() => work.value?.view)
-const person = ref<PersonRevealed | null>(null)
-const channel = ref<RecordSatisfied['channel']>('phone')
+const casePane = ref<InstanceType<typeof CasePane>>()
+const view = computed(() => casePane.value?.view)
+const reporter = ref<PersonRevealed | null>(null)
+const form = useForm({ draft: false, initial: { channel: 'phone' as RecordSatisfied['channel'] }, keepValues: true })
+const { values } = form
 const step = ref('')
-const sending = useAction()
+const revealing = useAction()
 
-const steps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
+const allowedSteps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
 
 const reveal = () =>
-  sending.run(async () => {
-    person.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
+  revealing.run(async () => {
+    reporter.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
   })
 
-const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) =>
-  sending.run(async () => {
-    await api.post<T>(path, body, { version: view.value!.version })
-    emit('done', notice)
-  })
+async function record<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
+  await form.post<T>(path, body, { version: view.value!.version })
+  emit('done', notice)
+}
 
-/** A solved matter is seldom rated so low, and staff cannot change a rating. */
-const DOUBTED_UP_TO = 2
-const satisfied = (score: number) =>
-  (score > DOUBTED_UP_TO || confirm(t.lowScoreSure(t.scores[score - 1]!))) &&
-  record(
-    url('/cases/{case_id}/visits/satisfied', { case_id: props.id }),
-    { resolved: true, score, channel: channel.value },
-    t.closed(t.scores[score - 1]!),
-  )
-/** The second half of a double click would close the next case. */
-const isSecondClick = (event: MouseEvent): boolean => event.detail > 1
-const nobody = () =>
-  record(
-    url('/cases/{case_id}/visits/attempts', { case_id: props.id }),
-    { channel: channel.value, at: new Date(now()).toISOString() },
-    t.noted((view.value!.attempts ?? 0) + 1),
-  )
+/** Such low scores need confirming: they are rare for a solved case, and staff cannot change a rating. */
+const MAX_DOUBTFUL_SCORE = 2
 
-/** A key records what was heard, so it does nothing before the number to call was shown. */
+function recordSatisfied(score: number) {
+  const label = t.scores[score - 1]!
+  if (score <= MAX_DOUBTFUL_SCORE && !confirm(t.lowScoreSure(label))) return
+  const path = url('/cases/{case_id}/visits/satisfied', { case_id: props.id })
+  void form.submit(() => record(path, { resolved: true, score, channel: values.channel }, t.closed(label)))
+}
+
+function recordNoAnswer() {
+  const path = url('/cases/{case_id}/visits/attempts', { case_id: props.id })
+  const notice = t.noted((view.value!.attempts ?? 0) + 1)
+  void form.submit(() => record(path, { channel: values.channel, at: form.submittedAt() }, notice))
+}
+
+const recordUnreachable = () =>
+  form.submit(() => record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable))
+
+/** Ignores the second half of a double click, which would close the next case. */
+function onScoreClick(event: MouseEvent, score: number) {
+  if (event.detail <= 1) recordSatisfied(score)
+}
+
+/** Shortcuts record the outcome of a call, so they work only once the number has been caseView. */
 function press(key: string) {
-  if (!person.value || !view.value) return
+  if (!reporter.value || !view.value) return
   if (key === 'n') step.value = 'record_dissatisfied'
-  else if (key === '0') void nobody()
-  else void satisfied(Number(key))
+  else if (key === '0') recordNoAnswer()
+  else recordSatisfied(Number(key))
 }
 defineExpose({ reveal, press })
 </script>
 
 <template>
-  <CaseWork :id="id" ref="work">
-    <template #now="{ view: shown }">
-      <div v-if="person" class="person">
-        <p>{{ t.calling(person.name ?? '') }}</p>
-        <a v-if="person.phone" :href="`tel:${person.phone}`">{{ person.phone }}</a>
-        <p v-else>{{ t.noPhone }}</p>
-      </div>
-      <div v-else-if="steps.has('record_attempt')">
-        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
-        <p class="soft how">{{ t.callHow }}</p>
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <template v-if="steps.has('record_satisfied') && !step">
-        <fieldset class="ways">
-          <legend class="soft">{{ t.channel }}</legend>
-          <label v-for="(name, key) in t.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
-        </fieldset>
-        <section class="heard">
-          <h3>{{ t.solved }}</h3>
-          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="isSecondClick($event) || satisfied(score)">{{ t.scores[score - 1] }} <KeyCap :of="String(score)" /></button>
-        </section>
-        <div class="heard">
-          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <KeyCap of="n" /></button>
-          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ t.nobody }} <KeyCap of="0" /></button>
-          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable)">{{ t.unreachable }}</button>
+  <CasePane :id="id" ref="casePane">
+    <template #top>
+      <div v-if="reporter || allowedSteps.has('record_attempt') || allowedSteps.has('record_satisfied')" class="visit stack unprinted">
+        <div v-if="reporter" class="person wrap">
+          <p>{{ t.calling(reporter.name ?? '') }}</p>
+          <a v-if="reporter.phone" :href="`tel:${reporter.phone}`">{{ reporter.phone }}</a>
+          <p v-else>{{ t.noPhone }}</p>
         </div>
-      </template>
-      <DeskSteps v-if="shown.state !== 'checked'" v-model="step" :view="shown" :order="undefined" @done="refreshAll" />
-      <Actions v-else-if="step" v-model="step" :view="shown" @done="emit('done', t.reopened)" />
+        <div v-else-if="allowedSteps.has('record_attempt')" class="wrap">
+          <button type="button" class="button" :class="{ main: !step }" :disabled="revealing.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
+          <p class="soft">{{ t.callHow }}</p>
+        </div>
+        <ErrorMessage :error="form.error || revealing.error" />
+        <template v-if="allowedSteps.has('record_satisfied') && !step">
+          <ChoiceField v-model="values.channel" :label="t.channel" :options="t.channels" hide-label />
+          <div class="heard wrap" role="group" :aria-label="t.solved">
+            <strong>{{ t.solved }}</strong>
+            <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="form.busy" @click="onScoreClick($event, score)">{{ t.scores[score - 1] }} <KeyCap :of="String(score)" /></button>
+          </div>
+          <div class="heard wrap">
+            <button type="button" class="button" :disabled="form.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <KeyCap of="n" /></button>
+            <button type="button" class="button" :disabled="form.busy" @click="recordNoAnswer">{{ t.nobody }} <KeyCap of="0" /></button>
+            <button v-if="allowedSteps.has('record_unreachable')" type="button" class="button" :disabled="form.busy" @click="recordUnreachable">{{ t.unreachable }}</button>
+          </div>
+        </template>
+      </div>
     </template>
-  </CaseWork>
+    <template #now="{ view: caseView }">
+      <DeskSteps v-if="caseView.state !== 'checked'" v-model="step" :view="caseView" :order="undefined" @done="refreshAll" />
+      <Actions v-else-if="step" v-model="step" :view="caseView" @done="emit('done', t.reopened)" />
+    </template>
+  </CasePane>
 </template>
 
 <style scoped>
-.person {
-  padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--round);
-  background: var(--river-pale);
+.visit {
+  max-width: 68rem;
+  margin: 0 auto;
+  padding: var(--gap-4) var(--gap-8);
+  border-bottom: 1px solid var(--line);
+  gap: var(--gap-2);
 }
 .person a {
-  color: var(--river-deep);
   font-size: 1.75rem;
   font-weight: 650;
   font-variant-numeric: tabular-nums;
-  text-decoration: none;
-}
-.main {
-  width: 100%;
-}
-.how {
-  margin-top: var(--gap-1);
-  text-align: center;
-}
-.ways {
-  display: flex;
-  gap: var(--gap-2);
-}
-.heard {
-  display: grid;
-  gap: var(--gap-2);
-}
-.heard .button {
-  justify-content: space-between;
 }
 </style>

@@ -7,12 +7,12 @@ import { t } from './words'
 
 /** One case beside the list of overdue and supervised orders. */
 const props = defineProps<{ id: string }>()
-const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
 </script>
 
 <template>
-  <Listing :reading="found" :empty="false" nothing="">
-    <Case v-if="found.answer.value" :view="found.answer.value" layout="pane">
+  <Listing :reading="caseQuery" :empty="false" nothing="">
+    <Case v-if="caseQuery.answer.value" :view="caseQuery.answer.value" layout="pane">
       <template #now><a :href="`/cases/${id}`">{{ t.openCase }}</a></template>
     </Case>
   </Listing>

@@ -8,19 +8,19 @@ import Work from '../queue/Work.vue'
 import Agenda from './Agenda.vue'
 import { t } from './words'
 
-/** The cases that wait for a meeting, and the invitation to one. */
+/** Lists the cases that await a meeting, with the form to convene one. */
 defineProps<{ items: AgendaItem[]; problems: ProblemSummary[] }>()
 const emit = defineEmits<{ convened: [id: string] }>()
-const convening = ref(false)
-const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt).meeting_id)
+const isConvening = ref(false)
+const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt).meeting_id)
 </script>
 
 <template>
   <Work :number="t.items(items.length + problems.length)" :title="t.waiting">
     <template #now>
-      <ActionForm v-if="convening" :view="{}" step="convene_meeting" @done="finish" @cancel="convening = false" />
+      <ActionForm v-if="isConvening" :view="{}" step="convene_meeting" @done="onConvened" @cancel="isConvening = false" />
       <template v-else-if="hasRole('dispatcher')">
-        <button type="button" class="button main" @click="convening = true">{{ t.convene }}</button>
+        <button type="button" class="button main" @click="isConvening = true">{{ t.convene }}</button>
         <p class="soft">{{ t.conveneHow }}</p>
       </template>
     </template>

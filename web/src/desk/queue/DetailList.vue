@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** What is known of something, a line each; what is not known is left out. */
+/** A list of labelled values. Empty values are omitted. */
 defineProps<{ items: [name: string, value: string | null | undefined][] }>()
 </script>
 
 <template>
   <dl>
-    <div v-for="[name, value] in items.filter(each => each[1])" :key="name"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+    <div v-for="[name, value] in items.filter(([, text]) => text)" :key="name"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
   </dl>
 </template>
 

@@ -9,28 +9,33 @@ import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
 import { words } from '../../words/words'
-import { t as shared } from '../queue/words'
-import { addedOnSlip, cut, sentBackOnSlip } from './slipNotes'
+import { t as queueWords } from '../queue/words'
+import { additionNotes, truncate, reworkNotes } from './slipNotes'
 import { t } from './words'
 
-/** 派遣单: an order on one sheet of paper, for those who go there without a phone, and for the file. Seen in print alone. */
+/** 派遣单: an order on one printed sheet, for crews without a phone and for the paper file. Hidden on screen. */
 const props = defineProps<{ order: DepartmentOrder; place: string; lines: Line[] }>()
 
-/** The sheet has room for so many characters, of which a later note takes at most `LONGEST_NOTE`. */
-const LONGEST = 700
-const LONGEST_NOTE = 150
-const noteOf = (said: { text: string }[]): string => cut(said.map(each => each.text).join(' / '), LONGEST_NOTE)
-const added = computed(() => noteOf(addedOnSlip(props.lines)))
-const sentBack = computed(() => noteOf(sentBackOnSlip(props.lines)))
+/** How many characters fit on the sheet, including the notes. */
+const MAX_TEXT_LENGTH = 700
+const MAX_NOTE_LENGTH = 150
+const joinNotes = (notes: { text: string }[]): string =>
+  truncate(notes.map(each => each.text).join(' / '), MAX_NOTE_LENGTH)
+const additions = computed(() => joinNotes(additionNotes(props.lines)))
+const reworkReason = computed(() => joinNotes(reworkNotes(props.lines)))
 const text = computed(() =>
-  cut(props.order.case?.text || nameOfCode(props.order.category), LONGEST - 2 * (added.value + sentBack.value).length),
+  truncate(
+    props.order.case?.text || nameOfCode(props.order.category),
+    MAX_TEXT_LENGTH - 2 * (additions.value + reworkReason.value).length,
+  ),
 )
-const time = computed(() => {
+const timeCell = computed(() => {
   const { completed_at: completed, due_at: due, state } = props.order
   if (completed) return { label: t.completedAt, text: formatDateTime(completed) }
-  return { label: t.limit, text: due ? formatDateTime(due) : state === 'suspended' ? shared.stopped : '' }
+  if (due) return { label: t.limit, text: formatDateTime(due) }
+  return { label: t.limit, text: state === 'suspended' ? queueWords.stopped : '' }
 })
-const SIGNED = ['handler', 'head', 'reporter'] as const
+const SIGNATORIES = ['handler', 'head', 'reporter'] as const
 
 usePageClass('has-slip')
 </script>
@@ -52,18 +57,18 @@ usePageClass('has-slip')
       </header>
       <table>
         <tbody>
-          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }} {{ order.crew }}</td><th>{{ time.label }}</th><td><strong>{{ time.text }}</strong></td></tr>
-          <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td></tr>
+          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }} {{ order.crew }}</td><th>{{ timeCell.label }}</th><td><strong>{{ timeCell.text }}</strong></td></tr>
+          <tr><th>{{ queueWords.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td></tr>
           <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
           <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
           <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
-          <tr v-if="added"><th>{{ t.added }}</th><td colspan="3">{{ added }}</td></tr>
-          <tr v-if="order.cycle > 1"><th>{{ words.rework(order.cycle) }}</th><td colspan="3"><strong>{{ sentBack }}</strong></td></tr>
-          <tr class="room"><th>{{ t.done }}</th><td colspan="3">{{ cut(order.result_text ?? '', LONGEST_NOTE) }}</td></tr>
+          <tr v-if="additions"><th>{{ t.added }}</th><td colspan="3">{{ additions }}</td></tr>
+          <tr v-if="order.cycle > 1"><th>{{ words.rework(order.cycle) }}</th><td colspan="3"><strong>{{ reworkReason }}</strong></td></tr>
+          <tr class="room"><th>{{ t.done }}</th><td colspan="3">{{ truncate(order.result_text ?? '', MAX_NOTE_LENGTH) }}</td></tr>
         </tbody>
       </table>
       <div class="signed">
-        <p v-for="each in SIGNED" :key="each"><span>{{ t[each] }}</span><span class="day">{{ t.day }}</span></p>
+        <p v-for="each in SIGNATORIES" :key="each"><span>{{ t[each] }}</span><span class="day">{{ t.day }}</span></p>
       </div>
       <p class="end">{{ t.printedAt(formatDateTime(now())) }}</p>
     </section>

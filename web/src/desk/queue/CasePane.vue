@@ -7,26 +7,28 @@ import Colleague from '../../case/queue/Colleague.vue'
 import Listing from '../../ui/Listing.vue'
 import { t } from './words'
 
-/** A case that waits at a desk, with the steps and whatever else the desk adds. */
+/** A case beside a queue. The slot `top` is above the case, and `now` holds its actions. */
 const props = defineProps<{ id: string }>()
 defineSlots<{
-  now(given: { view: CaseView }): unknown
-  default?(given: { view: CaseView }): unknown
+  top?(): unknown
+  now(props: { view: CaseView }): unknown
+  default?(props: { view: CaseView }): unknown
 }>()
 
-const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = found.answer
+const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const view = caseQuery.answer
 
 defineExpose({ view })
 </script>
 
 <template>
-  <Listing :reading="found" :empty="false" nothing="">
+  <Listing :reading="caseQuery" :empty="false" nothing="">
+    <slot v-if="view" name="top" />
     <Case v-if="view" :view="view" layout="pane">
       <template #now>
         <Colleague :id="id" />
         <slot name="now" :view="view" />
-        <a class="soft" :href="`/cases/${id}`">{{ t.openCase }}</a>
+        <a :href="`/cases/${id}`">{{ t.openCase }}</a>
       </template>
       <slot :view="view" />
     </Case>
