@@ -179,6 +179,7 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
 ) -> None:
     person_id, name = a_child(district)
     find(desk, name)
+    desk.get_by_text("其他操作").click()
     desk.get_by_role("button", name="登记本人的申请").click()
     desk.get_by_label("本人的说明").fill("已迁往外地")
     check(desk)

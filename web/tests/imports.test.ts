@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { callAs } from '../src/api/call'
 import type { ImportView } from '../src/api/types'
-import { begin, isUnanswered, recall } from '../src/desk/imports/job'
-import { byCause, gridWithCommunity, missingColumns, otherFaults } from '../src/desk/imports/preview'
+import { startImport, isUnanswered, restoreImport } from '../src/desk/imports/job'
+import { groupRowsByError, gridWithCommunity, missingColumns, rowErrors } from '../src/desk/imports/preview'
 import { isMapFile } from '../src/desk/reference/mapFile'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
@@ -13,7 +13,7 @@ const TAKE = { dry_run: false, skip_faulty: true }
 async function checkedBy(account: string) {
   callAs(account)
   const server = fakeServer(() => json({ import_id: 'checked', state: 'done', dry_run: true }))
-  await begin(ROSTER, { dry_run: true, skip_faulty: true })
+  await startImport(ROSTER, { dry_run: true, skip_faulty: true })
   expect(isUnanswered.value).toBe(false)
   return server
 }
@@ -23,25 +23,25 @@ test('a page that is loaded anew before an import is answered knows that it was 
   const answering = globalThis.fetch
   const hanging = vi.fn(() => new Promise<Response>(() => {}))
   vi.stubGlobal('fetch', hanging)
-  void begin(ROSTER, TAKE)
+  void startImport(ROSTER, TAKE)
   await waitFor(() => expect(hanging).toHaveBeenCalled())
 
   vi.stubGlobal('fetch', answering)
   callAs('ben')
-  await recall()
+  await restoreImport()
   expect(isUnanswered.value).toBe(false)
   callAs('anna')
-  await recall()
+  await restoreImport()
   expect(isUnanswered.value).toBe(true)
 })
 
 test('an import that is refused or accepted leaves no doubt', async () => {
   const server = await checkedBy('carl')
   server.handler = () => refusal(409, 'too_many_imports')
-  await expect(begin(ROSTER, TAKE)).rejects.toMatchObject({ status: 409 })
+  await expect(startImport(ROSTER, TAKE)).rejects.toMatchObject({ status: 409 })
   expect(isUnanswered.value).toBe(false)
   server.handler = () => json({ import_id: 'taken' })
-  await begin(ROSTER, TAKE)
+  await startImport(ROSTER, TAKE)
   expect(isUnanswered.value).toBe(false)
 })
 
@@ -60,7 +60,7 @@ test.each([
   [['name', 'home', 'id_number'], [], [2, 3, 4]],
 ])('a roster with %j lacks %j, which is said once and not for each row', (columns, missing, rows) => {
   expect(missingColumns(withColumns(...columns))).toEqual(missing)
-  expect(otherFaults(withColumns(...columns)).map(({ row }) => row)).toEqual(rows)
+  expect(rowErrors(withColumns(...columns)).map(({ row }) => row)).toEqual(rows)
 })
 
 test('a list of flats needs no column of a roster', () => {
@@ -80,7 +80,7 @@ test('files of outlines are told from lists', () => {
 test('a mistake that many rows share is listed once', () => {
   const fault = (row: number, text: string) => ({ row, column: 'community', code: 'unknown', text })
   const faults = [fault(2, '没有这个社区'), fault(3, '缺少单元'), fault(9, '没有这个社区')]
-  expect([...byCause(faults)]).toEqual([
+  expect([...groupRowsByError(faults)]).toEqual([
     ['没有这个社区', [2, 9]],
     ['缺少单元', [3]],
   ])

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type Component, nextTick } from 'vue'
 import { callAs, signedOut } from '../src/api/call'
 import Invitation from '../src/desk/accounts/Invitation.vue'
-import Issued from '../src/desk/accounts/Issued.vue'
+import IssuedInvitation from '../src/desk/accounts/IssuedInvitation.vue'
 import Departments from '../src/desk/departments/Departments.vue'
 import { t as departments } from '../src/desk/departments/words'
 import StaffFile from '../src/desk/staffing/StaffFile.vue'
@@ -107,7 +107,11 @@ test('whoever signs out and stays on the page has no slips', async () => {
 test('a slip is not kept once its owner has a newer invitation', async () => {
   await makeSlip()
   await found(t.print(1))
-  show(Issued, { account: person, invitation: { link: null, expires_at: slip.expires_at }, email: 'a@example.cn' })
+  show(IssuedInvitation, {
+    account: person,
+    invitation: { link: null, expires_at: slip.expires_at },
+    email: 'a@example.cn',
+  })
   expect(warns()).toBe(false)
 })
 
@@ -123,7 +127,7 @@ test.each(['http://127.0.0.1:8480', 'http://localhost', 'http://[::1]:8480'])('%
   await makeSlip()
   await found(t.print(1))
   expect(text()).toContain(accounts.localLink)
-  show(Issued, { account: person, invitation: { ...slip, link: `${site}/invitation#${TOKEN}` }, email: '' })
+  show(IssuedInvitation, { account: person, invitation: { ...slip, link: `${site}/invitation#${TOKEN}` }, email: '' })
   expect(text()).toContain(accounts.localLink)
 })
 

@@ -9,34 +9,34 @@ import { useKeys } from '../ui/keys'
 import MenuButton from '../ui/MenuButton.vue'
 import { desksOfMine } from './desks'
 import Bell from './frame/Bell.vue'
-import { readCounts } from './frame/counts'
+import { useDeskCounts } from './frame/counts'
 import { tabsOf } from './frame/tabs'
 import { t } from './frame/words'
 
-/** What surrounds every page of the desk: the tabs, who is signed in, the keys. A page fills the rest of the window. */
+/** The layout of every desk page: tabs, account link and keyboard shortcuts. The page fills the rest of the window. */
 const props = defineProps<{
   title: string
-  /** What waits at this page's own desk, if the page knows it better than the last count does. */
+  /** Overrides the current tab's counter, if the page has a more recent number. */
   waiting?: number | undefined
 }>()
 
-const Keys = defineAsyncComponent(() => import('./Keys.vue'))
+const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 const Restored = defineAsyncComponent(() => import('../session/restore/Restored.vue'))
 const { tabs, more } = tabsOf(desksOfMine())
-const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
-const counts = readCounts()
+const isCurrent = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
+const counts = useDeskCounts()
 defineExpose({ counts })
-/** The tasks are the first part of the organisation's page, and what was handed over is a view of the table. */
-const TABS: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
-const own = [...tabs, ...more].find(isOpen)?.name
-const countOf = (name: string) =>
+/** Counters that have no tab of their own, and the tab that shows each. */
+const TAB_BY_COUNTER: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
+const currentTabName = [...tabs, ...more].find(isCurrent)?.name
+const findCount = (name: string) =>
   counts.value?.items
-    .map(each => (each.desk === own ? { ...each, waiting: props.waiting ?? each.waiting } : each))
-    .find(({ desk, waiting }) => (TABS[desk] ?? desk) === name && waiting)
-const waitingUnderMore = () => more.reduce((all, { name }) => all + (countOf(name)?.waiting ?? 0), 0)
-const helping = ref(false)
+    .map(each => (each.desk === currentTabName ? { ...each, waiting: props.waiting ?? each.waiting } : each))
+    .find(({ desk, waiting }) => (TAB_BY_COUNTER[desk] ?? desk) === name && waiting)
+const countWaitingInMenu = () => more.reduce((all, { name }) => all + (findCount(name)?.waiting ?? 0), 0)
+const isHelpOpen = ref(false)
 useKeys(
   [
     {
@@ -44,44 +44,46 @@ useKeys(
       name: () => t.desks.search,
       does: () => navigate(hasRole('hotline') ? '/desk/search' : '/desk/cases'),
     },
-    { keys: ['?'], name: () => t.help, does: () => (helping.value = true) },
+    { keys: ['?'], name: () => t.help, does: () => (isHelpOpen.value = true) },
   ],
   true,
 )
 
-const wide = matchMedia('(min-width: 60rem)')
-const furnish = () =>
-  wide.matches ? (document.documentElement.dataset.room = 'desk') : delete document.documentElement.dataset.room
+const wideScreen = matchMedia('(min-width: 60rem)')
+function applyDeskLayout() {
+  if (wideScreen.matches) document.documentElement.dataset.room = 'desk'
+  else delete document.documentElement.dataset.room
+}
 const nav = ref<HTMLElement>()
 onMounted(() => {
-  furnish()
+  applyDeskLayout()
   // On a narrow screen the tabs are wider than the bar.
   nav.value?.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
-  wide.addEventListener('change', furnish)
+  wideScreen.addEventListener('change', applyDeskLayout)
 })
 onUnmounted(() => {
-  wide.removeEventListener('change', furnish)
+  wideScreen.removeEventListener('change', applyDeskLayout)
   delete document.documentElement.dataset.room
 })
 
-// What was decided just before a page was left must not wait until the triage desk is opened again.
+// Send pending triage decisions now, not when the triage desk is next opened.
 if (hasRole('dispatcher')) void import('../case/centre/triageDecisions').then(({ resume }) => resume())
 </script>
 
 <template>
   <div class="desk">
-    <header class="bar">
+    <header class="bar unprinted">
       <a href="/desk" class="home"><img src="/icon.svg" alt="" width="24" height="24"><span class="unseen">{{ t.desk }}</span></a>
       <nav ref="nav" :aria-label="t.desk">
         <div class="tabs">
-          <a v-for="each in tabs" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+          <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">{{ t.desks[tab.name] }}<span v-if="findCount(tab.name)" class="count" :class="{ late: findCount(tab.name)!.late }" :title="t.late(findCount(tab.name)!.late)">{{ findCount(tab.name)!.waiting }}</span></a>
         </div>
-        <MenuButton v-if="more.length" :is-current="more.some(isOpen)">
-          <template #label>{{ more.some(isOpen) ? t.desks[more.find(isOpen)!.name] : t.more }}<span v-if="waitingUnderMore()" class="count">{{ waitingUnderMore() }}</span></template>
-          <a v-for="each in more" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+        <MenuButton v-if="more.length" :is-current="more.some(isCurrent)">
+          <template #label>{{ more.some(isCurrent) ? t.desks[more.find(isCurrent)!.name] : t.more }}<span v-if="countWaitingInMenu()" class="count">{{ countWaitingInMenu() }}</span></template>
+          <a v-for="tab in more" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">{{ t.desks[tab.name] }}<span v-if="findCount(tab.name)" class="count" :class="{ late: findCount(tab.name)!.late }" :title="t.late(findCount(tab.name)!.late)">{{ findCount(tab.name)!.waiting }}</span></a>
         </MenuButton>
       </nav>
-      <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }}</button>
+      <button type="button" class="button plain keys" @click="isHelpOpen = true">{{ t.keys }}</button>
       <ManualLink />
       <Bell />
       <a href="/me" class="who">{{ account?.display_name }}</a>
@@ -95,7 +97,7 @@ if (hasRole('dispatcher')) void import('../case/centre/triageDecisions').then(({
       <h1 class="unseen">{{ title }}</h1>
       <slot />
     </main>
-    <Sheet v-model="helping" :title="t.keys"><Keys /></Sheet>
+    <Sheet v-model="isHelpOpen" :title="t.keys"><ShortcutList /></Sheet>
   </div>
 </template>
 
@@ -213,9 +215,6 @@ main {
   .desk {
     display: block;
     height: auto;
-  }
-  .bar {
-    display: none;
   }
 }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import Frame from './Frame.vue'
 
-/** A page of the desk: a list, and beside it what was chosen; on a phone, one after the other. */
+/** A list with a detail pane. Narrow screens show only the detail if an item is `chosen`, else only the list. */
 defineProps<{ title: string; chosen: boolean }>()
 const emit = defineEmits<{ back: [] }>()
 </script>

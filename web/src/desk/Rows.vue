@@ -1,11 +1,12 @@
 <script setup lang="ts">
-/** What a desk offers to choose from, a row each. */
+/** One selectable row of a desk's list. */
 export interface Row {
   key: string
   name: string
   hint: string
-  /** Shown beside the name; `waits` if somebody has to do something. */
+  /** A status label beside the name. */
   state?: string
+  /** Highlights the status, because somebody has to act. */
   waits?: boolean
 }
 defineProps<{ rows: Row[]; chosen: string }>()
@@ -14,11 +15,11 @@ const emit = defineEmits<{ choose: [key: string] }>()
 
 <template>
   <ul>
-    <li v-for="each in rows" :key="each.key">
-      <button type="button" :aria-current="each.key === chosen" @click="emit('choose', each.key)">
-        <span class="name">{{ each.name }}</span>
-        <span v-if="each.state" class="state" :class="{ waits: each.waits }">{{ each.state }}</span>
-        <span class="soft hint">{{ each.hint }}</span>
+    <li v-for="row in rows" :key="row.key">
+      <button type="button" :aria-current="row.key === chosen" @click="emit('choose', row.key)">
+        <span class="name">{{ row.name }}</span>
+        <span v-if="row.state" class="state" :class="{ waits: row.waits }">{{ row.state }}</span>
+        <span class="soft hint">{{ row.hint }}</span>
       </button>
     </li>
   </ul>

@@ -2,16 +2,16 @@ import type { Component } from 'vue'
 import { hasRole } from '../session/session'
 import type { t } from './frame/words'
 
-/** A page with a tab of its own. Without `page`, the tab leaves the desk for a page of the phone. */
+/** A desk page and its tab. Without `page`, the tab links to a page of the phone layout. */
 export interface Desk {
   name: keyof typeof t.desks
   to: string
-  /** Whoever has one of them sees the tab; the system decides what they may do there. */
+  /** The roles that see the tab. The server enforces permissions. */
   roles: readonly string[]
   page?: () => Promise<{ default: Component }>
 }
 
-const STAFF = [
+const STAFF_ROLES = [
   'grid_worker',
   'clerk',
   'hotline',
@@ -22,9 +22,9 @@ const STAFF = [
   'inspector',
   'operator',
 ]
-const DISTRICT = ['dispatcher', 'archivist', 'inspector', 'operator']
+const DISTRICT_ROLES = ['dispatcher', 'archivist', 'inspector', 'operator']
 
-/** In the order of the tabs, of which `frame/tabs.ts` shows six. The first of somebody's desks is where they begin. */
+/** In tab order; `frame/tabs.ts` shows six. A user's first desk is their start page. */
 const DESKS: readonly Desk[] = [
   { name: 'triage', to: '/desk/triage', roles: ['dispatcher'], page: () => import('./triage/Triage.vue') },
   { name: 'orders', to: '/desk/orders', roles: ['department'], page: () => import('./orders/Orders.vue') },
@@ -98,7 +98,7 @@ const DESKS: readonly Desk[] = [
     roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'],
     page: () => import('./organisation/Organisation.vue'),
   },
-  { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('./cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: DISTRICT_ROLES, page: () => import('./cockpit/Page.vue') },
   { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
   { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('./cockpit/recurring/Problems.vue') },
   { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
@@ -129,7 +129,7 @@ const DESKS: readonly Desk[] = [
   {
     name: 'cases',
     to: '/desk/cases',
-    roles: STAFF.filter(role => role !== 'hotline'),
+    roles: STAFF_ROLES.filter(role => role !== 'hotline'),
     page: () => import('./cases/Table.vue'),
   },
   {
@@ -149,5 +149,5 @@ const DESKS: readonly Desk[] = [
 
 export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
 
-/** Return the page of an address; somebody else's desk opens too, and says that they may not see it. */
-export const pageAt = (address: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === address)?.page
+/** Return the loader of the page at a path. Roles are not checked: the page shows the server's refusal. */
+export const pageAt = (path: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === path)?.page

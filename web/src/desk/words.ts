@@ -61,7 +61,7 @@ const zh = {
   change: '变更任职',
   save: '保存',
 
-  // What can be done
+  // Actions
   loginTaken: (login: string): string => `账号“${login}”已经有人在用，请换一个。`,
   alertEmail: '通知邮箱',
   alertEmailHow: '工单和夜间的紧急提醒会发到这个邮箱，留空则不再发送。密码不受影响。',
@@ -90,7 +90,7 @@ const zh = {
   copied: '已复制',
   done: '完成',
 
-  // What was done
+  // History
   history: '操作记录',
   system: '本机命令',
   actions: {
@@ -107,7 +107,7 @@ const zh = {
     closed: '停用账号',
   },
 
-  // One's own
+  // The user's own account
   setPassword: '设置密码',
   newPassword: '新密码',
   presentPassword: '当前密码',
@@ -285,5 +285,5 @@ const en: typeof zh = {
   signInAgain: 'Next, sign in again. The code that you entered is used up, so wait for the app’s next one.',
 }
 
-/** The texts of these pages, which only those who open them load. */
+/** The texts of the account pages. */
 export const t = bilingual(zh, en)

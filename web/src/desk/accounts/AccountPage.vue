@@ -8,38 +8,38 @@ import Sheet from '../../ui/Sheet.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 import AccountEmail from './AccountEmail.vue'
-import Appoint from './Appoint.vue'
 import CloseAccount from './CloseAccount.vue'
-import Reset from './Reset.vue'
-import { periodOf, placeOf, rolesOf, staff } from './staff'
+import EditAccount from './EditAccount.vue'
+import ResetPassword from './ResetPassword.vue'
+import { formatPeriod, workplaceName, formatRoles, staff } from './staff'
 
-/** One person's account: where they work, what was done, and what can be done now. */
+/** A staff account: its appointments, history and actions. */
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const SHEETS = {
+const DIALOG_TITLES = {
   change: () => t.change,
   email: () => t.alertEmail,
   reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword),
   close: () => t.closeAccount,
 }
-const open = ref<keyof typeof SHEETS | ''>('')
-const entries = ref<AccountEntry[]>([])
+const openDialog = ref<keyof typeof DIALOG_TITLES | ''>('')
+const historyEntries = ref<AccountEntry[]>([])
 const isInvited = computed(() => props.account.state === 'invited')
-const nameOf = (id: string | null | undefined) =>
+const staffName = (id: string | null | undefined) =>
   id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
 
 watch(
   () => props.account,
   async ({ account_id: id }) => {
     const history = await api.get(url('/accounts/{account_id}/history', { account_id: id })).catch(() => null)
-    if (history) entries.value = history.items
+    if (history) historyEntries.value = history.items
   },
   { immediate: true },
 )
 
-function done() {
-  open.value = ''
+function onSaved() {
+  openDialog.value = ''
   emit('changed')
 }
 </script>
@@ -54,43 +54,43 @@ function done() {
       </p>
       <p v-if="isInvited" class="mail" :class="account.mail">
         {{ account.mail ? t.mail[account.mail] : t.handedOver }}
-        <button v-if="account.mail" type="button" class="button plain" @click="open = 'reset'">{{ t.inviteAgain }}</button>
+        <button v-if="account.mail" type="button" class="button plain" @click="openDialog = 'reset'">{{ t.inviteAgain }}</button>
       </p>
     </header>
 
     <section v-if="account.state !== 'closed'" class="now">
-      <button type="button" class="button" @click="open = 'change'">{{ t.change }}</button>
-      <button type="button" class="button" @click="open = 'email'">{{ t.alertEmail }}</button>
-      <button type="button" class="button" @click="open = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
-      <button type="button" class="button end" @click="open = 'close'">{{ t.closeAccount }}</button>
+      <button type="button" class="button" @click="openDialog = 'change'">{{ t.change }}</button>
+      <button type="button" class="button" @click="openDialog = 'email'">{{ t.alertEmail }}</button>
+      <button type="button" class="button" @click="openDialog = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
+      <button type="button" class="button end" @click="openDialog = 'close'">{{ t.closeAccount }}</button>
     </section>
 
     <section class="facts">
       <h3>{{ t.appointments }}</h3>
       <ul>
         <li v-for="(each, index) in account.appointments" :key="index">
-          <strong>{{ rolesOf(each.roles) }}</strong>
-          <span>{{ placeOf(each) || t.district }}</span>
-          <span class="soft">{{ periodOf(each) }}</span>
+          <strong>{{ formatRoles(each.roles) }}</strong>
+          <span>{{ workplaceName(each) || t.district }}</span>
+          <span class="soft">{{ formatPeriod(each) }}</span>
         </li>
       </ul>
-      <template v-if="entries.length">
+      <template v-if="historyEntries.length">
         <h3>{{ t.history }}</h3>
         <ol>
-          <li v-for="(each, index) in entries" :key="index">
-            <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">{{ words.colon }}{{ nameOf(each.other) }}</template></span>
-            <span class="soft">{{ nameOf(each.by) }}</span>
+          <li v-for="(each, index) in historyEntries" :key="index">
+            <span>{{ t.actions[each.action] }}<template v-if="staffName(each.other)">{{ words.colon }}{{ staffName(each.other) }}</template></span>
+            <span class="soft">{{ staffName(each.by) }}</span>
             <time class="soft" :datetime="each.at">{{ formatDateTime(each.at) }}</time>
           </li>
         </ol>
       </template>
     </section>
 
-    <Sheet :model-value="!!open" :title="open ? SHEETS[open]() : ''" @update:model-value="open = ''">
-      <Appoint v-if="open === 'change'" :account="account" @done="done" />
-      <AccountEmail v-else-if="open === 'email'" :account="account" @done="done" />
-      <Reset v-else-if="open === 'reset'" :account="account" @changed="emit('changed')" @done="open = ''" />
-      <CloseAccount v-else-if="open === 'close'" :account="account" @done="done" />
+    <Sheet :model-value="!!openDialog" :title="openDialog ? DIALOG_TITLES[openDialog]() : ''" @update:model-value="openDialog = ''">
+      <EditAccount v-if="openDialog === 'change'" :account="account" @done="onSaved" />
+      <AccountEmail v-else-if="openDialog === 'email'" :account="account" @done="onSaved" />
+      <ResetPassword v-else-if="openDialog === 'reset'" :account="account" @changed="emit('changed')" @done="openDialog = ''" />
+      <CloseAccount v-else-if="openDialog === 'close'" :account="account" @done="onSaved" />
     </Sheet>
     <span class="unseen">{{ words.qiaotou }}</span>
   </article>

@@ -1,58 +1,44 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
+import { computed } from 'vue'
 import { url } from '../../api/routes'
 import type { StaffAccount } from '../../api/types'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
 import { t } from '../words'
-import { placeOf, rolesOf, staff } from './staff'
+import { workplaceName, formatRoles, staff } from './staff'
 
-/** Somebody leaves: who takes over, and then the end of the account. */
+/** Closes an account and hands its work to a successor. */
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ done: [] }>()
 
-const successor = ref('')
-const sending = useAction()
+const form = useForm({ draft: false, initial: { successor: '' } })
+const { values } = form
 
 // Those who already work at the same place come first.
-const others = computed(() => {
-  const open = (staff.value ?? []).filter(
-    each => each.state !== 'closed' && each.account_id !== props.account.account_id,
+const candidates = computed(() => {
+  const active = (staff.value ?? []).filter(
+    colleague => colleague.state !== 'closed' && colleague.account_id !== props.account.account_id,
   )
-  const near = (each: StaffAccount) =>
-    Number(each.community !== props.account.community || each.department !== props.account.department)
-  return open.sort((one, other) => near(one) - near(other))
+  const distance = (colleague: StaffAccount) =>
+    Number(colleague.community !== props.account.community || colleague.department !== props.account.department)
+  return active.sort((a, b) => distance(a) - distance(b))
 })
 
-async function close() {
-  const body = successor.value === 'nobody' ? { unattended: true } : { successor: successor.value }
-  await sending.run(async () => {
-    await api.post(url('/accounts/{account_id}/close', props.account), body)
-    emit('done')
-  })
+async function closeAccount() {
+  const body = values.successor === 'nobody' ? { unattended: true } : { successor: values.successor }
+  await form.post(url('/accounts/{account_id}/close', props.account), body)
+  emit('done')
 }
 </script>
 
 <template>
-  <form @submit.prevent="close">
+  <AppForm :form="form" :action="closeAccount" :submit-label="t.closeAccount">
     <p>{{ t.closeAccountHow }}</p>
-    <div class="field">
-      <label for="successor">{{ t.successor }}</label>
-      <select id="successor" v-model="successor" class="input" required>
+    <SelectField v-model="values.successor" name="successor" :label="t.successor" required>
         <option value="" disabled>{{ t.choosePlace }}</option>
         <option value="nobody">{{ t.noSuccessor }}</option>
-        <option v-for="each in others" :key="each.account_id" :value="each.account_id">{{ [each.display_name, rolesOf(each.roles), placeOf(each)].filter(Boolean).join(' · ') }}</option>
-      </select>
-    </div>
-    <ErrorMessage :error="sending.error" />
-    <button class="button main" :disabled="sending.busy">{{ t.closeAccount }}</button>
-  </form>
+        <option v-for="colleague in candidates" :key="colleague.account_id" :value="colleague.account_id">{{ [colleague.display_name, formatRoles(colleague.roles), workplaceName(colleague)].filter(Boolean).join(' · ') }}</option>
+    </SelectField>
+  </AppForm>
 </template>
-
-<style scoped>
-form {
-  display: grid;
-  gap: var(--gap-4);
-}
-</style>

@@ -1,57 +1,62 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { OwnCredentialsLimits, SecondFactorCodeLimits } from '../../api/lengths'
 import type { SecondFactorOffered } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
 import PasswordField from '../../forms/PasswordField.vue'
+import TextField from '../../forms/TextField.vue'
 import { navigate } from '../../router/router'
 import { account, pendingSignIn } from '../../session/session'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** Three steps: who somebody is, a code of the new app, and codes for the day when the phone is lost. */
-const login = ref(pendingSignIn.value?.login ?? localStorage.login ?? '')
-const password = ref(pendingSignIn.value?.password ?? '')
-const present = ref('')
-const asksPresent = ref(false)
-const offered = ref<SecondFactorOffered>()
-const code = ref('')
+/** Sets up a second factor in three steps: check the password, confirm a code from the app, show recovery codes. */
+const form = useForm({
+  draft: false,
+  keepValues: true,
+  initial: {
+    login: String(pendingSignIn.value?.login ?? localStorage.login ?? ''),
+    password: pendingSignIn.value?.password ?? '',
+    currentCode: '',
+    code: '',
+  },
+})
+const { values } = form
+const needsCurrentCode = ref(false)
+const enrolment = ref<SecondFactorOffered>()
 const recoveryCodes = ref<string[]>()
-const copied = ref(false)
-const sending = useAction()
+const isCopied = ref(false)
 const canCopy = 'clipboard' in navigator
 
-async function during(step: () => Promise<void>) {
-  await sending.run(step, error => {
-    asksPresent.value ||= error instanceof Problem && error.code === 'code_needed'
-  })
+const credentials = () => ({ login: values.login.trim(), password: values.password })
+
+async function startEnrolment() {
+  const body = { ...credentials(), ...(values.currentCode && { code: values.currentCode }) }
+  try {
+    enrolment.value = await api.post('/second-factor', body)
+  } catch (error) {
+    if (error instanceof Problem && error.code === 'code_needed') needsCurrentCode.value = true
+    throw error
+  }
+}
+if (pendingSignIn.value) void form.submit(startEnrolment)
+
+async function confirmCode() {
+  recoveryCodes.value = (await api.post('/second-factor/accept', { ...credentials(), code: values.code })).codes
+  pendingSignIn.value = null
 }
 
-const credentials = () => ({ login: login.value.trim(), password: password.value })
-const offer = () =>
-  during(async () => {
-    const body = { ...credentials(), ...(present.value && { code: present.value }) }
-    offered.value = await api.post('/second-factor', body)
-  })
-const accept = () =>
-  during(async () => {
-    const body = { ...credentials(), code: code.value }
-    recoveryCodes.value = (await api.post('/second-factor/accept', body)).codes
-    pendingSignIn.value = null
-  })
-if (pendingSignIn.value) void offer()
-
-async function copy() {
+async function copyRecoveryCodes() {
   await navigator.clipboard.writeText(recoveryCodes.value!.join('\n'))
-  copied.value = true
+  isCopied.value = true
 }
 
 function finish() {
   localStorage.signedInAs = 'staff'
-  localStorage.login = login.value.trim()
+  localStorage.login = values.login.trim()
   navigate(account.value ? '/me' : '/')
 }
 </script>
@@ -60,43 +65,30 @@ function finish() {
   <StandalonePage :title="recoveryCodes ? t.keepCodes : t.secondFactor">
     <template v-if="recoveryCodes">
       <p>{{ t.keepCodesHow }}</p>
-      <ol class="codes"><li v-for="each in recoveryCodes" :key="each">{{ each }}</li></ol>
-      <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? t.copied : t.copyCodes }}</button>
+      <ol class="codes"><li v-for="code in recoveryCodes" :key="code">{{ code }}</li></ol>
+      <button v-if="canCopy" type="button" class="button" @click="copyRecoveryCodes">{{ isCopied ? t.copied : t.copyCodes }}</button>
       <p v-if="!account" class="soft">{{ t.signInAgain }}</p>
       <button type="button" class="button main" @click="finish">{{ t.keptThem }}</button>
     </template>
 
-    <form v-else-if="offered" @submit.prevent="accept">
+    <AppForm v-else-if="enrolment" :form="form" :action="confirmCode" :submit-label="t.confirm">
       <div>
         <h2>{{ t.scan }}</h2>
         <p class="soft">{{ t.scanHow }}</p>
       </div>
-      <img :src="offered.qr" alt="" width="200" height="200">
-      <a :href="offered.uri">{{ t.sameDevice }}</a>
-      <p class="soft">{{ t.typeSecret }}<br><code>{{ offered.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
-      <div class="field">
-        <label for="new-code">{{ t.enterCode }}</label>
-        <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
-    </form>
+      <img :src="enrolment.qr" alt="" width="200" height="200">
+      <a :href="enrolment.uri">{{ t.sameDevice }}</a>
+      <p class="soft">{{ t.typeSecret }}<br><code>{{ enrolment.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
+      <TextField v-model="values.code" name="code" :label="t.enterCode" class="code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus />
+    </AppForm>
 
-    <form v-else @submit.prevent="offer">
+    <AppForm v-else :form="form" :action="startEnrolment" :submit-label="t.next">
       <p>{{ t.secondFactorHow }}</p>
-      <div class="field">
-        <label for="whose">{{ t.login }}</label>
-        <input id="whose" v-model="login" class="input" autocomplete="username" autocapitalize="off" required>
-      </div>
-      <PasswordField v-model="password" :label="t.presentPassword" />
-      <div v-if="asksPresent" class="field">
-        <label for="present-code">{{ t.presentCode }}</label>
-        <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <button class="button main" :disabled="sending.busy">{{ t.next }}</button>
-      <a v-if="account" href="/me">{{ t.notNow }}</a>
-    </form>
+      <TextField v-model="values.login" name="login" :label="t.login" autocomplete="username" autocapitalize="off" required />
+      <PasswordField v-model="values.password" :label="t.presentPassword" />
+      <TextField v-if="needsCurrentCode" v-model="values.currentCode" name="currentCode" :label="t.presentCode" class="code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required />
+      <template #buttons><a v-if="account" href="/me">{{ t.notNow }}</a></template>
+    </AppForm>
   </StandalonePage>
 </template>
 
@@ -111,7 +103,7 @@ code {
   font: 1rem / 1.8 ui-monospace, Menlo, Consolas, monospace;
   user-select: all;
 }
-.code {
+.code :deep(input) {
   font-size: var(--size-l);
   letter-spacing: 0.15em;
 }

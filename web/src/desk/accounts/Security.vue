@@ -1,38 +1,32 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '../../api/action'
 import { api } from '../../api/client'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
 import PasswordField from '../../forms/PasswordField.vue'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** One's own password, and the way to a second factor. */
-const current = ref('')
-const next = ref('')
-const sending = useAction()
-const changed = ref(false)
+/** Changes the user's password, and links to the second-factor setup. */
+const form = useForm({ draft: false, initial: { current: '', new: '' } })
+const { values } = form
+const isChanged = ref(false)
 
-async function change() {
-  changed.value = false
-  await sending.run(async () => {
-    await api.post('/me/password', { current: current.value, new: next.value })
-    changed.value = true
-    current.value = next.value = ''
-  })
+async function changePassword() {
+  isChanged.value = false
+  await api.post('/me/password', { ...values })
+  isChanged.value = true
 }
 </script>
 
 <template>
   <StandalonePage :title="t.changePassword">
-    <form @submit.prevent="change">
-      <PasswordField v-model="current" :label="t.presentPassword" />
-      <PasswordField v-model="next" :label="t.newPassword" is-new />
-      <ErrorMessage :error="sending.error" />
-      <p v-if="changed" role="status">{{ t.passwordChanged }}</p>
-      <button class="button main" :disabled="sending.busy">{{ t.changePassword }}</button>
-    </form>
+    <AppForm :form="form" :action="changePassword" :submit-label="t.changePassword">
+      <PasswordField v-model="values.current" :label="t.presentPassword" />
+      <PasswordField v-model="values.new" :label="t.newPassword" is-new />
+      <p v-if="isChanged" role="status">{{ t.passwordChanged }}</p>
+    </AppForm>
     <section>
       <h2>{{ t.secondFactor }}</h2>
       <p class="soft">{{ t.secondFactorHow }}</p>
@@ -51,8 +45,5 @@ section {
 }
 .button {
   justify-self: start;
-}
-form .button {
-  justify-self: stretch;
 }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import ManualLink from '../../ui/ManualLink.vue'
 
-/** A page with one thing to do, for somebody who may not be signed in. */
+/** A centred page without navigation, which also works when signed out. */
 defineProps<{ title: string }>()
 </script>
 
@@ -38,9 +38,5 @@ header {
 }
 h1 {
   grid-column: 1 / -1;
-}
-.column :deep(form) {
-  display: grid;
-  gap: var(--gap-4);
 }
 </style>

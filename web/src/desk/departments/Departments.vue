@@ -6,126 +6,135 @@ import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
 import { href, url } from '../../api/routes'
 import type { CategoryView, DepartmentUse, DepartmentView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { canDownload } from '../../lib/capabilities'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
-import { readPlaces, readStaff, staff } from '../accounts/staff'
-import Remove from './Remove.vue'
+import { loadPlaces, readStaff, staff } from '../accounts/staff'
+import RemoveDepartment from './RemoveDepartment.vue'
 import Rename from './Rename.vue'
 import { t } from './words'
 
 /** The district's departments: add, rename, remove and bring back. */
 const emit = defineEmits<{ saved: [] }>()
 
-const uses = shallowRef<DepartmentUse[]>()
+const usages = shallowRef<DepartmentUse[]>()
 const categories = shallowRef(new Map<string, CategoryView>())
-const name = ref('')
-/** The name that was refused as a second spelling, which may be added all the same. */
-const doubted = ref<string>()
-const said = ref('')
-const step = ref<'rename' | 'remove'>('rename')
-const chosenCode = ref('')
-const isOpen = ref(false)
+const form = useForm({ draft: 'new-department', initial: { name: '' } })
+const { values } = form
+/** A name that the server refused as too similar to an existing one. The user may add it anyway. */
+const suspectedDuplicate = ref<string>()
+const notice = ref('')
+const dialog = ref<'rename' | 'remove'>('rename')
+const selectedCode = ref('')
+const isDialogOpen = ref(false)
 const loading = useAction({ concurrent: true })
-const sending = useAction()
+const restoring = useAction()
 
-const present = computed(() => (uses.value ?? []).filter(each => !each.department.removed))
-const removed = computed(() => (uses.value ?? []).map(each => each.department).filter(each => each.removed))
-const chosen = computed(() => present.value.find(each => each.department.code === chosenCode.value))
-const others = computed(() => present.value.filter(each => each !== chosen.value).map(each => each.department))
+const activeDepartments = computed(() => (usages.value ?? []).filter(each => !each.department.removed))
+const removedDepartments = computed(() =>
+  (usages.value ?? []).map(each => each.department).filter(each => each.removed),
+)
+const selected = computed(() => activeDepartments.value.find(each => each.department.code === selectedCode.value))
+const otherDepartments = computed(() =>
+  activeDepartments.value.filter(each => each !== selected.value).map(each => each.department),
+)
 
-const peopleOf = ({ code }: DepartmentView) =>
+const countStaff = ({ code }: DepartmentView) =>
   (staff.value ?? []).filter(each => each.state !== 'closed' && each.department === code).length
-const categoriesOf = (use: DepartmentUse) => use.categories.map(code => nameOf(categories.value.get(code)) || code)
-const hintOf = (use: DepartmentUse) =>
+const categoryNames = (usage: DepartmentUse) => usage.categories.map(code => nameOf(categories.value.get(code)) || code)
+const usageSummary = (usage: DepartmentUse) =>
   [
-    t.categories(use.categories.length),
-    t.people(peopleOf(use.department)),
-    use.open_orders && t.orders(use.open_orders),
+    t.categories(usage.categories.length),
+    t.people(countStaff(usage.department)),
+    usage.open_orders && t.orders(usage.open_orders),
   ]
     .filter(Boolean)
     .join(' · ')
 
 const load = () =>
   loading.run(async () => {
-    const [found, all] = await Promise.all([api.get('/departments'), api.get('/reference/categories'), readStaff()])
-    categories.value = new Map(all.items.map(each => [each.code, each]))
-    uses.value = found.items
+    const [usagePage, categoryPage] = await Promise.all([
+      api.get('/departments'),
+      api.get('/reference/categories'),
+      readStaff(),
+    ])
+    categories.value = new Map(categoryPage.items.map(each => [each.code, each]))
+    usages.value = usagePage.items
   })
 void load()
 
-async function changed() {
-  await Promise.all([load(), readPlaces(true).catch(() => null)])
+async function onChanged() {
+  await Promise.all([load(), loadPlaces({ reload: true }).catch(() => null)])
   emit('saved')
 }
 
-async function done(text: string) {
-  isOpen.value = false
-  said.value = text
-  await changed()
+async function onDone(text: string) {
+  isDialogOpen.value = false
+  notice.value = text
+  await onChanged()
 }
 
-function begin(what: typeof step.value, { code }: DepartmentView) {
-  step.value = what
-  chosenCode.value = code
-  isOpen.value = true
+function openDialog(kind: typeof dialog.value, { code }: DepartmentView) {
+  dialog.value = kind
+  selectedCode.value = code
+  isDialogOpen.value = true
 }
 
-function add(distinct: boolean) {
-  const given = name.value
-  return sending.run(
-    async () => {
-      said.value = ''
-      doubted.value = undefined
-      const added = await api.post('/departments', { name_zh: given, distinct })
-      name.value = ''
-      await done(t.added(nameOf(added)))
-    },
-    error => {
-      if (error instanceof Problem && error.faults.like) doubted.value = given
-    },
-  )
+async function addDepartment({ distinct = false } = {}) {
+  notice.value = ''
+  suspectedDuplicate.value = undefined
+  try {
+    const added = await form.post('/departments', { name_zh: values.name.trim(), distinct })
+    void onDone(t.added(nameOf(added)))
+  } catch (error) {
+    if (error instanceof Problem && error.faults.like) suspectedDuplicate.value = values.name
+    throw error
+  }
 }
+const addAnyway = () => form.submit(() => addDepartment({ distinct: true }))
 
 const restore = ({ code }: DepartmentView) =>
-  sending.run(async () => {
-    const back = await api.post(url('/departments/{code}/restoration', { code }), {})
-    await done(t.restored(nameOf(back)))
+  restoring.run(async () => {
+    const restored = await api.post(url('/departments/{code}/restoration', { code }), {})
+    await onDone(t.restored(nameOf(restored)))
   })
 </script>
 
 <template>
   <article class="departments">
     <h2>{{ t.title }}</h2>
-    <p>{{ t.how }} <a :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>{{ t.template }}</a></p>
-    <form @submit.prevent="add(false)">
-      <div class="field"><label for="new-department">{{ t.newName }}</label><input id="new-department" v-model.trim="name" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required></div>
-      <button class="button main" :disabled="sending.busy">{{ t.add }}</button>
-    </form>
-    <ErrorMessage :error="sending.error" />
-    <p v-if="sending.error && doubted === name"><button type="button" class="button" @click="add(true)">{{ t.addDistinct }}</button></p>
-    <p v-if="said" role="status">{{ said }}</p>
-    <div v-if="loading.error"><p class="fault" role="alert">{{ loading.error }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
-    <p v-else-if="!uses">{{ words.loading }}</p>
+    <p>{{ t.how }} <a v-if="canDownload" :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>{{ t.template }}</a></p>
+    <AppForm :form="form" :action="addDepartment" :submit-label="t.add" class="inline">
+      <TextField v-model="values.name" :label="t.newName" v-bind="AddDepartmentLimits.name_zh" required />
+    </AppForm>
+    <ErrorMessage :error="restoring.error" />
+    <p v-if="suspectedDuplicate === values.name"><button type="button" class="button" @click="addAnyway">{{ t.addDistinct }}</button></p>
+    <p v-if="notice" role="status">{{ notice }}</p>
+    <div v-if="loading.error"><ErrorMessage :error="loading.error" /><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+    <p v-else-if="!usages">{{ words.loading }}</p>
     <ul>
-      <li v-for="each in present" :key="each.department.code">
-        <p><strong>{{ nameOf(each.department) }}</strong> <span class="soft">{{ hintOf(each) }}</span></p>
-        <button v-if="!each.needed" type="button" class="button plain" :aria-label="t.removing(nameOf(each.department))" @click="begin('remove', each.department)">{{ t.remove }}</button>
-        <button type="button" class="button plain" :aria-label="`${t.rename} ${nameOf(each.department)}`" @click="begin('rename', each.department)">{{ t.rename }}</button>
+      <li v-for="each in activeDepartments" :key="each.department.code">
+        <p><strong>{{ nameOf(each.department) }}</strong> <span class="soft">{{ usageSummary(each) }}</span></p>
+        <button v-if="!each.needed" type="button" class="button plain" :aria-label="t.removing(nameOf(each.department))" @click="openDialog('remove', each.department)">{{ t.remove }}</button>
+        <button type="button" class="button plain" :aria-label="`${t.rename} ${nameOf(each.department)}`" @click="openDialog('rename', each.department)">{{ t.rename }}</button>
       </li>
     </ul>
-    <section v-if="removed.length">
+    <section v-if="removedDepartments.length">
       <h3>{{ t.removedOnes }}</h3>
       <ul>
-        <li v-for="each in removed" :key="each.code">
+        <li v-for="each in removedDepartments" :key="each.code">
           <p>{{ nameOf(each) }}</p>
-          <button type="button" class="button plain" :aria-label="`${t.restore} ${nameOf(each)}`" :disabled="sending.busy" @click="restore(each)">{{ t.restore }}</button>
+          <button type="button" class="button plain" :aria-label="`${t.restore} ${nameOf(each)}`" :disabled="restoring.busy" @click="restore(each)">{{ t.restore }}</button>
         </li>
       </ul>
     </section>
-    <Sheet v-model="isOpen" :title="step === 'rename' ? t.rename : t.removing(nameOf(chosen?.department))">
-      <Rename v-if="chosen && step === 'rename'" :department="chosen.department" @done="done" />
-      <Remove v-else-if="chosen" :use="chosen" :categories="categoriesOf(chosen)" :others="others" :people="peopleOf(chosen.department)" @moved="changed" @done="done" />
+    <Sheet v-model="isDialogOpen" :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selected?.department))">
+      <Rename v-if="selected && dialog === 'rename'" :department="selected.department" @done="onDone" />
+      <RemoveDepartment v-else-if="selected" :usage="selected" :categories="categoryNames(selected)" :others="otherDepartments" :staff-count="countStaff(selected.department)" @moved="onChanged" @done="onDone" />
     </Sheet>
   </article>
 </template>
@@ -146,16 +155,11 @@ h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-m);
 }
-.departments > form,
 li {
   display: flex;
   align-items: center;
   gap: var(--gap-2);
 }
-.departments > form {
-  align-items: flex-end;
-}
-.field,
 li p {
   flex: 1;
 }

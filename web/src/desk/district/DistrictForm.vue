@@ -1,134 +1,116 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
-import { api } from '../../api/client'
 import { NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
-import type { DistrictPhone } from '../../api/types'
 import { district, emblemOf, readDistrict } from '../../district/district'
+import AppForm from '../../forms/AppForm.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import TextField from '../../forms/TextField.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
-import { smallPng } from './emblem'
+import { toSmallPng } from './emblem'
 import { t } from './words'
 
-/** Names the district, and corrects its name, code, phone numbers and emblem. */
+/** Edits the district's name, code, phone numbers and emblem. */
 const emit = defineEmits<{ saved: [] }>()
 
-const MOST_PHONES = 4
-const isRead = ref(false)
-const nameZh = ref('')
-const nameEn = ref('')
-const code = ref('')
-const phones = ref<DistrictPhone[]>([])
-/** A newly chosen emblem; null if the present one is to go. */
-const chosen = shallowRef<{ png: Blob; preview: string } | null>()
+const MAX_PHONES = 4
+const isLoaded = ref(false)
+const form = useForm({ draft: 'district', initial: currentSettings, keepValues: true })
+const { values } = form
+/** `undefined` keeps the current emblem, and `null` removes it. */
+const newEmblem = shallowRef<{ png: Blob; preview: string } | null>()
 const loading = useAction()
-const sending = useAction()
+const resizing = useAction()
 const isSaved = ref(false)
 
-const digits = computed(() => code.value.normalize('NFKC').replace(/\s/g, ''))
-const formerCode = computed(() => (district.value?.code === digits.value ? null : district.value?.code))
-const emblem = computed(() => (chosen.value === undefined ? emblemOf(district.value) : chosen.value?.preview))
+const normalizedCode = computed(() => values.code.normalize('NFKC').replace(/\s/g, ''))
+const formerCode = computed(() => (district.value?.code === normalizedCode.value ? null : district.value?.code))
+const emblemUrl = computed(() => (newEmblem.value === undefined ? emblemOf(district.value) : newEmblem.value?.preview))
+
+function currentSettings() {
+  const { name_zh = '', name_en = '', code, phones = [] } = district.value ?? {}
+  return {
+    name_zh,
+    name_en: name_en === name_zh ? '' : name_en,
+    code: code ?? '',
+    phones: phones.length ? phones : [{ label: t.usualLabel, number: '' }],
+  }
+}
 
 const load = () =>
   loading.run(async () => {
-    const found = await readDistrict()
-    nameZh.value = found.name_zh
-    nameEn.value = found.name_en === found.name_zh ? '' : found.name_en
-    code.value = found.code ?? ''
-    phones.value = found.phones.length ? found.phones.map(each => ({ ...each })) : [{ label: t.usualLabel, number: '' }]
-    isRead.value = true
+    await readDistrict()
+    isLoaded.value = true
   })
 void load()
 
-function choose(next: typeof chosen.value) {
-  if (chosen.value) URL.revokeObjectURL(chosen.value.preview)
-  chosen.value = next
+function setNewEmblem(next: typeof newEmblem.value) {
+  if (newEmblem.value) URL.revokeObjectURL(newEmblem.value.preview)
+  newEmblem.value = next
 }
-onScopeDispose(() => choose(undefined))
+onScopeDispose(() => setNewEmblem(undefined))
 
-const readPicture = (event: Event) =>
-  sending.run(async () => {
+const onPictureSelected = (event: Event) =>
+  resizing.run(async () => {
     const input = event.target as HTMLInputElement
-    const png = input.files?.[0] && (await smallPng(input.files[0]))
+    const png = input.files?.[0] && (await toSmallPng(input.files[0]))
     input.value = ''
-    if (png) choose({ png, preview: URL.createObjectURL(png) })
-    else if (png === null) sending.error = t.noPicture
+    if (png) setNewEmblem({ png, preview: URL.createObjectURL(png) })
+    else if (png === null) resizing.error = t.noPicture
   })
 
 async function saveEmblem() {
-  if (chosen.value) {
+  if (newEmblem.value) {
     const body = new FormData()
-    body.append('file', chosen.value.png, 'emblem.png')
-    district.value = await api.post('/district/emblem', body)
-  } else if (chosen.value === null) {
-    district.value = await api.post('/district/emblem/removal', {})
+    body.append('file', newEmblem.value.png, 'emblem.png')
+    district.value = await form.post('/district/emblem', body)
+  } else if (newEmblem.value === null) {
+    district.value = await form.post('/district/emblem/removal', {})
   }
-  choose(undefined)
+  setNewEmblem(undefined)
 }
 
-const save = () =>
-  sending.run(async () => {
-    isSaved.value = false
-    if (!/^[1-9]\d{5}$/.test(digits.value)) return void (sending.error = t.notSixDigits)
-    const body = {
-      code: digits.value,
-      name_zh: nameZh.value,
-      name_en: nameEn.value,
-      phones: phones.value.filter(each => each.number.trim()),
-    }
-    district.value = await api.post('/district', body)
-    await saveEmblem()
-    isSaved.value = true
-    emit('saved')
-  })
+async function save() {
+  isSaved.value = false
+  resizing.error = ''
+  if (!/^[1-9]\d{5}$/.test(normalizedCode.value)) throw new FieldErrors({ code: t.notSixDigits })
+  const phones = values.phones.filter(phone => phone.number.trim())
+  district.value = await form.post('/district', { ...values, code: normalizedCode.value, phones })
+  await saveEmblem()
+  isSaved.value = true
+  emit('saved')
+}
 </script>
 
 <template>
-  <form v-if="isRead" class="district" @submit.prevent="save" @input="isSaved = false">
+  <AppForm v-if="isLoaded" :form="form" :action="save" :submit-label="t.save" class="district" :disabled="resizing.busy" @input="isSaved = false">
     <p class="soft">{{ t.how }}</p>
-    <div class="field">
-      <label for="district-name">{{ t.name }}</label>
-      <input id="district-name" v-model="nameZh" class="input" v-bind="NameDistrictLimits.name_zh" required>
-    </div>
-    <div class="field">
-      <label for="district-code">{{ t.code }}</label>
-      <input id="district-code" v-model="code" class="input" inputmode="numeric" autocomplete="off" aria-describedby="district-code-how" required>
-      <p id="district-code-how" class="soft">{{ formerCode ? t.codeChanges(formerCode) : t.codeHow }}</p>
-    </div>
-    <div class="field">
-      <label for="district-name-en">{{ t.nameEn }}</label>
-      <input id="district-name-en" v-model="nameEn" class="input" v-bind="NameDistrictLimits.name_en">
-    </div>
+    <TextField v-model="values.name_zh" name="name_zh" :label="t.name" v-bind="NameDistrictLimits.name_zh" required />
+    <TextField v-model="values.code" name="code" :label="t.code" :hint="formerCode ? t.codeChanges(formerCode) : t.codeHow" inputmode="numeric" required />
+    <TextField v-model="values.name_en" name="name_en" :label="t.nameEn" v-bind="NameDistrictLimits.name_en" />
     <fieldset>
       <legend>{{ t.phones }}</legend>
-      <div v-for="(phone, at) in phones" :key="at" class="phone">
-        <div class="field">
-          <label :for="`district-label-${at}`">{{ t.label }}</label>
-          <input :id="`district-label-${at}`" v-model="phone.label" class="input" v-bind="PhoneEntryLimits.label" :required="!!phone.number">
-        </div>
-        <div class="field">
-          <label :for="`district-number-${at}`">{{ t.number }}</label>
-          <input :id="`district-number-${at}`" v-model="phone.number" class="input" type="tel" autocomplete="off" v-bind="PhoneEntryLimits.number">
-        </div>
-        <button type="button" class="button plain" :aria-label="t.removePhone(phone.label)" @click="phones.splice(at, 1)">{{ t.remove }}</button>
+      <div v-for="(phone, index) in values.phones" :key="index" class="phone">
+        <TextField v-model="phone.label" :label="t.label" v-bind="PhoneEntryLimits.label" :required="!!phone.number" />
+        <TextField v-model="phone.number" :label="t.number" type="tel" v-bind="PhoneEntryLimits.number" />
+        <button type="button" class="button plain" :aria-label="t.removePhone(phone.label)" @click="values.phones.splice(index, 1)">{{ t.remove }}</button>
       </div>
-      <button v-if="phones.length < MOST_PHONES" type="button" class="button" @click="phones.push({ label: '', number: '' })">{{ t.addPhone }}</button>
+      <button v-if="values.phones.length < MAX_PHONES" type="button" class="button" @click="values.phones.push({ label: '', number: '' })">{{ t.addPhone }}</button>
     </fieldset>
-    <div class="field">
-      <label for="district-emblem">{{ t.emblem }}</label>
-      <input id="district-emblem" class="input" type="file" accept="image/png,image/jpeg,image/webp" aria-describedby="district-emblem-how" @change="readPicture">
-      <p id="district-emblem-how" class="soft">{{ t.emblemHow }}</p>
-      <div v-if="emblem" class="emblem">
-        <img :src="emblem" :alt="t.chosenEmblem" width="72" height="72">
-        <button type="button" class="button plain" @click="choose(null)">{{ t.removeEmblem }}</button>
+    <FormField v-slot="{ control }" :label="t.emblem" :hint="t.emblemHow">
+      <input v-bind="control" class="input" type="file" accept="image/png,image/jpeg,image/webp" @change="onPictureSelected">
+      <div v-if="emblemUrl" class="emblem">
+        <img :src="emblemUrl" :alt="t.chosenEmblem" width="72" height="72">
+        <button type="button" class="button plain" @click="setNewEmblem(null)">{{ t.removeEmblem }}</button>
       </div>
-    </div>
-    <ErrorMessage :error="sending.error" />
+    </FormField>
+    <ErrorMessage :error="resizing.error" />
     <p v-if="isSaved" role="status">{{ t.saved }}</p>
-    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
-  </form>
+  </AppForm>
   <div v-else-if="loading.error" class="district">
-    <p class="fault" role="alert">{{ loading.error }}</p>
+    <ErrorMessage :error="loading.error" />
     <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
   </div>
   <p v-else class="soft">{{ words.loading }}</p>

@@ -1,7 +1,7 @@
 const LONGEST_SIDE_PX = 256
 
 /** Return a picture as a small PNG, which phones load quickly; null if the browser cannot read it. */
-export async function smallPng(file: Blob): Promise<Blob | null> {
+export async function toSmallPng(file: Blob): Promise<Blob | null> {
   const picture = await createImageBitmap(file).catch(() => null)
   if (!picture) return null
   const scale = Math.min(1, LONGEST_SIDE_PX / Math.max(picture.width, picture.height))
@@ -11,5 +11,5 @@ export async function smallPng(file: Blob): Promise<Blob | null> {
   const context = canvas.getContext('2d')!
   context.imageSmoothingQuality = 'high'
   context.drawImage(picture, 0, 0, canvas.width, canvas.height)
-  return new Promise(done => canvas.toBlob(done, 'image/png'))
+  return new Promise(resolve => canvas.toBlob(resolve, 'image/png'))
 }

@@ -10,18 +10,18 @@ import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
 
-/** What surrounds the messages at a desk, where hundreds can pile up. */
-const AT_ONCE = 10
+/** The desk layout of the message list. Hundreds can pile up, so it offers "mark all as read". */
+const BATCH_SIZE = 10
 const marking = useAction()
 
-async function markAll() {
+async function markAllRead() {
   await marking.run(async () => {
     let cursor: string | null = null
     do {
       const page: MessagePage = await api.get(
-        url('/messages', { everything: true, unread_only: true, limit: AT_ONCE, cursor }),
+        url('/messages', { everything: true, unread_only: true, limit: BATCH_SIZE, cursor }),
       )
-      await Promise.all(page.items.map(each => api.post(url('/messages/{message_id}/read', each), {})))
+      await Promise.all(page.items.map(message => api.post(url('/messages/{message_id}/read', message), {})))
       cursor = page.next_cursor
     } while (cursor)
   })
@@ -32,7 +32,7 @@ async function markAll() {
 <template>
   <Frame :title="words.messages">
     <div class="messages">
-      <button v-if="unread" type="button" class="button" :disabled="marking.busy" @click="markAll">{{ t.markAll }}</button>
+      <button v-if="unread" type="button" class="button" :disabled="marking.busy" @click="markAllRead">{{ t.markAll }}</button>
       <ErrorMessage :error="marking.error" />
       <slot />
     </div>

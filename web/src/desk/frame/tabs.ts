@@ -1,14 +1,17 @@
-const MOST_TABS = 6
-/** These stay in sight whatever else somebody has to do, and those go under "more" first. */
-const ALWAYS = ['cases', 'search', 'cockpit']
-const SELDOM = ['announcements', 'imports', 'papers', 'grids']
+const MAX_TABS = 6
+const ALWAYS_VISIBLE = ['cases', 'search', 'cockpit']
+const RARELY_USED = ['announcements', 'imports', 'papers', 'grids']
 
-const rankOf = ({ name }: { name: string }): number => (ALWAYS.includes(name) ? 0 : SELDOM.includes(name) ? 2 : 1)
+/** Tabs with a higher rank move to the "more" menu first. */
+function tabRank({ name }: { name: string }): number {
+  if (ALWAYS_VISIBLE.includes(name)) return 0
+  return RARELY_USED.includes(name) ? 2 : 1
+}
 
-/** Divide somebody's desks into at most six tabs and the rest. Both keep their order, and each desk stands once. */
+/** Split desks into at most six tabs and the "more" menu, keeping their order and dropping duplicates. */
 export function tabsOf<Desk extends { name: string; to: string }>(desks: Desk[]): { tabs: Desk[]; more: Desk[] } {
-  const once = desks.filter((desk, at) => desks.findIndex(({ to }) => to === desk.to) === at)
-  const [first, ...others] = once
-  const shown = [first, ...others.sort((one, other) => rankOf(one) - rankOf(other))].slice(0, MOST_TABS)
-  return { tabs: once.filter(desk => shown.includes(desk)), more: once.filter(desk => !shown.includes(desk)) }
+  const unique = desks.filter((desk, index) => desks.findIndex(({ to }) => to === desk.to) === index)
+  const [first, ...others] = unique
+  const shown = [first, ...others.sort((a, b) => tabRank(a) - tabRank(b))].slice(0, MAX_TABS)
+  return { tabs: unique.filter(desk => shown.includes(desk)), more: unique.filter(desk => !shown.includes(desk)) }
 }

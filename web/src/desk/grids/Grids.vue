@@ -7,57 +7,59 @@ import { account, hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
+import SearchField from '../../ui/SearchField.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
-import StandIn from './StandIn.vue'
+import StandInForm from './StandInForm.vue'
 import { t } from './words'
 
-/** 网格: who is in charge of each, from when to when, and who looks after it while they are away. */
+/** 网格: lists each grid with its workers and their stand-ins. */
 const grids = read(() => '/grids')
-const all = computed(() => grids.answer.value?.items ?? [])
+const allGrids = computed(() => grids.answer.value?.items ?? [])
 void readNames()
 
-const typed = ref('')
+const query = ref('')
 const community = ref(account.value?.community ?? '')
 const onlyVacant = ref(false)
-const covered = ref<GridView>()
+const gridToCover = ref<GridView>()
 const notice = ref('')
-const field = ref<HTMLInputElement>()
-useKeys([{ keys: ['f'], name: () => t.find, does: () => field.value?.focus() }])
+const searchField = ref<InstanceType<typeof SearchField>>()
+useKeys([{ keys: ['f'], name: () => t.find, does: () => searchField.value?.$el.focus() }])
 
-const isVacant = ({ in_charge: charges }: GridView) => !charges.some(each => !each.stands_in)
-const isFound = (grid: GridView) =>
+const isVacant = ({ in_charge: workers }: GridView) => !workers.some(each => !each.stands_in)
+const matchesQuery = (grid: GridView) =>
   [grid.code, nameOf(grid), nameOfCode(grid.community), ...grid.in_charge.map(({ name }) => name)]
     .join(' ')
     .toLowerCase()
-    .includes(typed.value.trim().toLowerCase())
-const shown = computed(() =>
-  all.value.filter(
+    .includes(query.value.trim().toLowerCase())
+const filteredGrids = computed(() =>
+  allGrids.value.filter(
     each =>
       (!community.value || [each.community, streetOf(each.community)].includes(community.value)) &&
       (!onlyVacant.value || isVacant(each)) &&
-      isFound(each),
+      matchesQuery(each),
   ),
 )
 const groups = computed(() =>
-  [...new Set(shown.value.map(each => each.community))].map(code => ({
+  [...new Set(filteredGrids.value.map(each => each.community))].map(code => ({
     code,
-    grids: shown.value.filter(each => each.community === code),
+    grids: filteredGrids.value.filter(each => each.community === code),
   })),
 )
-const vacant = computed(() => shown.value.filter(isVacant).length)
+const vacantCount = computed(() => filteredGrids.value.filter(isVacant).length)
 
-const own = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
-const cover = (grid: GridView) => grid.in_charge.filter(each => each.stands_in)
-function periodOf({ first_day: first, last_day: last }: InCharge): string {
+const regularWorkers = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
+const standIns = (grid: GridView) => grid.in_charge.filter(each => each.stands_in)
+function formatPeriod({ first_day: first, last_day: last }: InCharge): string {
   if (first && last) return t.period(formatFullDate(first), formatFullDate(last))
-  return first ? t.future(formatFullDate(first)) : last ? t.until(formatFullDate(last)) : t.always
+  if (first) return t.future(formatFullDate(first))
+  return last ? t.until(formatFullDate(last)) : t.always
 }
 
-function done(what: string) {
-  notice.value = what
-  covered.value = undefined
+function onStandInSaved(message: string) {
+  notice.value = message
+  gridToCover.value = undefined
   void grids.refresh()
 }
 </script>
@@ -66,17 +68,17 @@ function done(what: string) {
   <Frame :title="t.title">
     <div class="grids">
       <div class="tools">
-        <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
+        <SearchField ref="searchField" v-model="query" :label="t.find" is-local />
         <select v-model="community" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
           <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ t.onlyVacant }}</label>
-        <p class="soft" role="status">{{ notice || [t.count(shown.length), vacant && t.vacant(vacant)].filter(Boolean).join(' · ') }}</p>
+        <p class="soft" role="status">{{ notice || [t.count(filteredGrids.length), vacantCount && t.vacant(vacantCount)].filter(Boolean).join(' · ') }}</p>
       </div>
-      <Listing :reading="grids" :empty="!shown.length" :nothing="t.nothing">
-        <table v-if="shown.length">
+      <Listing :reading="grids" :empty="!filteredGrids.length" :nothing="t.nothing">
+        <table v-if="filteredGrids.length">
           <thead>
             <tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.inCharge }}</th><th scope="col">{{ t.standIn }}</th></tr>
           </thead>
@@ -85,20 +87,20 @@ function done(what: string) {
             <tr v-for="grid in group.grids" :key="grid.code">
               <th scope="row">{{ nameOf(grid) }}</th>
               <td>
-                <p v-for="each in own(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
+                <p v-for="each in regularWorkers(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ formatPeriod(each) }}</span></p>
                 <p v-if="isVacant(grid)" class="vacant">{{ t.nobody }}</p>
               </td>
               <td>
-                <p v-for="each in cover(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
-                <button v-if="hasRole('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="covered = grid">{{ t.arrange }}</button>
+                <p v-for="each in standIns(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ formatPeriod(each) }}</span></p>
+                <button v-if="hasRole('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="gridToCover = grid">{{ t.arrange }}</button>
               </td>
             </tr>
           </tbody>
         </table>
       </Listing>
     </div>
-    <Sheet :model-value="!!covered" :title="covered ? t.arrangeFor(nameOf(covered)) : ''" @update:model-value="covered = undefined">
-      <StandIn v-if="covered" :grid="covered" :grids="all" @done="done" />
+    <Sheet :model-value="!!gridToCover" :title="gridToCover ? t.arrangeFor(nameOf(gridToCover)) : ''" @update:model-value="gridToCover = undefined">
+      <StandInForm v-if="gridToCover" :grid="gridToCover" :grids="allGrids" @done="onStandInSaved" />
     </Sheet>
   </Frame>
 </template>

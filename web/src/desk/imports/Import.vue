@@ -2,65 +2,73 @@
 import { onUnmounted, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import { canDownload } from '../../lib/capabilities'
 import { hasRole, reloadReferenceData } from '../../session/session'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
-import { begin, checked, doing, follow, isLost, isUnanswered, job, leave, recall, type ImportFile } from './job'
-import Result from './Result.vue'
+import ImportResult from './ImportResult.vue'
+import {
+  startImport,
+  checkedFile,
+  runningState,
+  pollImport,
+  isPollingFailing,
+  isUnanswered,
+  job,
+  clearImport,
+  restoreImport,
+} from './job'
 import { t } from './words'
 
-/** A whole table of people or flats: checked first, then imported while one may do something else. */
+/** Imports a spreadsheet of people or flats: a dry run first, then a background job. */
 const emit = defineEmits<{ saved: [] }>()
 const file = ref<File>()
-const kind = ref('persons')
-const correct = ref(false)
+const form = useForm({ draft: false, initial: { kind: 'persons', correct: false }, keepValues: true })
+const { values } = form
 const isReady = ref(false)
-const sending = useAction()
-let isWatched = true
-onUnmounted(() => (isWatched = false))
-
-const watchIt = () => follow(() => isWatched)
-void recall().then(() => {
+const importing = useAction()
+const polling = new AbortController()
+onUnmounted(() => polling.abort())
+void restoreImport().then(() => {
   isReady.value = true
-  void watchIt()
+  void pollImport(polling.signal)
 })
 
-watch(doing, (state, before) => {
-  if (!isReady.value || state || !before || job.value?.state !== 'done' || job.value.dry_run) return
+watch(runningState, (state, previousState) => {
+  if (!isReady.value || state || !previousState || job.value?.state !== 'done' || job.value.dry_run) return
   // The place picker offers the new buildings at once.
   if (job.value.new_places) void reloadReferenceData()
   emit('saved')
 })
 
-function choose(event: Event) {
+function onFileSelected(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  sending.error = ''
+  form.error = ''
 }
 
-async function send(chosen: ImportFile, how: { dry_run: boolean; skip_faulty: boolean }) {
-  await sending.run(async () => {
-    await begin(chosen, how)
-    void watchIt()
-  })
-}
-
-async function check() {
+async function checkFile() {
   const { name, lastModified } = file.value!
   const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) return void (sending.error = t.changedFile)
-  // The right rows are counted although others have errors.
-  await send(
-    { file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value },
-    { dry_run: true, skip_faulty: true },
-  )
+  if (!bytes) throw new Error(t.changedFile)
+  const copy = new File([bytes], name, { lastModified })
+  // With `skip_faulty`, the valid rows are counted even if others have errors.
+  await startImport({ file: copy, ...values }, { dry_run: true, skip_faulty: true })
+  void pollImport(polling.signal)
 }
 
-const take = () => send(checked.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
+async function importCheckedFile() {
+  await startImport(checkedFile.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
+  void pollImport(polling.signal)
+}
 
-function another() {
+function startOver() {
   file.value = undefined
-  sending.error = ''
-  void leave()
+  importing.error = ''
+  void clearImport()
 }
 </script>
 
@@ -71,34 +79,23 @@ function another() {
       <p class="soft">{{ t.start }}</p>
     </header>
     <p v-if="!isReady">{{ words.loading }}</p>
-    <section v-else-if="doing" class="way">
-      <div role="status"><h3>{{ t.states[doing] }}</h3></div>
-      <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[doing]" />
+    <section v-else-if="runningState" class="way">
+      <div role="status"><h3>{{ t.states[runningState] }}</h3></div>
+      <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[runningState]" />
       <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
-      <p v-if="isLost" class="fault">{{ t.lost }}</p>
+      <p v-if="isPollingFailing" class="fault">{{ t.lost }}</p>
       <p class="soft">{{ t.leave }}</p>
     </section>
-    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :is-unanswered="isUnanswered" :fault="sending.error" @take="take" @another="another" />
-    <form v-else @submit.prevent="check">
-      <fieldset>
-        <legend class="label">{{ t.kind }}</legend>
-        <div class="choice">
-          <label v-for="(name, value) in t.kinds" :key="value"><input v-model="kind" class="unseen" type="radio" name="kind" :value="value"><span class="button">{{ name }}</span></label>
-        </div>
-      </fieldset>
-      <div class="field">
-        <label for="file">{{ t.file }}</label>
-        <input id="file" class="input" type="file" required aria-describedby="file-how" @change="choose">
-        <p id="file-how" class="soft">{{ t.fileHow }} {{ t.needed[kind] }}</p>
-        <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ t.sample }}</a></p>
-      </div>
-      <label v-if="kind === 'persons' && (hasRole('clerk') || hasRole('committee'))" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
-      <ErrorMessage :error="sending.error" />
-      <div class="check">
-        <button class="button main" :disabled="sending.busy">{{ sending.busy ? t.sending : t.check }}</button>
-        <p class="soft">{{ t.checkHow }}</p>
-      </div>
-    </form>
+    <ImportResult v-else-if="job" :job="job" :file="checkedFile?.file.name" :busy="importing.busy" :is-unanswered="isUnanswered" :error="importing.error" @confirm="importing.run(importCheckedFile)" @restart="startOver" />
+    <AppForm v-else :form="form" :action="checkFile" :submit-label="form.busy ? t.sending : t.check">
+      <ChoiceField v-model="values.kind" :label="t.kind" :options="t.kinds" />
+      <FormField v-slot="{ control }" :label="t.file" :hint="`${t.fileHow} ${t.needed[values.kind]}`">
+        <input v-bind="control" class="input" type="file" required @change="onFileSelected">
+      </FormField>
+      <p v-if="canDownload"><a :href="href(url('/people/import-samples/{kind}', { kind: values.kind }))" download>{{ t.sample }}</a></p>
+      <CheckboxField v-if="values.kind === 'persons' && (hasRole('clerk') || hasRole('committee'))" v-model="values.correct" :label="t.correct" :hint="t.correctHow" />
+      <template #buttons><p class="soft">{{ t.checkHow }}</p></template>
+    </AppForm>
   </article>
 </template>
 
@@ -106,12 +103,6 @@ function another() {
 .way {
   display: grid;
   gap: var(--gap-3);
-}
-.check {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2) var(--gap-3);
 }
 progress {
   width: 100%;

@@ -4,13 +4,17 @@ import type { ImportView } from '../../api/types'
 import { gridWithCommunity } from './preview'
 import { t } from './words'
 
-/** The buildings and homes that the addresses of a file add, with the names that may be misspelt first. */
+/** Lists the buildings and homes that an import creates. Possible misspellings come first. */
 const props = defineProps<{ places: NonNullable<ImportView['new_places']>; isSaved: boolean }>()
 
-const FIRST = 10
+const INITIAL_COUNT = 10
 const showsAll = ref(false)
-const shown = computed(() => (showsAll.value ? props.places.items : props.places.items.slice(0, FIRST)))
-const unlisted = computed(() => props.places.items.reduce((left, { homes }) => left - homes, props.places.homes))
+const visibleBuildings = computed(() =>
+  showsAll.value ? props.places.items : props.places.items.slice(0, INITIAL_COUNT),
+)
+const unlistedHomeCount = computed(() =>
+  props.places.items.reduce((left, { homes }) => left - homes, props.places.homes),
+)
 </script>
 
 <template>
@@ -20,15 +24,15 @@ const unlisted = computed(() => props.places.items.reduce((left, { homes }) => l
     <table>
       <thead><tr><th scope="col">{{ t.fields.building }}</th><th scope="col">{{ t.fields.grid }}</th><th scope="col">{{ t.newHomes }}</th></tr></thead>
       <tbody>
-        <tr v-for="(each, index) in shown" :key="index">
-          <td>{{ each.name }} <span v-if="!each.is_new" class="soft">{{ t.knownBuilding }}</span><p v-if="each.resembles" class="fault">{{ t.resembles(each.resembles) }}</p></td>
-          <td>{{ gridWithCommunity(each) }}</td>
-          <td>{{ each.homes }}</td>
+        <tr v-for="(building, index) in visibleBuildings" :key="index">
+          <td>{{ building.name }} <span v-if="!building.is_new" class="soft">{{ t.knownBuilding }}</span><p v-if="building.resembles" class="fault">{{ t.resembles(building.resembles) }}</p></td>
+          <td>{{ gridWithCommunity(building) }}</td>
+          <td>{{ building.homes }}</td>
         </tr>
       </tbody>
     </table>
-    <p v-if="shown.length < places.items.length"><button type="button" class="button" @click="showsAll = true">{{ t.allBuildings(places.items.length) }}</button></p>
-    <p v-else-if="unlisted" class="soft">{{ t.unlisted(unlisted) }}</p>
+    <p v-if="visibleBuildings.length < places.items.length"><button type="button" class="button" @click="showsAll = true">{{ t.allBuildings(places.items.length) }}</button></p>
+    <p v-else-if="unlistedHomeCount" class="soft">{{ t.unlisted(unlistedHomeCount) }}</p>
   </section>
 </template>
 

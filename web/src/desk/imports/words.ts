@@ -27,7 +27,7 @@ const zh = {
   lost: '现在连不上，导入不受影响。',
   leave: '可以离开本页，回来后会继续显示。',
 
-  // What has become of it
+  // The result
   checked: (faulty: number): string => (faulty ? `已检查，${faulty}行有错误` : '已检查，没有错误'),
   imported: (faulty: number): string => (faulty ? `已导入，${faulty}行除外` : '已导入'),
   refused: (faulty: number): string => `${faulty}行有错误，没有导入`,

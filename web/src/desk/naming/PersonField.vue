@@ -7,46 +7,47 @@ import { findResidents, type Resident } from './residents'
 import { nameAndAddress } from './typed'
 import { t } from './words'
 
-/** Finds a resident by name and address, and does something with the one who is picked. */
+/** Searches residents by name and address, and calls `pick` with the selected one. It can be used inside a form. */
 const props = defineProps<{
   label: string
   pick: (resident: Resident) => unknown
-  /** Who can be picked, and what is said if none of those found can. */
+  /** Filters the results. `otherwise` is shown if that leaves none. */
   only?: { fits: (resident: Resident) => Promise<boolean>; otherwise: string }
-  /** Unmasks those who can be picked. */
+  /** Unmasks each result. */
   reveal?: (resident: Resident) => Promise<Resident>
-  /** For somebody who does not live here, and so has a name but no address. */
+  /** Also offers the typed name as a non-resident, if no address was typed. */
   outsider?: { label: (name: string) => string; pick: (name: string) => unknown }
 }>()
-const MANY = 6
+const NARROWING_HINT_THRESHOLD = 6
 const id = useId()
-const typed = ref('')
-const found = ref<{ items: Resident[]; hasMore: boolean; nobody: string; nameAlone: string } | null>(null)
+const query = ref('')
+const results = ref<{ items: Resident[]; hasMore: boolean; emptyMessage: string; outsiderName: string } | null>(null)
 const input = ref<HTMLInputElement>()
-const asking = useAction()
+const request = useAction()
 
 const search = () =>
-  asking.run(async () => {
-    const { name, address } = nameAndAddress(typed.value)
-    found.value = null
+  request.run(async () => {
+    const { name, address } = nameAndAddress(query.value)
+    results.value = null
     if (name.length < limits.name.minlength) throw new Error(t.typeName)
-    const { items, hasMore } = await findResidents(typed.value)
-    const fits = await Promise.all(items.map(async each => (await props.only?.fits(each)) ?? true))
-    const nobody = items.length && props.only ? props.only.otherwise : t.notFound
-    const offered = items.filter((_, at) => fits[at])
-    const shown = props.reveal ? await Promise.all(offered.map(props.reveal)) : offered
-    found.value = { items: shown, hasMore, nobody, nameAlone: address ? '' : name }
+    const { items, hasMore } = await findResidents(query.value)
+    const isEligible = await Promise.all(items.map(async resident => (await props.only?.fits(resident)) ?? true))
+    const emptyMessage = items.length && props.only ? props.only.otherwise : t.notFound
+    const eligible = items.filter((_, index) => isEligible[index])
+    const shown = props.reveal ? await Promise.all(eligible.map(props.reveal)) : eligible
+    results.value = { items: shown, hasMore, emptyMessage, outsiderName: address ? '' : name }
   })
 
-const choose = (action: () => unknown) =>
-  asking.run(async () => {
+const pickAndClear = (action: () => unknown) =>
+  request.run(async () => {
     await action()
-    ;[typed.value, found.value] = ['', null]
+    query.value = ''
+    results.value = null
     input.value?.focus()
   })
 
-/** Enter also ends a word of an input method. */
-function enter(event: KeyboardEvent) {
+/** Ignores the Enter that confirms a word in an input method. */
+function searchOnEnter(event: KeyboardEvent) {
   if (event.isComposing) return
   event.preventDefault()
   void search()
@@ -57,15 +58,15 @@ function enter(event: KeyboardEvent) {
   <div class="field">
     <label :for="id">{{ label }}</label>
     <div class="search">
-      <input :id="id" ref="input" v-model="typed" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.how" :readonly="asking.busy" @keydown.enter="enter">
-      <button type="button" class="button" :disabled="asking.busy" @click="search">{{ t.find }}</button>
+      <input :id="id" ref="input" v-model="query" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.how" :readonly="request.busy" @keydown.enter="searchOnEnter">
+      <button type="button" class="button" :disabled="request.busy" @click="search">{{ t.find }}</button>
     </div>
-    <ErrorMessage :error="asking.error" />
-    <template v-if="found">
-      <p v-if="found.hasMore || found.items.length > MANY" role="status">{{ found.hasMore ? t.more : '' }} {{ t.narrow }}</p>
-      <p v-else-if="!found.items.length" role="status">{{ found.nobody }}</p>
-      <button v-for="each in found.items" :key="each.account" type="button" class="button" :disabled="asking.busy" @click="choose(() => pick(each))">{{ t.person(each.name, each.home, each.bornIn) }}</button>
-      <button v-if="outsider && found.nameAlone" type="button" class="button" @click="choose(() => outsider!.pick(found!.nameAlone))">{{ outsider.label(found.nameAlone) }}</button>
+    <ErrorMessage :error="request.error" />
+    <template v-if="results">
+      <p v-if="results.hasMore || results.items.length > NARROWING_HINT_THRESHOLD" role="status">{{ results.hasMore ? t.more : '' }} {{ t.narrow }}</p>
+      <p v-else-if="!results.items.length" role="status">{{ results.emptyMessage }}</p>
+      <button v-for="resident in results.items" :key="resident.account" type="button" class="button" :disabled="request.busy" @click="pickAndClear(() => pick(resident))">{{ t.person(resident.name, resident.home, resident.bornIn) }}</button>
+      <button v-if="outsider && results.outsiderName" type="button" class="button" @click="pickAndClear(() => outsider!.pick(results!.outsiderName))">{{ outsider.label(results.outsiderName) }}</button>
     </template>
   </div>
 </template>

@@ -4,7 +4,7 @@ import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 import { nameAndAddress } from './typed'
 
-/** Somebody who lives here. The name is masked until it has been revealed for publication. */
+/** A search result. The name is masked until it has been revealed for publication. */
 export interface Resident {
   account: string
   name: string
@@ -14,16 +14,16 @@ export interface Resident {
   bornIn: number
 }
 
-/** The registry answers with so many at most. */
-const MOST_FOUND = 50
+/** The server's limit for one search. */
+const MAX_RESULTS = 50
 
-/** Find residents by a name, which a building or a flat may follow. */
-export async function findResidents(typed: string): Promise<{ items: Resident[]; hasMore: boolean }> {
-  const { items } = await api.post('/people/search', nameAndAddress(typed))
+/** Find residents by name, optionally followed by a building or flat. */
+export async function findResidents(query: string): Promise<{ items: Resident[]; hasMore: boolean }> {
+  const { items } = await api.post('/people/search', nameAndAddress(query))
   const people = items.filter(({ household }) => household)
   const places = new Set(people.map(({ household }) => buildingOf(household!)?.code ?? household!))
   const homes = (await Promise.all([...places].map(place => api.get(url('/homes', { place }))))).flatMap(
-    each => each.items,
+    page => page.items,
   )
   const residents = people.map(({ person_id, name, household, born_in }) => ({
     account: person_id,
@@ -33,9 +33,9 @@ export async function findResidents(typed: string): Promise<{ items: Resident[];
     building: nameOf(buildingOf(household!)),
     bornIn: born_in,
   }))
-  const order = new Intl.Collator('zh', { numeric: true })
+  const collator = new Intl.Collator('zh', { numeric: true })
   return {
-    items: residents.sort((one, other) => order.compare(one.home, other.home)),
-    hasMore: items.length >= MOST_FOUND,
+    items: residents.sort((a, b) => collator.compare(a.home, b.home)),
+    hasMore: items.length >= MAX_RESULTS,
   }
 }

@@ -8,21 +8,21 @@ import { t } from './words'
 const props = defineProps<{ homes: HomeView[] }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 
-const isIn = (home: HomeView, whole: HomeView) => home.code.startsWith(`${whole.code}-`)
-/** What a name adds to that of the whole: `四矿小区1号楼1单元101` is 101. */
-const shortOf = (home: HomeView, whole: HomeView | undefined) =>
+const isInside = (home: HomeView, parent: HomeView) => home.code.startsWith(`${parent.code}-`)
+/** Strip the parent's name from a home's name: `四矿小区1号楼1单元101` becomes `101`. */
+const shortName = (home: HomeView, parent: HomeView | undefined) =>
   nameOf(home)
-    .replace(nameOf(whole), '')
+    .replace(nameOf(parent), '')
     .replace(/^[\s,，]+/, '')
 
-const [first] = props.homes
+const [building] = props.homes
 const doorways = computed(() =>
   props.homes
     .filter(({ tier }) => tier === 'doorway')
     .map(doorway => ({
       doorway,
-      name: shortOf(doorway, first) || nameOf(doorway),
-      households: props.homes.filter(each => each.tier === 'household' && isIn(each, doorway)),
+      name: shortName(doorway, building) || nameOf(doorway),
+      households: props.homes.filter(home => home.tier === 'household' && isInside(home, doorway)),
     })),
 )
 </script>
@@ -33,10 +33,10 @@ const doorways = computed(() =>
     <section v-for="{ doorway, name, households } in doorways" :key="doorway.code">
       <h3>{{ name }}</h3>
       <ul>
-        <li v-for="each in households" :key="each.code">
-          <button type="button" class="button" :class="{ empty: !each.residents }" @click="emit('choose', each.code)">
-            <span>{{ shortOf(each, doorway) }}</span>
-            <small>{{ each.residents ? t.count(each.residents) : t.nobodyHome }}</small>
+        <li v-for="home in households" :key="home.code">
+          <button type="button" class="button" :class="{ empty: !home.residents }" @click="emit('choose', home.code)">
+            <span>{{ shortName(home, doorway) }}</span>
+            <small>{{ home.residents ? t.count(home.residents) : t.nobodyHome }}</small>
           </button>
         </li>
       </ul>

@@ -1,64 +1,47 @@
 <script setup lang="ts">
-import { computed, ref, useId, watch } from 'vue'
+import { computed, ref, watch, type Ref } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
+import SelectField from '../../forms/SelectField.vue'
 import { account, isOffered, places } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** A home of one's own community: its building, its doorway and its household; the smallest that was chosen. */
+/** Picks a building, doorway and household in the user's community. The model is the most specific code chosen. */
 const code = defineModel<string>({ required: true })
 
-const id = useId()
-const building = ref('')
-const doorway = ref('')
-const household = ref('')
 const doorways = ref<PlaceView[]>([])
 const households = ref<PlaceView[]>([])
 
 const buildings = computed(() => {
-  const own = new Set(
+  const ownGrids = new Set(
     places.value
-      .filter(each => each.tier === 'grid' && each.parent === account.value?.community)
-      .map(each => each.code),
+      .filter(place => place.tier === 'grid' && place.parent === account.value?.community)
+      .map(place => place.code),
   )
-  return places.value.filter(each => each.tier === 'building' && own.has(each.parent ?? '') && isOffered(each))
+  return places.value.filter(place => place.tier === 'building' && ownGrids.has(place.parent ?? '') && isOffered(place))
 })
-const partsOf = async (parent: string): Promise<PlaceView[]> =>
+const loadChildren = async (parent: string): Promise<PlaceView[]> =>
   parent ? (await api.get(url('/reference/places', { parent })).catch(() => ({ items: [] }))).items : []
 
-watch(building, async chosen => {
-  doorway.value = household.value = ''
-  doorways.value = await partsOf(chosen)
-})
-watch(doorway, async chosen => {
-  household.value = ''
-  households.value = await partsOf(chosen)
-})
-watch([building, doorway, household], () => (code.value = household.value || doorway.value || building.value))
+/** One drop-down's value. A home's code starts with its parents' codes; clearing a level selects its parent. */
+const levelModel = (options: Ref<PlaceView[]>, parent?: Ref<string>) =>
+  computed({
+    get: () => options.value.find(place => `${code.value}-`.startsWith(`${place.code}-`))?.code ?? '',
+    set: selected => (code.value = selected || parent?.value || ''),
+  })
+const building = levelModel(buildings)
+const doorway = levelModel(doorways, building)
+const household = levelModel(households, doorway)
+const toOptions = (list: PlaceView[]) => list.map(place => ({ value: place.code, label: nameOf(place) }))
+
+watch(building, async parent => (doorways.value = await loadChildren(parent)), { immediate: true })
+watch(doorway, async parent => (households.value = await loadChildren(parent)))
 </script>
 
 <template>
-  <div class="field">
-    <label :for="`${id}building`">{{ t.building }}</label>
-    <select :id="`${id}building`" v-model="building" class="input">
-      <option value="">{{ t.choosePlace }}</option>
-      <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-    </select>
-  </div>
-  <div v-if="doorways.length" class="field">
-    <label :for="`${id}doorway`">{{ t.doorway }}</label>
-    <select :id="`${id}doorway`" v-model="doorway" class="input">
-      <option value="">{{ t.anyOf }}</option>
-      <option v-for="each in doorways" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-    </select>
-  </div>
-  <div v-if="households.length" class="field">
-    <label :for="`${id}household`">{{ t.household }}</label>
-    <select :id="`${id}household`" v-model="household" class="input">
-      <option value="">{{ t.anyOf }}</option>
-      <option v-for="each in households" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-    </select>
-  </div>
+  <SelectField v-model="building" :label="t.building" :options="toOptions(buildings)"><option value="">{{ t.choosePlace }}</option></SelectField>
+  <SelectField v-if="doorways.length" v-model="doorway" :label="t.doorway" :options="toOptions(doorways)"><option value="">{{ t.anyOf }}</option></SelectField>
+  <SelectField v-if="households.length" v-model="household" :label="t.household" :options="toOptions(households)"><option value="">{{ t.anyOf }}</option></SelectField>
 </template>

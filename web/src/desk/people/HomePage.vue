@@ -7,75 +7,75 @@ import { url } from '../../api/routes'
 import type { HomeView, PersonView, UnitView } from '../../api/types'
 import { nameOf, words } from '../../words/words'
 import Building from './Building.vue'
-import { buildingOf, isKeeper } from './found'
-import Newcomer from './Newcomer.vue'
-import Persons from './Persons.vue'
-import Units from './Units.vue'
+import { buildingOf, canEditRegister } from './found'
+import NewResidentForm from './NewResidentForm.vue'
+import PropertyUnits from './PropertyUnits.vue'
+import ResidentList from './ResidentList.vue'
 import { t } from './words'
 
-/** A household with who lives there and who owns it; or a building with its flats. */
+/** Shows a household's residents and owners, or a building's flats. */
 const props = defineProps<{ code: string }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 
-const MOST = 1000
+const MAX_ITEMS = 1000
 const homes = ref<HomeView[]>([])
 const people = ref<PersonView[]>([])
 const units = ref<UnitView[]>([])
 const loading = useAction({ concurrent: true })
-const adding = ref(false)
+const isAdding = ref(false)
 
 const home = computed(() => homes.value[0])
 const isHousehold = computed(() => home.value?.tier === 'household')
-const above = computed(() => (home.value?.tier === 'building' ? undefined : buildingOf(props.code)))
-const about = computed(() => {
+const parentBuilding = computed(() => (home.value?.tier === 'building' ? undefined : buildingOf(props.code)))
+const summary = computed(() => {
   const households = homes.value.filter(({ tier }) => tier === 'household')
-  const residents = households.reduce((all, each) => all + (each.residents ?? 0), 0)
+  const residents = households.reduce((sum, household) => sum + (household.residents ?? 0), 0)
   return isHousehold.value ? t.count(residents) : t.homes(households.length, residents)
 })
 
-// Persons are not kept on the device, so this does not use `read`.
-async function read() {
-  const query = { place: props.code, limit: MOST }
+// `read` is not used here, because it would cache personal data on the device.
+async function load() {
+  const query = { place: props.code, limit: MAX_ITEMS }
   await loading.run(async () => {
-    const [within, owned] = await Promise.all([
+    const [homePage, unitPage] = await Promise.all([
       api.get(url('/homes', { place: props.code })),
       readPages(url('/units', query)),
     ])
-    people.value = within.items[0]?.tier === 'household' ? (await readPages(url('/people', query))).items : []
-    units.value = owned.items.filter(({ place }) => place === props.code)
-    homes.value = within.items
+    people.value = homePage.items[0]?.tier === 'household' ? (await readPages(url('/people', query))).items : []
+    units.value = unitPage.items.filter(({ place }) => place === props.code)
+    homes.value = homePage.items
   })
 }
-watch(() => props.code, read, { immediate: true })
+watch(() => props.code, load, { immediate: true })
 
-function added() {
-  adding.value = false
-  void read()
+function onResidentAdded() {
+  isAdding.value = false
+  void load()
 }
 </script>
 
 <template>
   <article v-if="home" class="home">
     <header>
-      <button v-if="above" type="button" class="button plain above" @click="emit('choose', above.code)">‹ {{ nameOf(above) }}</button>
+      <button v-if="parentBuilding" type="button" class="button plain above" @click="emit('choose', parentBuilding.code)">‹ {{ nameOf(parentBuilding) }}</button>
       <h2>{{ nameOf(home) }}</h2>
-      <p class="soft">{{ about }}</p>
+      <p class="soft">{{ summary }}</p>
     </header>
     <template v-if="isHousehold">
       <section>
         <header>
           <h3>{{ t.residents }}</h3>
-          <button v-if="isKeeper() && !adding" type="button" class="button" @click="adding = true">{{ t.register }}</button>
+          <button v-if="canEditRegister() && !isAdding" type="button" class="button" @click="isAdding = true">{{ t.register }}</button>
         </header>
-        <Newcomer v-if="adding" :household="code" @added="added" @cancel="adding = false" />
-        <Persons v-if="people.length" :people="people" @choose="emit('choose', $event)" />
+        <NewResidentForm v-if="isAdding" :household="code" @added="onResidentAdded" @cancel="isAdding = false" />
+        <ResidentList v-if="people.length" :people="people" @choose="emit('choose', $event)" />
         <p v-else class="soft">{{ t.empty }}</p>
       </section>
     </template>
     <Building v-else :homes="homes" @choose="emit('choose', $event)" />
     <section v-if="units.length || isHousehold">
       <header><h3>{{ t.property }}</h3></header>
-      <Units v-if="units.length" :units="units" @choose="emit('choose', $event)" />
+      <PropertyUnits v-if="units.length" :units="units" @choose="emit('choose', $event)" />
       <p v-else class="soft">{{ t.noUnits }}</p>
     </section>
   </article>

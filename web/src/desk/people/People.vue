@@ -6,6 +6,9 @@ import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem, PersonView } from '../../api/types'
 import { communities, readNames } from '../../district/names'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { useChoice } from '../../router/choice'
 import { account, isOffered, places } from '../../session/session'
 import { formatDateTime } from '../../time/format'
@@ -13,38 +16,41 @@ import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import { buildingOf, communityOf, find, isKeeper, type Found } from './found'
+import { buildingOf, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './found'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
 import { t } from './words'
 
 /** 居民: the homes of a community, who lives in them, and who owns them. */
-const keeps = isKeeper()
+const canEdit = canEditRegister()
 const { chosen, choose } = useChoice()
-const typed = ref('')
-const found = ref<Found | null>(null)
+const form = useForm({ draft: false, initial: { query: '' }, keepValues: true })
+const { values } = form
+const results = ref<SearchResults | null>(null)
 const person = ref<PersonView | null>(null)
 const loading = useAction({ concurrent: true })
-const deleted = ref('')
-const field = ref<HTMLInputElement>()
+const deletionNotice = ref('')
+const searchField = ref<{ focus(): void }>()
 
 const ownCommunity = account.value?.community
-/** Whoever oversees the district looks into one community after another. */
+/** District staff have no community of their own, and pick one. */
 const community = ref(ownCommunity ?? '')
-const offered = computed(() => communities.value.filter(isOffered))
+const communityOptions = computed(() => communities.value.filter(isOffered))
 if (!ownCommunity) {
   void readNames()
-  watch(offered, all => (community.value ||= communityOf(chosen.value) ?? all[0]?.code ?? ''), { immediate: true })
+  watch(communityOptions, all => (community.value ||= findCommunityCode(chosen.value) ?? all[0]?.code ?? ''), {
+    immediate: true,
+  })
 }
 
-/** What people ask about their data: whoever keeps the records answers. */
-const requests = ref<DataRequestItem[]>([])
-const readRequests = async () => {
-  if (keeps) requests.value = (await api.get('/data-requests').catch(() => null))?.items ?? requests.value
+/** Residents' open requests to correct or delete their data. */
+const dataRequests = ref<DataRequestItem[]>([])
+const loadDataRequests = async () => {
+  if (canEdit) dataRequests.value = (await api.get('/data-requests').catch(() => null))?.items ?? dataRequests.value
 }
-void readRequests()
-const asking = computed<Row[]>(() =>
-  [...new Map(requests.value.map(each => [each.person_id, each])).values()].map(each => ({
+void loadDataRequests()
+const requestRows = computed<Row[]>(() =>
+  [...new Map(dataRequests.value.map(each => [each.person_id, each])).values()].map(each => ({
     key: each.person_id,
     name: each.name,
     hint: `${t.wishes[each.kind]} · ${formatDateTime(each.asked_at)}`,
@@ -53,93 +59,100 @@ const asking = computed<Row[]>(() =>
   })),
 )
 
-const isPerson = computed(() => /^[\da-f]{8}-[\da-f]{4}-/.test(chosen.value))
+const isPersonSelected = computed(() => /^[\da-f]{8}-[\da-f]{4}-/.test(chosen.value))
 /** The community's first thousand doorways and households; their buildings are listed first. */
-const dwellings = ref<string[]>([])
+const homeCodes = ref<string[]>([])
 watch(
   community,
   async place => {
     const homes = place ? await api.get(url('/homes', { place })).catch(() => null) : null
     if (place === community.value)
-      dwellings.value = homes?.items.filter(({ tier }) => tier !== 'building').map(({ code }) => code) ?? []
+      homeCodes.value = homes?.items.filter(({ tier }) => tier !== 'building').map(({ code }) => code) ?? []
   },
   { immediate: true },
 )
-const buildings = computed<Row[]>(() => {
+const buildingRows = computed<Row[]>(() => {
   const grids = new Map(
     places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]),
   )
-  const inhabited = new Set(dwellings.value.map(code => buildingOf(code)?.code))
+  const inhabited = new Set(homeCodes.value.map(code => buildingOf(code)?.code))
   return places.value
     .filter(each => each.tier === 'building' && grids.has(each.parent ?? '') && isOffered(each))
-    .sort((one, other) => Number(inhabited.has(other.code)) - Number(inhabited.has(one.code)))
+    .sort((a, b) => Number(inhabited.has(b.code)) - Number(inhabited.has(a.code)))
     .map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(grids.get(each.parent!)) }))
 })
-const groups = computed(() =>
-  found.value
-    ? [
-        { name: t.people, rows: found.value.people },
-        { name: t.addresses, rows: found.value.homes },
-      ].filter(({ rows }) => rows.length)
-    : [
-        { name: t.requests, rows: asking.value },
-        { name: keeps ? t.buildings : t.allBuildings, rows: buildings.value },
-      ].filter(({ rows }, at) => at || rows.length),
-)
+const groups = computed(() => {
+  if (results.value)
+    return [
+      { name: t.people, rows: results.value.people },
+      { name: t.addresses, rows: results.value.homes },
+    ].filter(({ rows }) => rows.length)
+  const buildingGroup = { name: canEdit ? t.buildings : t.allBuildings, rows: buildingRows.value }
+  return requestRows.value.length ? [{ name: t.requests, rows: requestRows.value }, buildingGroup] : [buildingGroup]
+})
 const rows = computed(() => groups.value.flatMap(group => group.rows))
-/** The row of what is open, or of the building in which it is. */
-const current = computed(() => {
-  const home = isPerson.value ? person.value?.household : chosen.value
+/** The row of the selected item, or else of its household or building. */
+const highlightedKey = computed(() => {
+  const home = isPersonSelected.value ? person.value?.household : chosen.value
   return [chosen.value, home, home && buildingOf(home)?.code].find(key => rows.value.some(row => row.key === key)) ?? ''
 })
 
-const search = () =>
-  loading.run(async () => {
-    // While the answer is on its way, the buttons of the last person must not be pressed for the next.
-    choose('')
-    found.value = await find(typed.value.trim())
-    if (rows.value.length === 1) choose(rows.value[0]!.key)
-  })
+const placeholderText = computed(() => {
+  if (chosen.value) return loading.error || words.loading
+  return deletionNotice.value || (canEdit ? t.start : t.startMasked)
+})
 
-const read = () =>
-  loading.run(async () => {
-    const answer = await api.get(url('/people/{person_id}', { person_id: chosen.value }))
-    if (answer.person_id === chosen.value) person.value = answer
-  })
-const refresh = () => Promise.all([read(), readRequests()])
-function leave() {
-  deleted.value = t.isDeleted
-  found.value = null
+async function search() {
+  // Deselect first, so that nobody acts on the previous person by mistake while the search runs.
   choose('')
-  void readRequests()
+  results.value = await searchRegister(values.query.trim())
+  if (rows.value.length === 1) choose(rows.value[0]!.key)
 }
-watch([person, offered], ([who]) => {
-  const home = communityOf(who?.household ?? '')
+
+const loadPerson = () =>
+  loading.run(async () => {
+    const response = await api.get(url('/people/{person_id}', { person_id: chosen.value }))
+    if (response.person_id === chosen.value) person.value = response
+  })
+const refresh = () => Promise.all([loadPerson(), loadDataRequests()])
+function onPersonDeleted() {
+  deletionNotice.value = t.isDeleted
+  results.value = null
+  choose('')
+  void loadDataRequests()
+}
+watch([person, communityOptions], ([resident]) => {
+  const home = findCommunityCode(resident?.household ?? '')
   if (!ownCommunity && home) community.value = home
 })
 watch(
   chosen,
   () => {
     person.value = null
-    if (isPerson.value) void read()
+    if (isPersonSelected.value) void loadPerson()
   },
   { immediate: true },
 )
-watch(typed, text => !text && (found.value = null))
+watch(
+  () => values.query,
+  query => {
+    if (!query) results.value = null
+  },
+)
 
-function move(by: number) {
-  const at = rows.value.findIndex(({ key }) => key === current.value)
-  const next = rows.value[Math.min(Math.max(at + by, 0), rows.value.length - 1)]
+function moveSelection(offset: number) {
+  const index = rows.value.findIndex(({ key }) => key === highlightedKey.value)
+  const next = rows.value[Math.min(Math.max(index + offset, 0), rows.value.length - 1)]
   if (!next) return
-  // Moving through a list is no step that Back returns from.
+  // Keyboard navigation adds no history entries.
   history.replaceState(null, '', `${location.pathname}#${next.key}`)
   chosen.value = next.key
   void nextTick(() => document.querySelector('.found [aria-current=true]')?.scrollIntoView({ block: 'nearest' }))
 }
 useKeys([
-  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
-  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
-  ...(keeps ? [{ keys: ['f'], name: () => t.search, does: () => field.value?.focus() }] : []),
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveSelection(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveSelection(-1) },
+  ...(canEdit ? [{ keys: ['f'], name: () => t.search, does: () => searchField.value?.focus() }] : []),
 ])
 </script>
 
@@ -147,35 +160,28 @@ useKeys([
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <form v-if="keeps" class="search" role="search" @submit.prevent="search">
-          <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-          <button class="button main" :disabled="loading.busy">{{ t.search }}</button>
-        </form>
-        <select v-else v-model="community" class="input" :aria-label="t.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
-        <p class="soft">{{ keeps ? t.findHow : t.masked }}</p>
+        <AppForm v-if="canEdit" :form="form" :action="search" :submit-label="t.search" class="inline" role="search" :secondary="!!chosen">
+          <TextField v-model="values.query" name="query" :label="t.find" ref="searchField" hide-label type="search" :placeholder="t.find" v-bind="HomeSearchLimits.address" required />
+        </AppForm>
+        <select v-else v-model="community" class="input" :aria-label="t.community"><option v-for="each in communityOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
       </div>
-      <p v-if="loading.error && !isPerson" class="aside fault" role="alert">{{ loading.error }}</p>
-      <p v-else-if="!rows.length" class="aside" role="status" data-empty>{{ keeps ? t.nobody : t.noBuildings }}</p>
+      <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
-          <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === t.addresses && found?.hasMore ? '+' : '' }}</span></h2>
-          <Rows :rows="group.rows" :chosen="current" @choose="choose" />
+          <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === t.addresses && results?.hasMore ? '+' : '' }}</span></h2>
+          <Rows :rows="group.rows" :chosen="highlightedKey" @choose="choose" />
         </div>
       </div>
     </template>
 
-    <PersonPage v-if="isPerson && person" :person="person" :requests="requests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="leave" @choose="choose" />
-    <HomePage v-else-if="chosen && !isPerson" :key="chosen" :code="chosen" @choose="choose" />
-    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.error || words.loading : keeps ? t.start : t.startMasked }}</p>
+    <PersonPage v-if="isPersonSelected && person" :person="person" :requests="dataRequests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="onPersonDeleted" @choose="choose" />
+    <HomePage v-else-if="chosen && !isPersonSelected" :key="chosen" :code="chosen" @choose="choose" />
+    <p v-else class="aside" role="status">{{ placeholderText }}</p>
   </Panes>
 </template>
 
 <style scoped>
-.search {
-  display: grid;
-  gap: var(--gap-2);
-  grid-template-columns: 1fr auto;
-}
 .found {
   min-height: 0;
   overflow: auto;

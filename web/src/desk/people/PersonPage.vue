@@ -1,45 +1,58 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
 import { formatDateTime, formatFullDate } from '../../time/format'
-import { inChinese, nameOf } from '../../words/words'
-import PhoneChanges from '../phones/OfPerson.vue'
-import Answer from './Answer.vue'
-import Ask from './Ask.vue'
-import Correct from './Correct.vue'
-import Facts from './Facts.vue'
-import { isKeeper, buildingOf } from './found'
-import HandOut from './HandOut.vue'
-import Move from './Move.vue'
-import SignOut from './SignOut.vue'
-import WindowCode from './WindowCode.vue'
+import ActionMenu from '../../ui/ActionMenu.vue'
+import { localized, inChinese, nameOf } from '../../words/words'
+import PhoneHistory from '../phones/PhoneHistory.vue'
+import CorrectionForm from './CorrectionForm.vue'
+import DataExportForm from './DataExportForm.vue'
+import DataRequestAnswer from './DataRequestAnswer.vue'
+import DataRequestForm from './DataRequestForm.vue'
+import { canEditRegister, buildingOf } from './found'
+import MoveForm from './MoveForm.vue'
+import PersonDetails from './PersonDetails.vue'
+import SignOutForm from './SignOutForm.vue'
+import WindowCodeForm from './WindowCodeForm.vue'
 import { t } from './words'
 
-/** What is on record of somebody, what it was before, who has seen it without a mask; a correction, a move. */
+/** A resident's page: their record, the actions on it, and logs of corrections, sign-outs and reveals. */
 const props = defineProps<{ person: PersonView; requests: DataRequestItem[] }>()
 const emit = defineEmits<{ changed: []; deleted: []; choose: [key: string] }>()
 
-const STEPS = { correct: Correct, move: Move, handOut: HandOut, ask: Ask, signOut: SignOut, windowCode: WindowCode }
-const step = ref<keyof typeof STEPS>()
+const FORMS = {
+  correct: CorrectionForm,
+  move: MoveForm,
+  handOut: DataExportForm,
+  dataRequest: DataRequestForm,
+  signOut: SignOutForm,
+  windowCode: WindowCodeForm,
+}
+const openForm = ref<keyof typeof FORMS>()
 const corrections = ref<CorrectionPage['items']>([])
 const reveals = ref<RevealPage['items']>([])
 const signOuts = ref<SignOuts['items']>([])
-const home = ref('')
-const done = ref('')
+const homeName = ref('')
+const notice = ref('')
 
-const was = (field: string, value: string | null) =>
-  !value
-    ? t.none
-    : field === 'relation'
-      ? (t.relations[value] ?? value)
-      : /^\d{4}-\d\d-\d\d$/.test(value)
-        ? formatFullDate(value)
-        : value
-const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
+const summary = computed(() => {
+  const { died_on, household, relation, born_in } = props.person
+  if (died_on) return t.died
+  return household ? [t.relations[relation ?? ''], t.born(born_in)].filter(Boolean).join(' · ') : t.away
+})
 
-async function readReveals() {
+function formatOldValue({ field, value, place }: CorrectionPage['items'][number]['earlier'][number]): string {
+  if (place) return localized(place)
+  if (!value) return t.none
+  if (field === 'relation') return t.relations[value] ?? value
+  return /^\d{4}-\d\d-\d\d$/.test(value) ? formatFullDate(value) : value
+}
+const formatFieldNames = (fields: string[]) =>
+  fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
+
+async function loadReveals() {
   reveals.value =
     (await api.get(url('/people/{person_id}/reveals', props.person)).catch(() => null))?.items ?? reveals.value
 }
@@ -47,23 +60,23 @@ async function readReveals() {
 watch(
   () => props.person,
   async ({ person_id: id, household }) => {
-    home.value = household ? nameOf(buildingOf(household)) || t.fields.household! : ''
-    void readReveals()
-    const [changed, ended, found] = await Promise.all([
+    homeName.value = household ? nameOf(buildingOf(household)) || t.fields.household! : ''
+    void loadReveals()
+    const [correctionPage, signOutPage, homePage] = await Promise.all([
       api.get(url('/people/{person_id}/corrections', { person_id: id })).catch(() => null),
       api.get(url('/people/{person_id}/sign-outs', { person_id: id })).catch(() => null),
       household ? api.get(url('/homes', { place: household })).catch(() => null) : null,
     ])
-    corrections.value = changed?.items ?? []
-    signOuts.value = ended?.items ?? []
-    home.value = nameOf(found?.items[0]) || home.value
+    corrections.value = correctionPage?.items ?? []
+    signOuts.value = signOutPage?.items ?? []
+    homeName.value = nameOf(homePage?.items[0]) || homeName.value
   },
   { immediate: true },
 )
 
-function finish(what: string, isDeleted = false) {
-  done.value = what
-  step.value = undefined
+function onDone(message: string, isDeleted = false) {
+  notice.value = message
+  openForm.value = undefined
   if (isDeleted) emit('deleted')
   else emit('changed')
 }
@@ -72,33 +85,35 @@ function finish(what: string, isDeleted = false) {
 <template>
   <article class="person">
     <header>
-      <button v-if="person.household" type="button" class="button plain above" @click="emit('choose', person.household)">‹ {{ home }}</button>
+      <button v-if="person.household" type="button" class="button plain above" @click="emit('choose', person.household)">‹ {{ homeName }}</button>
       <h2>{{ person.name }}</h2>
-      <p class="soft">{{ person.died_on ? t.died : person.household ? [t.relations[person.relation ?? ''], t.born(person.born_in)].filter(Boolean).join(' · ') : t.away }}</p>
+      <p class="soft">{{ summary }}</p>
     </header>
     <section>
       <h3>{{ t.onRecord }}</h3>
-      <Facts :person="person" :home="home" @revealed="readReveals" @home="emit('choose', person.household!)" />
+      <PersonDetails :person="person" :home="homeName" @revealed="loadReveals" @open-home="emit('choose', person.household!)" />
     </section>
-    <aside v-if="isKeeper()">
-      <p v-if="done" class="done" role="status">{{ done }}</p>
-      <component :is="STEPS[step]" v-if="step" :person="person" @done="finish" @cancel="step = undefined" />
+    <aside v-if="canEditRegister()">
+      <p v-if="notice" class="done" role="status">{{ notice }}</p>
+      <component :is="FORMS[openForm]" v-if="openForm" :person="person" @done="onDone" @cancel="openForm = undefined" />
       <template v-else>
-        <Answer v-for="each in requests" :key="each.request_id + each.state" :request="each" @answered="finish" />
-        <button type="button" class="button" @click="step = 'correct'">{{ t.correct }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="step = 'move'">{{ t.moveOut }}</button>
-        <button type="button" class="button" @click="step = 'handOut'">{{ t.handOut }}</button>
-        <button type="button" class="button" @click="step = 'ask'">{{ t.noteRequest }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="step = 'windowCode'">{{ t.windowCode }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ t.signOut }}</button>
+        <DataRequestAnswer v-for="each in requests" :key="each.request_id + each.state" :request="each" @answered="onDone" />
+        <button type="button" class="button" @click="openForm = 'correct'">{{ t.correct }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'move'">{{ t.moveOut }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'windowCode'">{{ t.windowCode }}</button>
+        <ActionMenu align-start>
+          <button type="button" class="button" @click="openForm = 'handOut'">{{ t.handOut }}</button>
+          <button type="button" class="button" @click="openForm = 'dataRequest'">{{ t.noteRequest }}</button>
+          <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'signOut'">{{ t.signOut }}</button>
+        </ActionMenu>
       </template>
     </aside>
-    <PhoneChanges :key="person.person_id" :person="person" />
+    <PhoneHistory :key="person.person_id" :person="person" />
     <section v-if="corrections.length">
       <h3>{{ t.history }}</h3>
       <ol>
         <li v-for="each in corrections" :key="each.at">
-          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, earlier.place ? nameOf({ name_zh: earlier.place.zh, name_en: earlier.place.en }) : was(earlier.field, earlier.value)) }}</p>
+          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, formatOldValue(earlier)) }}</p>
           <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
@@ -116,7 +131,7 @@ function finish(what: string, isDeleted = false) {
       <h3>{{ t.seen }}</h3>
       <ol>
         <li v-for="each in reveals" :key="each.at">
-          <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>
+          <p><b v-if="each.name">{{ each.name }}</b> {{ formatFieldNames(each.fields) }}</p>
           <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
@@ -149,6 +164,10 @@ aside {
 }
 aside > :not(.button) {
   grid-column: 1 / -1;
+}
+aside :deep(h3) {
+  margin: 0;
+  font-size: var(--size-m);
 }
 li {
   padding: var(--gap-3) 0;

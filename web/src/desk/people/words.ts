@@ -1,6 +1,6 @@
 import { bilingual } from '../../words/words'
 
-/** The year of birth of an owner whose birthday is not known. */
+/** The placeholder year for an owner whose birthday is unknown. */
 const UNKNOWN_YEAR = 1
 
 const zh = {
@@ -90,7 +90,7 @@ const zh = {
   revealHow: '谁、何时、为什么查看了原文，都会留下记录。',
   whyReveal: (least: number) => `查看的原因，至少${least}个字`,
 
-  // Putting it right
+  // Corrections
   correct: '更正',
   correctHow: '只填写错了的内容，其余不变。原来的内容留在记录中。',
   remove: (what: string): string => `去掉${what}`,
@@ -108,7 +108,7 @@ const zh = {
   movesOn: '从哪天起',
   moved: '已登记迁居。',
 
-  // Handing out what is stored of them
+  // Data export
   handOut: '给本人全部资料',
   handOutHow:
     '先核对身份证。文件中有登记内容、上报的事、消息和投票名册，只能交给本人；打印后请删除。本人可以看到您的查看记录。',
@@ -116,7 +116,7 @@ const zh = {
   saveFile: '下载文件',
   handedOut: '文件已下载。交给本人后，请从电脑上删除。',
 
-  // What they ask about their data
+  // Data requests
   requests: '更正和删除申请',
   wishes: { correction: '申请更正', deletion: '申请删除个人信息' } as Record<string, string>,
   waits: { open: '待办理', checked: '待复核' } as Record<string, string>,

@@ -2,25 +2,27 @@
 import { computed } from 'vue'
 import { useChoice } from '../../router/choice'
 import Frame from '../Frame.vue'
-import Changes from './Changes.vue'
-import Shared from './Shared.vue'
+import PhoneChangeList from './PhoneChangeList.vue'
+import SharedNumbers from './SharedNumbers.vue'
 import { t } from './words'
 
-/** 号码核实: the numbers with which staff could act in a resident's name. */
+/** 号码核实: audits phone numbers that staff could misuse to act in a resident's name. */
 const { chosen, choose } = useChoice()
-const list = computed(() => (chosen.value === 'shared' || chosen.value === 'near_vote' ? chosen.value : 'pending'))
+const selectedList = computed(() =>
+  chosen.value === 'shared' || chosen.value === 'near_vote' ? chosen.value : 'pending',
+)
 </script>
 
 <template>
   <Frame :title="t.title">
     <div class="phones stack">
       <h2>{{ t.title }}</h2>
-      <div class="lists">
-        <button v-for="(name, key) in t.lists" :key="key" type="button" class="button" :class="{ main: key === list }" :aria-pressed="key === list" @click="choose(key)">{{ name }}</button>
+      <div class="wrap">
+        <button v-for="(name, key) in t.lists" :key="key" type="button" class="button" :class="{ main: key === selectedList }" :aria-pressed="key === selectedList" @click="choose(key)">{{ name }}</button>
       </div>
-      <p class="soft">{{ t.about[list] }}</p>
-      <Shared v-if="list === 'shared'" />
-      <Changes v-else :key="list" :only="list" />
+      <p class="soft">{{ t.about[selectedList] }}</p>
+      <SharedNumbers v-if="selectedList === 'shared'" />
+      <PhoneChangeList v-else :key="selectedList" :only="selectedList" />
     </div>
   </Frame>
 </template>
@@ -32,12 +34,7 @@ const list = computed(() => (chosen.value === 'shared' || chosen.value === 'near
   padding: var(--gap-6) var(--gap-4);
   align-content: start;
 }
-.lists {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--gap-2);
-}
-.lists .button {
+.wrap .button {
   width: auto;
 }
 .phones :deep(li) {

@@ -5,160 +5,168 @@ import { isFinal } from '../../api/call'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
+import FormField from '../../forms/FormField.vue'
+import { canPrint, canDownload } from '../../lib/capabilities'
+import PrintButton from '../../print/PrintButton.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { isLocal, readPlaces, readStaff, slips, staff } from '../accounts/staff'
+import { isLocal, loadPlaces, readStaff, unprintedSlips, staff } from '../accounts/staff'
+import { t as frameWords } from '../frame/words'
 import { t as accounts } from '../words'
-import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
-import Listed from './Listed.vue'
-import { waitsForPassword, wasMailed, withLostOutcomes } from './slips'
-import Slips from './Slips.vue'
-import Unlisted from './Unlisted.vue'
+import InvitationSlips from './InvitationSlips.vue'
+import { discardSlips, issueSlips, issuing, progressText, TIMEOUT_S } from './issuing'
+import { needsFirstPassword, wasMailed, restoreOutcomes } from './slips'
+import StaffPreview from './StaffPreview.vue'
+import UnlistedPosts from './UnlistedPosts.vue'
 import { t } from './words'
 
-/** Accounts from a list of staff: it is checked, then loaded, and then the invitation slips are printed. */
+/** Creates accounts from a staff list: preview the file, import it, then print the invitation slips. */
 const emit = defineEmits<{ saved: [] }>()
 
 const file = shallowRef<File>()
-const found = shallowRef<ListedStaff>()
-const ending = ref<string[]>([])
-const isLoaded = ref(false)
+const result = shallowRef<ListedStaff>()
+const postsToEnd = ref<string[]>([])
+const isImported = ref(false)
 const wasPrinted = ref(false)
-const withMailed = ref(false)
-const sending = useAction()
-const reading = useAction()
+const includesMailed = ref(false)
+const uploading = useAction()
+const loading = useAction()
 
-const count = (outcome: ListedPerson['outcome']) =>
-  found.value?.people.filter(each => each.outcome === outcome).length ?? 0
-const fresh = computed(() => count('new'))
-const extended = computed(() => count('extended'))
-const known = computed(() => count('known'))
-const merged = computed(() =>
-  (found.value?.people ?? [])
+const countOutcome = (outcome: ListedPerson['outcome']) =>
+  result.value?.people.filter(each => each.outcome === outcome).length ?? 0
+const newCount = computed(() => countOutcome('new'))
+const extendedCount = computed(() => countOutcome('extended'))
+const knownCount = computed(() => countOutcome('known'))
+const mergedNames = computed(() =>
+  (result.value?.people ?? [])
     .filter(each => each.rows.length > 1 && each.outcome !== 'known')
     .map(each => t.inRows(each.display_name, each.rows)),
 )
-const changing = computed(() => (isLoaded.value ? 0 : fresh.value + extended.value))
-const ended = computed(() => found.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length)
-const mailed = computed(() => found.value?.people.filter(each => each.mailed).length)
-const waiting = computed(() =>
+const changeCount = computed(() => (isImported.value ? 0 : newCount.value + extendedCount.value))
+const endedPostCount = computed(
+  () => result.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length,
+)
+const mailedCount = computed(() => result.value?.people.filter(each => each.mailed).length)
+const accountsWithoutSlip = computed(() =>
   (staff.value ?? []).filter(
-    each => waitsForPassword(each) && !slips.value.some(slip => slip.account_id === each.account_id),
+    each => needsFirstPassword(each) && !unprintedSlips.value.some(slip => slip.account_id === each.account_id),
   ),
 )
-const waits = (person: ListedPerson): boolean => waiting.value.some(each => each.account_id === person.account_id)
-const knownWaiting = computed(() => found.value?.people.filter(each => each.outcome !== 'new' && waits(each)).length)
-const waitingMailed = computed(() => waiting.value.filter(wasMailed).length)
-const toInvite = computed(() => waiting.value.filter(each => withMailed.value || !wasMailed(each)))
+const needsSlip = (person: ListedPerson): boolean =>
+  accountsWithoutSlip.value.some(each => each.account_id === person.account_id)
+const knownWithoutSlipCount = computed(
+  () => result.value?.people.filter(each => each.outcome !== 'new' && needsSlip(each)).length,
+)
+const mailedWithoutSlipCount = computed(() => accountsWithoutSlip.value.filter(wasMailed).length)
+const accountsToInvite = computed(() =>
+  accountsWithoutSlip.value.filter(each => includesMailed.value || !wasMailed(each)),
+)
 
-async function choose(event: Event) {
+async function onFileSelected(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  found.value = undefined
-  ending.value = []
-  sending.error = ''
-  if (file.value) await sending.run(check)
+  result.value = undefined
+  postsToEnd.value = []
+  uploading.error = ''
+  if (file.value) await uploading.run(previewFile)
 }
 
-/** A browser says nothing when the same file is chosen again, although it may have been corrected. */
-function forget(event: Event) {
+/** Without this, choosing the same file again after correcting it would fire no `change` event. */
+function clearFile(event: Event) {
   ;(event.target as HTMLInputElement).value = ''
   file.value = undefined
-  found.value = undefined
+  result.value = undefined
 }
 
-function upload(isOnlyChecked: boolean): Promise<ListedStaff> {
+function upload({ dryRun }: { dryRun: boolean }): Promise<ListedStaff> {
   const body = new FormData()
-  body.append('dry_run', String(isOnlyChecked))
-  if (ending.value.length) body.append('ending', ending.value.join(','))
+  body.append('dry_run', String(dryRun))
+  if (postsToEnd.value.length) body.append('ending', postsToEnd.value.join(','))
   body.append('file', file.value!)
   return api.post('/staff-lists', body, { timeoutS: TIMEOUT_S })
 }
 
 /** An import of this file got no answer, and may have been carried out. */
-let isUnsure = false
+let isOutcomeUnknown = false
 
-async function check() {
-  const [answer] = await Promise.all([upload(true), readPlaces(true), reading.run(readStaff)])
-  found.value = answer
-  isLoaded.value = isUnsure = false
+async function previewFile() {
+  const [response] = await Promise.all([upload({ dryRun: true }), loadPlaces({ reload: true }), loading.run(readStaff)])
+  result.value = response
+  isImported.value = isOutcomeUnknown = false
 }
 
-async function load() {
-  const answer = await upload(false)
-  if (isUnsure) await readStaff()
-  found.value = isUnsure ? withLostOutcomes(answer, found.value!) : answer
-  const opened = found.value.people.filter(each => each.outcome === 'new' && !each.mailed && (!isUnsure || waits(each)))
-  ending.value = []
-  isLoaded.value = true
-  isUnsure = false
-  await issue(opened.map(each => each.account_id!))
+async function importFile() {
+  const response = await upload({ dryRun: false })
+  if (isOutcomeUnknown) await readStaff()
+  result.value = isOutcomeUnknown ? restoreOutcomes(response, result.value!) : response
+  const created = result.value.people.filter(
+    each => each.outcome === 'new' && !each.mailed && (!isOutcomeUnknown || needsSlip(each)),
+  )
+  postsToEnd.value = []
+  isImported.value = true
+  isOutcomeUnknown = false
+  await issueSlips(created.map(each => each.account_id!))
   emit('saved')
 }
 
-function loadFailed(error: unknown) {
+function onImportError(error: unknown) {
   if (isFinal(error)) return
-  isUnsure = true
-  sending.error = t.notSure
+  isOutcomeUnknown = true
+  uploading.error = t.notSure
 }
 
-async function issueAgain() {
-  if (confirm(t.reallyAgain(toInvite.value.length))) await issue(toInvite.value.map(each => each.account_id))
-}
-
-function print() {
-  window.print()
-  wasPrinted.value = true
+async function reissueSlips() {
+  if (confirm(t.reallyAgain(accountsToInvite.value.length)))
+    await issueSlips(accountsToInvite.value.map(each => each.account_id))
 }
 
 // Slips that are added have not been printed.
-watch(slips, () => (wasPrinted.value = false))
-void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
+watch(unprintedSlips, () => (wasPrinted.value = false))
+void loading.run(() => Promise.all([readStaff(), loadPlaces({ reload: true })]))
 </script>
 
 <template>
   <article class="staff-file">
     <h2>{{ t.title }}</h2>
+    <p v-if="!canPrint">{{ frameWords.openInBrowser }}</p>
     <div class="list">
-      <p>{{ t.how }} <a :href="href('/staff-lists/sample')" download>{{ t.template }}</a></p>
+      <p>{{ t.how }} <a v-if="canDownload" :href="href('/staff-lists/sample')" download>{{ t.template }}</a></p>
       <p class="soft">{{ t.postsHow }}</p>
       <p class="soft">{{ t.phoneHow }}</p>
-      <div class="field">
-        <label for="staff-file">{{ t.file }}</label>
-        <input id="staff-file" class="input" type="file" aria-describedby="staff-file-how" :disabled="sending.busy || issuing.busy" @click="forget" @change="choose">
-        <p id="staff-file-how" class="soft">{{ t.fileHow }}</p>
-      </div>
-      <ErrorMessage :error="sending.error" />
-      <p v-if="sending.busy && !found" role="status">{{ t.checking }}</p>
-      <template v-if="found">
-        <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
-        <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
-        <p v-if="knownWaiting">{{ t.knownWaiting(knownWaiting) }}</p>
-        <p v-if="found.faults.length" class="fault">{{ t.faultsBelow(found.faults.length) }}</p>
-        <p v-if="merged.length && !isLoaded" class="fault" role="status">{{ t.namesakes(merged) }}</p>
-        <Unlisted v-model="ending" :people="found.people" :is-loaded="isLoaded" :disabled="sending.busy" />
-        <button v-if="changing || ending.length" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="sending.run(load, loadFailed)">{{ ending.length ? t.loadAndEnd(changing, ending.length) : t.load(changing) }}</button>
+      <FormField v-slot="{ control }" :label="t.file" :hint="t.fileHow">
+        <input v-bind="control" class="input" type="file" :disabled="uploading.busy || issuing.busy" @click="clearFile" @change="onFileSelected">
+      </FormField>
+      <ErrorMessage :error="uploading.error" />
+      <p v-if="uploading.busy && !result" role="status">{{ t.checking }}</p>
+      <template v-if="result">
+        <p v-if="isImported" role="status">{{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }} {{ mailedCount ? t.mailed(mailedCount) : '' }}</p>
+        <p v-else role="status">{{ t.preview(newCount, extendedCount, knownCount) }}</p>
+        <p v-if="knownWithoutSlipCount">{{ t.knownWaiting(knownWithoutSlipCount) }}</p>
+        <p v-if="result.faults.length" class="fault">{{ t.faultsBelow(result.faults.length) }}</p>
+        <p v-if="mergedNames.length && !isImported" class="fault" role="status">{{ t.namesakes(mergedNames) }}</p>
+        <UnlistedPosts v-model="postsToEnd" :people="result.people" :is-imported="isImported" :disabled="uploading.busy" />
+        <button v-if="changeCount || postsToEnd.length" type="button" class="button main" :disabled="uploading.busy || issuing.busy" @click="uploading.run(importFile, onImportError)">{{ postsToEnd.length ? t.loadAndEnd(changeCount, postsToEnd.length) : t.load(changeCount) }}</button>
       </template>
     </div>
 
-    <section v-if="slips.length || waiting.length || progress || issuing.error || reading.error">
+    <section v-if="unprintedSlips.length || accountsWithoutSlip.length || progressText || issuing.error || loading.error">
       <h3>{{ t.slips }}</h3>
-      <ErrorMessage :error="issuing.error || reading.error" />
-      <p v-if="progress" role="status">{{ progress }}</p>
+      <ErrorMessage :error="issuing.error || loading.error" />
+      <p v-if="progressText" role="status">{{ progressText }}</p>
       <template v-else>
-        <template v-if="slips.length">
+        <template v-if="unprintedSlips.length">
           <p>{{ t.slipsHow }}</p>
-          <p v-if="slips.some(each => isLocal(each.link))" class="fault">{{ accounts.localLink }}</p>
-          <button type="button" class="button main" @click="print">{{ t.print(slips.length) }}</button>
-          <button v-if="wasPrinted" type="button" class="button" @click="dropSlips">{{ t.printed }}</button>
-          <Slips :slips="slips" />
+          <p v-if="unprintedSlips.some(each => isLocal(each.link))" class="fault">{{ accounts.localLink }}</p>
+          <div><PrintButton class="main" @click="wasPrinted = true">{{ t.print(unprintedSlips.length) }}</PrintButton></div>
+          <button v-if="wasPrinted" type="button" class="button" @click="discardSlips">{{ t.printed }}</button>
+          <InvitationSlips :slips="unprintedSlips" />
         </template>
-        <template v-if="waiting.length">
-          <p>{{ t.waiting(waiting.length) }} <span class="soft">{{ t.againHow }}</span></p>
-          <label v-if="waitingMailed"><input v-model="withMailed" type="checkbox"> {{ t.withMailed(waitingMailed) }}</label>
-          <button v-if="toInvite.length" type="button" class="button" :disabled="issuing.busy" @click="issueAgain">{{ t.again(toInvite.length) }}</button>
+        <template v-if="accountsWithoutSlip.length">
+          <p>{{ t.waiting(accountsWithoutSlip.length) }} <span class="soft">{{ t.againHow }}</span></p>
+          <label v-if="mailedWithoutSlipCount"><input v-model="includesMailed" type="checkbox"> {{ t.withMailed(mailedWithoutSlipCount) }}</label>
+          <button v-if="accountsToInvite.length" type="button" class="button" :disabled="issuing.busy" @click="reissueSlips">{{ t.again(accountsToInvite.length) }}</button>
         </template>
       </template>
     </section>
-    <Listed v-if="found" :list="found" />
+    <StaffPreview v-if="result" :list="result" />
   </article>
 </template>
 

@@ -3,46 +3,46 @@ import { useAction } from '../../api/action'
 import { callerId, signedOut } from '../../api/call'
 import { api } from '../../api/client'
 import { account } from '../../session/session'
-import { readStaff, slips } from '../accounts/staff'
-import { inRequests } from './slips'
+import { readStaff, unprintedSlips } from '../accounts/staff'
+import { toBatches } from './slips'
 import { t } from './words'
 
-// The making of slips outlasts the page that began it, and ends with the session.
+// This state is global, so that issuing continues after the page is left. Signing out clears it.
 
 export const TIMEOUT_S = 40
 export const issuing = useAction()
-export const progress = ref('')
+export const progressText = ref('')
 
 /** Make slips for these accounts, which voids their earlier ones. */
-export async function issue(ids: string[]): Promise<void> {
+export async function issueSlips(ids: string[]): Promise<void> {
   const owner = callerId()
   await issuing.run(async () => {
-    let made = 0
-    for (const some of inRequests(ids)) {
-      progress.value = t.making(made, ids.length)
-      const { items } = await api.post('/invitation-slips', { account_ids: some }, { timeoutS: TIMEOUT_S })
+    let issuedCount = 0
+    for (const batch of toBatches(ids)) {
+      progressText.value = t.making(issuedCount, ids.length)
+      const { items } = await api.post('/invitation-slips', { account_ids: batch }, { timeoutS: TIMEOUT_S })
       if (signedOut.value || callerId() !== owner) return
-      slips.value = [...slips.value, ...items]
-      made += some.length
+      unprintedSlips.value = [...unprintedSlips.value, ...items]
+      issuedCount += batch.length
     }
   })
-  progress.value = ''
-  // Whoever has no slip after a failure is offered one again.
+  progressText.value = ''
+  // Reload, so that accounts that got no slip after a failure are offered one again.
   await readStaff().catch(() => null)
 }
 
-export function dropSlips(): void {
-  slips.value = []
+export function discardSlips(): void {
+  unprintedSlips.value = []
 }
 
-const holder = computed(() => !signedOut.value && (account.value?.account_id ?? ''))
-watch(holder, dropSlips)
+const signedInAccountId = computed(() => !signedOut.value && (account.value?.account_id ?? ''))
+watch(signedInAccountId, discardSlips)
 
 addEventListener('beforeunload', event => {
-  if (!slips.value.length && !issuing.busy) return
+  if (!unprintedSlips.value.length && !issuing.busy) return
   event.preventDefault()
-  // The oldest supported browsers ask only for this.
+  // The oldest supported browsers prompt only if this is set.
   event.returnValue = true
-  // Somebody who has just signed out may choose to stay; then this answer drops the slips.
+  // A user who has just signed out may stay on the page. This request then gets a 401, which discards the slips.
   void api.get('/me').catch(() => null)
 })

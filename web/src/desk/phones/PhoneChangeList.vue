@@ -2,8 +2,8 @@
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
-import Change from './Change.vue'
-import Holder from './Holder.vue'
+import HolderLink from './HolderLink.vue'
+import PhoneChange from './PhoneChange.vue'
 import { t } from './words'
 
 /** The district's changed numbers. */
@@ -18,9 +18,9 @@ const list = readList(
 <template>
   <Listing :reading="list" :empty="!list.answer.value?.items.length" :nothing="t.nothing">
     <ol>
-      <li v-for="each in list.answer.value?.items" :key="each.change_id">
-        <Holder :person="each.person" />
-        <Change :change="each" />
+      <li v-for="change in list.answer.value?.items" :key="change.change_id">
+        <HolderLink :person="change.person" />
+        <PhoneChange :change="change" />
       </li>
     </ol>
   </Listing>

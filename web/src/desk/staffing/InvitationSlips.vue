@@ -6,21 +6,21 @@ import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf, words } from '../../words/words'
 import { t as accounts } from '../words'
-import { postOf } from './slips'
+import { formatPost } from './slips'
 
 /** Invitation slips on paper, eight to a sheet, with those of one place together. */
 const { slips } = defineProps<{ slips: InvitationSlip[] }>()
 usePageClass('has-slips')
-// A slip serves without the district's name.
+// The slips are usable without the district's name.
 readDistrict().catch(() => null)
 
-const TO_A_SHEET = 8
-const placeCode = ({ appointments: [first] }: InvitationSlip) =>
+const SLIPS_PER_SHEET = 8
+const sortKey = ({ appointments: [first] }: InvitationSlip) =>
   `${first?.community ?? ''} ${first?.department ?? ''} ${first?.grid ?? ''}`
 const sheets = computed(() => {
-  const sorted = [...slips].sort((one, other) => placeCode(one).localeCompare(placeCode(other)))
-  return Array.from({ length: Math.ceil(sorted.length / TO_A_SHEET) }, (_, n) =>
-    sorted.slice(n * TO_A_SHEET, (n + 1) * TO_A_SHEET),
+  const sorted = [...slips].sort((a, b) => sortKey(a).localeCompare(sortKey(b)))
+  return Array.from({ length: Math.ceil(sorted.length / SLIPS_PER_SHEET) }, (_, n) =>
+    sorted.slice(n * SLIPS_PER_SHEET, (n + 1) * SLIPS_PER_SHEET),
   )
 })
 </script>
@@ -29,16 +29,16 @@ const sheets = computed(() => {
   <Teleport to="body">
     <div class="invitation-slips">
       <div v-for="(sheet, number) in sheets" :key="number" class="leaf">
-        <section v-for="each in sheet" :key="each.account_id">
+        <section v-for="slip in sheet" :key="slip.account_id">
           <div>
             <p>{{ district ? nameOf(district) : '' }} {{ words.qiaotou }} · {{ accounts.slip }}</p>
-            <h3>{{ each.display_name }}</h3>
-            <p>{{ each.appointments.map(postOf).join(' / ') }}</p>
-            <p>{{ accounts.login }} <strong>{{ each.login }}</strong></p>
+            <h3>{{ slip.display_name }}</h3>
+            <p>{{ slip.appointments.map(formatPost).join(' / ') }}</p>
+            <p>{{ accounts.login }} <strong>{{ slip.login }}</strong></p>
           </div>
-          <img :src="each.qr" alt="" width="120" height="120">
-          <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(formatDateTime(each.expires_at)) }}</p>
-          <p class="whole link">{{ each.link }}</p>
+          <img :src="slip.qr" alt="" width="120" height="120">
+          <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(formatDateTime(slip.expires_at)) }}</p>
+          <p class="whole link">{{ slip.link }}</p>
         </section>
       </div>
     </div>

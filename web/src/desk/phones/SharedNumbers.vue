@@ -2,19 +2,19 @@
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
-import Holder from './Holder.vue'
+import HolderLink from './HolderLink.vue'
 import { t } from './words'
 
-/** The numbers of several households. */
+/** Lists phone numbers that several households share. */
 const list = readList(() => url('/phones/shared', {}), undefined, { isPrivate: true })
 </script>
 
 <template>
   <Listing :reading="list" :empty="!list.answer.value?.items.length" :nothing="t.nothing">
     <ol>
-      <li v-for="each in list.answer.value?.items" :key="each.holders[0]?.person_id">
-        <p><b>{{ each.phone }}</b> · {{ t.households(each.households) }}</p>
-        <Holder v-for="person in each.holders" :key="person.person_id" :person="person" />
+      <li v-for="number in list.answer.value?.items" :key="number.holders[0]?.person_id">
+        <p><b>{{ number.phone }}</b> · {{ t.households(number.households) }}</p>
+        <HolderLink v-for="person in number.holders" :key="person.person_id" :person="person" />
       </li>
     </ol>
   </Listing>

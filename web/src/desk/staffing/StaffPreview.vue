@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ListedStaff } from '../../api/types'
-import { inChinese } from '../../words/words'
-import { postOf } from './slips'
+import { localized, inChinese } from '../../words/words'
+import { formatPost } from './slips'
 import { t } from './words'
 
-/** What a list of staff does: its faulty rows by fault, then its people. */
+/** Shows an uploaded staff list: invalid rows grouped by error, then the outcome for each person. */
 const { list } = defineProps<{ list: ListedStaff }>()
 
-const rowsByFault = computed(() => {
-  const found = new Map<string, string[]>()
+const rowsByError = computed(() => {
+  const groups = new Map<string, string[]>()
   for (const each of list.faults) {
-    const fault = inChinese() ? each.zh : each.en
-    found.set(fault, [...(found.get(fault) ?? []), `${t.row(each.row)} ${each.display_name}`.trim()])
+    const message = localized(each)
+    groups.set(message, [...(groups.get(message) ?? []), `${t.row(each.row)} ${each.display_name}`.trim()])
   }
-  return found
+  return groups
 })
 </script>
 
@@ -22,8 +22,8 @@ const rowsByFault = computed(() => {
   <section v-if="list.faults.length" class="faults">
     <h3>{{ t.faults(list.faults.length) }}</h3>
     <ul tabindex="0">
-      <li v-for="[fault, rows] in rowsByFault" :key="fault">
-        <strong>{{ fault }}</strong>
+      <li v-for="[message, rows] in rowsByError" :key="message">
+        <strong>{{ message }}</strong>
         <p>{{ rows.join(inChinese() ? '、' : ', ') }}</p>
       </li>
     </ul>
@@ -37,7 +37,7 @@ const rowsByFault = computed(() => {
           <th scope="row">{{ each.display_name }}</th>
           <td>{{ each.login }}</td>
           <td>
-            <p v-for="post in each.appointments.map(postOf)" :key="post">{{ post }}</p>
+            <p v-for="post in each.appointments.map(formatPost)" :key="post">{{ post }}</p>
             <p v-if="each.rows.length > 1 && each.outcome !== 'known'" class="soft">{{ t.merged }}</p>
           </td>
           <td>{{ t.outcomes[each.outcome] }}<p v-if="each.mailed" class="soft">{{ t.byMail }}</p></td>

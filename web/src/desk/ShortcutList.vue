@@ -3,17 +3,17 @@ import { computed } from 'vue'
 import KeyCap from '../ui/KeyCap.vue'
 import { known } from '../ui/keys'
 
-/** What each key does on the open page. */
-const inUse = computed(() =>
-  known.filter(({ keys }, at) => !known.slice(0, at).some(each => each.keys.includes(keys[0]!))),
+/** The current page's keyboard shortcuts. If two share a key, only the first applies. */
+const activeShortcuts = computed(() =>
+  known.filter(({ keys }, index) => !known.slice(0, index).some(shortcut => shortcut.keys.includes(keys[0]!))),
 )
 </script>
 
 <template>
   <dl>
-    <div v-for="each in inUse" :key="each.keys.join()">
-      <dt><KeyCap :of="each.keys.join('+')" alone /></dt>
-      <dd>{{ each.name() }}</dd>
+    <div v-for="shortcut in activeShortcuts" :key="shortcut.keys.join()">
+      <dt><KeyCap :of="shortcut.keys.join('+')" alone /></dt>
+      <dd>{{ shortcut.name() }}</dd>
     </div>
   </dl>
 </template>

@@ -8,16 +8,16 @@ import { t } from './words'
 defineProps<{ units: UnitView[] }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 
-const areaOf = (hundredths: number) =>
+const formatArea = (hundredths: number) =>
   `${new Intl.NumberFormat(inChinese() ? 'zh-CN' : 'en', { maximumFractionDigits: 2 }).format(hundredths / 100)} m²`
 </script>
 
 <template>
   <ul>
-    <li v-for="each in units" :key="each.unit_id">
-      <p class="unit"><strong>{{ t.uses[each.use] }}</strong> <span>{{ areaOf(each.area_hundredths_m2) }}</span> <span v-if="units.length > 1 && each.code !== each.place" class="soft">{{ each.code }}</span></p>
+    <li v-for="unit in units" :key="unit.unit_id">
+      <p class="unit"><strong>{{ t.uses[unit.use] }}</strong> <span>{{ formatArea(unit.area_hundredths_m2) }}</span> <span v-if="units.length > 1 && unit.code !== unit.place" class="soft">{{ unit.code }}</span></p>
       <ul>
-        <li v-for="owner in each.owners" :key="owner.owner_id" class="owner">
+        <li v-for="owner in unit.owners" :key="owner.owner_id" class="owner">
           <span v-if="owner.organisation">{{ owner.name }}</span>
           <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">{{ owner.name }}</button>
           <span class="soft">{{ t.ownsSince(formatFullDate(owner.since)) }}</span>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { PhoneHolderView } from '../../api/types'
-import { nameOf } from '../../words/words'
+import { localized } from '../../words/words'
 import { t } from './words'
 
 /** A link to somebody's page in the register. */
@@ -8,5 +8,5 @@ defineProps<{ person: PhoneHolderView }>()
 </script>
 
 <template>
-  <p><a :href="`/people#${person.person_id}`">{{ person.name }} · {{ person.home ? nameOf({ name_zh: person.home.zh, name_en: person.home.en }) : t.elsewhere }}</a></p>
+  <p><a :href="`/people#${person.person_id}`">{{ person.name }} · {{ person.home ? localized(person.home) : t.elsewhere }}</a></p>
 </template>

@@ -2,45 +2,50 @@
 import { computed } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
+import { canDownload } from '../../lib/capabilities'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese } from '../../words/words'
+import { t as frameWords } from '../frame/words'
 import NewPlaces from './NewPlaces.vue'
-import { byCause, missingColumns, otherFaults } from './preview'
+import { groupRowsByError, missingColumns, rowErrors } from './preview'
 import { t } from './words'
 
-/** What has become of a file: what is wrong row by row, how its columns were read, and what can be done now. */
+/** The result of an import or dry run: counts, errors by row, how the columns were read, and the next actions. */
 const props = defineProps<{
   job: ImportView
   file: string | undefined
   busy: boolean
   isUnanswered: boolean
-  fault: string
+  error: string
 }>()
-const emit = defineEmits<{ take: []; another: [] }>()
+const emit = defineEmits<{ confirm: []; restart: [] }>()
 
 const heading = computed(() => {
-  const { state, dry_run: isOnlyChecked, faulty } = props.job
+  const { state, dry_run: isDryRun, faulty } = props.job
   if (state === 'failed') return t.failed
   if (props.isUnanswered) return props.busy ? t.sending : t.unanswered
-  if (isOnlyChecked) return t.checked(faulty)
+  if (isDryRun) return t.checked(faulty)
   return state === 'refused' ? t.refused(faulty) : t.imported(faulty)
 })
-const counts = computed(() =>
+const visibleCounters = computed(() =>
   (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
 )
 const missing = computed(() => missingColumns(props.job))
-const faults = computed(() => byCause(otherFaults(props.job)))
-const isWorthIt = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
-const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)
-const [FIRST_ROWS, MOST_LISTED] = [5, 50]
-const hasMore = computed(
+const rowsByError = computed(() => groupRowsByError(rowErrors(props.job)))
+const hasChanges = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
+const canImport = computed(() => props.job.dry_run && props.job.state === 'done' && hasChanges.value)
+const MAX_ROWS_PER_ERROR = 5
+const MAX_LISTED_ROWS = 50
+const hasMoreErrors = computed(
   () =>
     new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty ||
-    [...faults.value.values()].some(rows => rows.length > FIRST_ROWS),
+    [...rowsByError.value.values()].some(rows => rows.length > MAX_ROWS_PER_ERROR),
 )
-const listed = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
-const passedOver = computed(
-  () => listed(props.job.passed_over.slice(0, MOST_LISTED)) + (props.job.passed_over.length > MOST_LISTED ? '…' : ''),
+const formatRows = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
+const skippedRows = computed(
+  () =>
+    formatRows(props.job.passed_over.slice(0, MAX_LISTED_ROWS)) +
+    (props.job.passed_over.length > MAX_LISTED_ROWS ? '…' : ''),
 )
 </script>
 
@@ -50,32 +55,32 @@ const passedOver = computed(
       <h3 class="heading">{{ heading }}</h3>
       <p v-if="file" class="soft name">{{ file }}</p>
       <p v-if="isUnanswered">{{ busy ? t.stay : t.unansweredHow }}</p>
-      <p v-else-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? t.nothingSaved : t.nothingNew }} {{ canTake && !file ? t.chooseAgain : '' }}</p>
+      <p v-else-if="job.dry_run && job.state === 'done'">{{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !file ? t.chooseAgain : '' }}</p>
       <p v-for="each in missing" :key="each" class="fault">{{ t.missing[each] }}</p>
-      <p v-if="canTake && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
+      <p v-if="canImport && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
-      <div v-for="each in counts" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
+      <div v-for="each in visibleCounters" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
     </dl>
-    <p v-if="job.other_phones?.length">{{ t.otherPhones(job.other_phones.length, listed(job.other_phones.slice(0, MOST_LISTED))) }}</p>
-    <ErrorMessage :error="fault" />
+    <p v-if="job.other_phones?.length">{{ t.otherPhones(job.other_phones.length, formatRows(job.other_phones.slice(0, MAX_LISTED_ROWS))) }}</p>
+    <ErrorMessage :error="error" />
     <div class="actions">
-      <button v-if="canTake && file" type="button" class="button main" :disabled="busy" @click="emit('take')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>
-      <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ t.another }}</button>
+      <button v-if="canImport && file" type="button" class="button main" :disabled="busy" @click="emit('confirm')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>
+      <button type="button" class="button" :disabled="busy" @click="emit('restart')">{{ t.another }}</button>
     </div>
 
-    <template v-if="faults.size">
+    <template v-if="rowsByError.size">
       <div class="save">
-        <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
-        <p class="soft">{{ t.downloadHow }}</p>
+        <a v-if="canDownload" class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
+        <p class="soft">{{ canDownload ? t.downloadHow : frameWords.openInBrowser }}</p>
       </div>
       <table>
         <caption>{{ t.faults }}</caption>
         <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
-        <tbody><tr v-for="[text, rows] in faults" :key="text"><td>{{ listed(rows.slice(0, FIRST_ROWS)) }}{{ rows.length > FIRST_ROWS ? '…' : '' }}</td><td>{{ text }}</td></tr></tbody>
+        <tbody><tr v-for="[text, rows] in rowsByError" :key="text"><td>{{ formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) }}{{ rows.length > MAX_ROWS_PER_ERROR ? '…' : '' }}</td><td>{{ text }}</td></tr></tbody>
       </table>
-      <p v-if="hasMore">{{ t.more }}</p>
+      <p v-if="hasMoreErrors">{{ t.more }}</p>
     </template>
     <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
   </section>
@@ -84,7 +89,7 @@ const passedOver = computed(
     <dl class="columns">
       <div v-for="(each, index) in job.columns" :key="index"><dt>{{ each.heading }}</dt><dd :class="{ soft: !each.read_as }">{{ each.read_as ? (t.fields[each.read_as] ?? each.read_as) : t.ignored }}</dd></div>
     </dl>
-    <p v-if="passedOver" class="soft">{{ t.passedOver(passedOver) }}</p>
+    <p v-if="skippedRows" class="soft">{{ t.passedOver(skippedRows) }}</p>
   </section>
 </template>
 

@@ -4,12 +4,12 @@ import type { PhoneChangeView } from '../../api/types'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
-/** Who changed a number, and what has become of that. */
+/** One change of a phone number: its status, and who made it. */
 const { change } = defineProps<{ change: PhoneChangeView }>()
-const line = (...parts: unknown[]) => parts.filter(Boolean).join(' · ')
-const state = computed(() => {
+const joinParts = (...parts: unknown[]) => parts.filter(Boolean).join(' · ')
+const statusText = computed(() => {
   if (change.confirmed_at)
-    return line(
+    return joinParts(
       t.confirmed,
       formatDateTime(change.confirmed_at),
       change.confirmed_by,
@@ -21,9 +21,9 @@ const state = computed(() => {
 </script>
 
 <template>
-  <p>{{ state }}</p>
+  <p>{{ statusText }}</p>
   <p class="soft">
-    {{ line(formatDateTime(change.changed_at), change.changed_by && t.changedBy(change.changed_by), change.old_number_told === false && t.notTold) }}
+    {{ joinParts(formatDateTime(change.changed_at), change.changed_by && t.changedBy(change.changed_by), change.old_number_told === false && t.notTold) }}
     <template v-if="change.vote_id"> · <a :href="`/votes/${change.vote_id}`">{{ t.vote }}</a></template>
   </p>
 </template>

@@ -3,20 +3,20 @@ import type { PersonView } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { t } from './words'
 
-/** Who lives in a household, behind masks. */
+/** Lists a household's residents, with personal data masked. */
 defineProps<{ people: PersonView[] }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 </script>
 
 <template>
   <ul>
-    <li v-for="each in people" :key="each.person_id">
-      <button type="button" @click="emit('choose', each.person_id)">
-        <strong>{{ each.name }}</strong>
-        <span>{{ t.relations[each.relation ?? ''] }}</span>
-        <span>{{ t.born(each.born_in) }}</span>
-        <span class="number">{{ each.phone ?? t.noPhone }}</span>
-        <span class="soft">{{ each.since && t.livesSince(formatFullDate(each.since)) }}</span>
+    <li v-for="person in people" :key="person.person_id">
+      <button type="button" @click="emit('choose', person.person_id)">
+        <strong>{{ person.name }}</strong>
+        <span>{{ t.relations[person.relation ?? ''] }}</span>
+        <span>{{ t.born(person.born_in) }}</span>
+        <span class="number">{{ person.phone ?? t.noPhone }}</span>
+        <span class="soft">{{ person.since && t.livesSince(formatFullDate(person.since)) }}</span>
       </button>
     </li>
   </ul>

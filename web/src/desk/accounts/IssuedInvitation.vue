@@ -2,24 +2,26 @@
 import { ref } from 'vue'
 import type { InvitationIssued, StaffAccount } from '../../api/types'
 import { Letterhead } from '../../district/lazyLetterhead'
+import PrintButton from '../../print/PrintButton.vue'
 import { formatDateTime } from '../../time/format'
+import { usePageClass } from '../../ui/pageClass'
 import { words } from '../../words/words'
 import { t } from '../words'
-import { isLocal, slips } from './staff'
+import { isLocal, unprintedSlips } from './staff'
 
-/** An invitation that was sent, or a slip to print and hand over. */
+/** Confirms that an invitation was mailed, or shows its slip for printing. */
 const props = defineProps<{ account: StaffAccount; invitation: InvitationIssued; email: string }>()
 const emit = defineEmits<{ done: [] }>()
-const copied = ref(false)
+const isCopied = ref(false)
 // This invitation has voided the earlier one.
-slips.value = slips.value.filter(each => each.account_id !== props.account.account_id)
+unprintedSlips.value = unprintedSlips.value.filter(slip => slip.account_id !== props.account.account_id)
 
-async function copy() {
+async function copyLink() {
   await navigator.clipboard?.writeText(props.invitation.link!)
-  copied.value = true
+  isCopied.value = true
 }
 const canCopy = 'clipboard' in navigator
-const print = () => window.print()
+usePageClass('has-invitation')
 </script>
 
 <template>
@@ -43,8 +45,8 @@ const print = () => window.print()
     </template>
     <div class="actions">
       <template v-if="invitation.link">
-        <button type="button" class="button main" @click="print">{{ t.print }}</button>
-        <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? t.copied : t.copy }}</button>
+        <PrintButton class="main">{{ t.print }}</PrintButton>
+        <button v-if="canCopy" type="button" class="button" @click="copyLink">{{ isCopied ? t.copied : t.copy }}</button>
       </template>
       <button type="button" class="button" :class="{ main: !invitation.link }" @click="emit('done')">{{ t.done }}</button>
     </div>
@@ -99,14 +101,14 @@ img {
 
 <style>
 @media print {
-  body * {
+  .has-invitation body * {
     visibility: hidden;
   }
-  .slip,
-  .slip * {
+  .has-invitation .slip,
+  .has-invitation .slip * {
     visibility: visible;
   }
-  .slip {
+  .has-invitation .slip {
     position: fixed;
     inset: 0 auto auto 0;
     width: 17cm;

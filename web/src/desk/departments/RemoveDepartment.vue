@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { url } from '../../api/routes'
+import type { DepartmentUse, DepartmentView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import SelectField from '../../forms/SelectField.vue'
+import { inChinese, nameOf } from '../../words/words'
+import { t } from './words'
+
+/** Removes a department, once its categories have been reassigned and its orders are finished. */
+const { usage } = defineProps<{
+  usage: DepartmentUse
+  categories: string[]
+  others: DepartmentView[]
+  staffCount: number
+}>()
+const emit = defineEmits<{ moved: []; done: [message: string] }>()
+
+const form = useForm({ draft: false, initial: { department: '' } })
+const { values } = form
+const { code } = usage.department
+
+async function moveCategories() {
+  await form.post(url('/departments/{code}/categories/move', { code }), { ...values })
+  emit('moved')
+}
+
+async function remove() {
+  await form.post(url('/departments/{code}/removal', { code }))
+  emit('done', t.removed(nameOf(usage.department)))
+}
+</script>
+
+<template>
+  <div class="stack">
+    <p v-if="usage.open_orders">{{ t.stillWorking(usage.open_orders) }}</p>
+    <AppForm v-if="categories.length" :form="form" :action="moveCategories" :submit-label="t.move">
+      <p>{{ t.stillResponsible }}</p>
+      <p class="soft">{{ categories.join(inChinese() ? '、' : ', ') }}</p>
+      <SelectField v-model="values.department" name="department" :label="t.heir" required>
+          <option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      </SelectField>
+    </AppForm>
+    <AppForm v-else-if="!usage.open_orders" :form="form" :action="remove" :submit-label="t.reallyRemove">
+      <p role="status">{{ t.removeHow }} {{ staffCount ? t.accountsStay(staffCount) : '' }}</p>
+    </AppForm>
+  </div>
+</template>

@@ -1,0 +1,129 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import { api } from '../../api/client'
+import { RevealLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { PersonRevealed, PersonView } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { formatFullDate } from '../../time/format'
+import { canEditRegister } from './found'
+import { t } from './words'
+
+/** A resident's record. Personal values are masked until the user gives a reason, which is logged. */
+const props = defineProps<{ person: PersonView; home: string }>()
+const emit = defineEmits<{ revealed: []; openHome: [] }>()
+
+const MASKED_FIELDS = ['name', 'birthday', 'phone', 'id_number', 'address'] as const
+type MaskedField = (typeof MASKED_FIELDS)[number]
+
+const revealed = ref<Partial<PersonRevealed>>({})
+const fieldToReveal = ref<MaskedField>()
+/** The reason is kept, since it often applies to several values. Each reveal is logged separately. */
+const form = useForm({ draft: `reveal ${props.person.person_id}`, initial: { reason: '' }, keepValues: true })
+const { values } = form
+
+const masked = computed<Record<MaskedField, string | null>>(() => {
+  const { name, born_in: year, phone, id_number: number, address } = props.person
+  return { name, birthday: t.born(year) || null, phone, id_number: number, address }
+})
+const displayValue = (field: MaskedField) =>
+  field === 'birthday' && revealed.value.birthday
+    ? formatFullDate(revealed.value.birthday)
+    : (revealed.value[field] ?? masked.value[field])
+const otherDetails = computed(() => {
+  const { relation, since, died_on: died } = props.person
+  const kind = props.person.id_number && t.idKinds[props.person.id_kind ?? '']
+  return {
+    id_kind: kind,
+    relation: relation && t.relations[relation],
+    since: since && formatFullDate(since),
+    died_on: died && formatFullDate(died),
+  }
+})
+watch(
+  () => props.person,
+  () => (revealed.value = {}),
+)
+
+async function askForReason(field: MaskedField) {
+  fieldToReveal.value = field
+  form.error = ''
+  form.fieldErrors = {}
+  await nextTick()
+  document.getElementById('why')?.focus()
+}
+
+async function reveal() {
+  const body = { fields: [fieldToReveal.value!], reason: values.reason.trim() }
+  const unmasked = await api.post(url('/people/{person_id}/reveal', props.person), body)
+  revealed.value = { ...revealed.value, ...unmasked }
+  fieldToReveal.value = undefined
+  emit('revealed')
+}
+</script>
+
+<template>
+  <dl>
+    <div v-for="field in MASKED_FIELDS" :key="field" :class="{ plain: revealed[field], asked: fieldToReveal === field }">
+      <dt class="soft">{{ t.fields[field] }}</dt>
+      <dd>
+        <span class="value">{{ displayValue(field) ?? t.none }}</span>
+        <button v-if="canEditRegister() && masked[field] && !revealed[field] && fieldToReveal !== field" type="button" class="button plain" :aria-label="t.show(t.fields[field]!)" @click="askForReason(field)">{{ t.reveal }}</button>
+        <AppForm v-if="fieldToReveal === field" :form="form" :action="reveal" :submit-label="t.show(t.fields[field]!)" @cancel="fieldToReveal = undefined">
+          <TextField v-model="values.reason" name="reason" :label="t.whyReveal(RevealLimits.reason.minlength)" id="why" :hint="t.revealHow" v-bind="RevealLimits.reason" required @keydown.esc="fieldToReveal = undefined" />
+        </AppForm>
+      </dd>
+    </div>
+    <div>
+      <dt class="soft">{{ t.fields.household }}</dt>
+      <dd>
+        <button v-if="person.household" type="button" class="button plain home" @click="emit('openHome')">{{ home }}</button>
+        <span v-else>{{ t.away }}</span>
+      </dd>
+    </div>
+    <template v-for="(value, field) in otherDetails" :key="field">
+      <div v-if="value"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
+    </template>
+  </dl>
+</template>
+
+<style scoped>
+dl > div {
+  display: grid;
+  align-content: center;
+  align-items: baseline;
+  min-height: var(--touch);
+  border-top: 1px solid var(--line);
+  gap: 0 var(--gap-4);
+  grid-template-columns: 7rem minmax(0, 1fr);
+}
+dl > div:last-child {
+  border-bottom: 1px solid var(--line);
+}
+dd {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 0 var(--gap-4);
+  min-width: 0;
+  overflow-wrap: anywhere;
+  font-variant-numeric: tabular-nums;
+}
+.asked {
+  padding-top: var(--gap-2);
+}
+.plain .value {
+  font-weight: 600;
+}
+.home {
+  margin-left: calc(-1 * var(--gap-4));
+  text-align: left;
+}
+form {
+  width: 100%;
+  padding: var(--gap-2) 0 var(--gap-4);
+}
+</style>
