@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { clearCaller } from '../src/desk/calls/caller'
-import Table from '../src/desk/cases/Table.vue'
+import CaseTable from '../src/desk/cases/CaseTable.vue'
 import Find from '../src/desk/search/FindCalls.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
@@ -109,7 +109,7 @@ test('the late refusal of a number is not shown for the corrected one', async ()
 
 test('a clerk whose search finds nothing gets the number to ring about other communities', async () => {
   const { page, says } = show(
-    Table,
+    CaseTable,
     {},
     {
       '/cases/table': { items: [], total: 0, open: 0, late: 0, related: 0 },

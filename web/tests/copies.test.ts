@@ -44,7 +44,7 @@ async function openPage() {
   const { loadLocal, localKeys } = await import('../src/storage/store')
   ;(await import('../src/api/call')).callAs('anna')
   return {
-    ...(await import('../src/phone/day')),
+    ...(await import('../src/phone/prefetch')),
     async read(address: () => Target<'get'>) {
       const reading = effectScope().run(() => read(address))!
       await idle()
@@ -73,7 +73,7 @@ test.each([
   [false, url('/department/orders/{order_id}', ORDER)],
 ])("the day's work opens without a network and without having been opened (%s, %s)", async (isWorker, address) => {
   const { server } = district()
-  await (await openPage()).keepDay(isWorker)
+  await (await openPage()).prefetchDay(isWorker)
   server.handler = offline
   expect((await (await openPage()).read(() => address)).answer.value).not.toBeNull()
 })
@@ -85,7 +85,7 @@ test('a check is fetched again only when it has changed', async () => {
   const counts = []
   for (const version of [1, 1, 2]) {
     state.version = version
-    await page.keepCases([{ ...CASE, version }] as never)
+    await page.prefetchCases([{ ...CASE, version }] as never)
     counts.push(fetched())
   }
   expect(counts).toEqual([1, 1, 2])
@@ -94,7 +94,7 @@ test('a check is fetched again only when it has changed', async () => {
 test.each([true, false])("the photos of the day's work are kept, and expire with it (%s)", async isWorker => {
   district()
   const page = await openPage()
-  await page.keepDay(isWorker)
+  await page.prefetchDay(isWorker)
   expect(await page.stored()).toContain('reduced before')
   vi.setSystemTime(Date.now() + 73 * HOUR_MS)
   await (await import('../src/api/copies')).eraseExpiredCopies()
@@ -104,18 +104,18 @@ test.each([true, false])("the photos of the day's work are kept, and expire with
 test('a photo that is no longer listed is deleted', async () => {
   const { state } = district()
   const page = await openPage()
-  await page.keepDay(true)
+  await page.prefetchDay(true)
   Object.assign(state, { version: 2, photo: 'after' })
   vi.setSystemTime(Date.now() + HOUR_MS / 2)
-  await page.keepDay(true)
+  await page.prefetchDay(true)
   expect((await page.stored()).match(/reduced \w+/g)).toEqual(['reduced after'])
 })
 
 test('the diary has the entries of the households that are due without having been opened', async () => {
   district()
-  await (await openPage()).keepDay(true)
-  const { storedEntries } = await import('../src/place/offlineLedger')
-  expect((await storedEntries()).map(({ heard }) => heard)).toEqual(['due words'])
+  await (await openPage()).prefetchDay(true)
+  const { loadCachedDiary } = await import('../src/place/offlineLedger')
+  expect((await loadCachedDiary()).map(({ heard }) => heard)).toEqual(['due words'])
 })
 
 test('of a household that is not due, or no longer, only the address is stored', async () => {
@@ -125,11 +125,11 @@ test('of a household that is not due, or no longer, only the address is stored',
     const stored = await page.stored()
     return ['flat', 'visits', 'name', 'words'].filter(each => stored.includes(`${code} ${each}`))
   }
-  await page.keepDay(true)
+  await page.prefetchDay(true)
   expect([await storedOf('due'), await storedOf('other')]).toEqual([['flat', 'visits', 'name', 'words'], ['flat']])
   state.due = 'other'
   vi.setSystemTime(Date.now() + HOUR_MS / 2)
-  await page.keepDay(true)
+  await page.prefetchDay(true)
   expect(await storedOf('due')).toEqual(['flat'])
 })
 
@@ -138,7 +138,7 @@ test.each([
   [73, false],
 ])('after %i hours without a network a copy is there: %s', async (hours, isThere) => {
   const { server } = district()
-  await (await openPage()).keepDay(true)
+  await (await openPage()).prefetchDay(true)
   server.handler = offline
   vi.setSystemTime(Date.now() + hours * HOUR_MS)
   const page = await openPage()
@@ -148,7 +148,7 @@ test.each([
 
 test('a line that neither answers nor fails shows the copy after some seconds', async () => {
   const { server } = district()
-  await (await openPage()).keepDay(true)
+  await (await openPage()).prefetchDay(true)
   server.handler = () => new Promise(() => {})
   const { answer } = await (await openPage()).read(() => '/round')
   await vi.advanceTimersByTimeAsync(5000)

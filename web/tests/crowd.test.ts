@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findLargestCluster } from '../src/desk/triage/clusters'
-import { mainCases } from '../src/steps/merging'
+import { rankMergeTargets } from '../src/steps/merging'
 
 const NOW = Date.parse('2026-03-05T09:00:00Z')
 const likely = (category: string, share: number) => ({ suggestions: [{ category, lead: 'GSS', share }] })
@@ -24,5 +24,5 @@ test('a classified case in other words is offered before the new reports', () =>
     { case_id: 'new, in other words', step: 1, related: true },
     { case_id: 'in other words', step: 3, related: true },
   ].map(each => ({ ...each, reported_at: REPORT.reported_at }))
-  expect(mainCases(found, '').map(each => each.case_id)).toEqual(['classified', 'in other words', 'new'])
+  expect(rankMergeTargets(found, '').map(each => each.case_id)).toEqual(['classified', 'in other words', 'new'])
 })

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { nextTick } from 'vue'
 import { refreshAll } from '../src/api/answers'
-import Dangers from '../src/case/alarms/Dangers.vue'
+import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
 import { mount } from './pages'
 import { fakeServer, json, offline } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -19,7 +19,7 @@ test('a new danger is not hidden behind a selected one, even if it was added to 
   const items = [danger('煤气味', 2), danger('电梯困人', 3), danger('有人落水', 4)]
   fakeServer(() => json({ items }))
   const page = document.createElement('div')
-  mount(page, Dangers, { selectedIds: ['煤气味'] })
+  mount(page, DangerAlarm, { selectedIds: ['煤气味'] })
   const asked = () => page.querySelector('[data-danger]')?.getAttribute('data-danger')
   await waitUntil(asked)
   items.push(danger('着火了', 1))
@@ -35,7 +35,7 @@ test('a danger that arrives does not take the place of the one that is being rea
   const items = [danger('着火了', 2)]
   fakeServer(() => json({ items }))
   const page = document.createElement('div')
-  mount(page, Dangers)
+  mount(page, DangerAlarm)
   await waitUntil(() => page.querySelector('[data-danger]'))
   items.unshift(danger('老人晕倒', 3))
   refreshAll()
@@ -46,7 +46,7 @@ test('a danger that arrives does not take the place of the one that is being rea
 test('a dispatcher who cannot confirm a danger is told to use the telephone', async () => {
   fakeServer(({ method }) => (method === 'POST' ? offline() : json({ items: [danger('煤气味', 2)] })))
   const page = document.createElement('div')
-  mount(page, Dangers)
+  mount(page, DangerAlarm)
   const confirm = await waitUntil(() => page.querySelector<HTMLElement>('.main:not([disabled])'))
   confirm.click()
   await waitFor(() => expect(page.querySelector('.fault')?.textContent).toContain('119'))

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { percentOf } from '../src/decisions/result/percent'
+import { toPercent } from '../src/decisions/result/percent'
 import { namesakeNote } from '../src/desk/decisions/election/namesakes'
 import { repeatTitle } from '../src/desk/decisions/vote/titles'
-import { nameAndAddress } from '../src/desk/naming/typed'
+import { splitNameAndAddress } from '../src/desk/naming/query'
 
 test.each([
   ['朱春生 11号楼', { name: '朱春生', address: '11号楼' }],
@@ -11,7 +11,7 @@ test.each([
   ['Wang Fang 11', { name: 'Wang Fang', address: '11' }],
   [' Wang Fang ', { name: 'Wang Fang' }],
 ])('%s is read as a name and its address', (typed, read) => {
-  expect(nameAndAddress(typed)).toEqual(read)
+  expect(splitNameAndAddress(typed)).toEqual(read)
 })
 
 test('namesakes are told apart by their building, and within one by their year', () => {
@@ -31,7 +31,7 @@ test.each([
   [7496, 10_000, 3 / 4, 74.9],
   [9999, 10_000, 1 / 2, 99.9],
 ])('%d of %d is rounded, but never up to a share that it misses', (part, whole, needed, shown) => {
-  expect(percentOf(part, whole, needed)).toBe(shown)
+  expect(toPercent(part, whole, needed)).toBe(shown)
 })
 
 test.each([

@@ -4,7 +4,7 @@ import { renderToString } from 'vue/server-renderer'
 import DeskSteps from '../src/case/steps/DeskSteps.vue'
 
 vi.mock('../src/steps/Actions.vue', () => ({ default: () => null }))
-vi.mock('../src/case/queue/Colleague.vue', () => ({ default: () => null }))
+vi.mock('../src/case/queue/CaseHold.vue', () => ({ default: () => null }))
 
 test.each([
   [{ confidential: true }, true],

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { enqueueDecisions, hasEndedSince, send, undo, waiting } from '../src/case/centre/triageDecisions'
+import {
+  enqueueDecisions,
+  hasEndedSince,
+  sendDueDecisions,
+  undo,
+  pendingDecisions,
+} from '../src/case/centre/triageDecisions'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -17,8 +23,8 @@ test.each([
   expect(hasEndedSince(step, readAt)).toBe(false)
 
   enqueueDecisions([decision])
-  send(true)
-  await waitFor(() => expect(waiting.size).toBe(0))
+  sendDueDecisions(true)
+  await waitFor(() => expect(pendingDecisions.size).toBe(0))
   expect(hasEndedSince(step, readAt)).toBe(hasEnded)
   expect(hasEndedSince(step, Date.now())).toBe(false)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Problem } from '../src/api/call'
-import { buildPath, buildBody, validateFields, findErrorField, type FormSchema } from '../src/steps/form'
+import { buildPath, buildBody, validateFields, findErrorField, type FormSchema } from '../src/steps/schema'
 import { toLocalMinute } from '../src/time/calendar'
 
 const FORM: FormSchema = {

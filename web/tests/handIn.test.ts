@@ -3,8 +3,8 @@ import HandIn from '../src/desk/decisions/papers/HandIn.vue'
 import { show } from './committeeDesk'
 import { fakeServer, json } from './server'
 
-vi.mock('../src/desk/decisions/onRoll', () => ({
-  find: async (_: object, name: string) => ({ items: [{ id: 'e', name, electors: '王某' }], hasMore: false }),
+vi.mock('../src/desk/decisions/rollSearch', () => ({
+  searchRoll: async (_: object, name: string) => ({ items: [{ id: 'e', name, electors: '王某' }], hasMore: false }),
 }))
 
 test.each(['', '1-1-102'])('a registered envelope leaves only what was typed meanwhile: "%s"', async typed => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SimilarCase } from '../src/api/types'
-import { classifiedFirst, dangersLeftOut, differences, likeliestMain, similarToAll } from '../src/steps/merging'
+import { classifiedFirst, unmergeableDangers, differences, suggestMainCase, similarToAll } from '../src/steps/merging'
 
 const MAIN = { community: 'c01', category: '0204' }
 
@@ -43,7 +43,7 @@ test('a selection is offered the cases outside it, the one that most of it resem
 test('a danger is left out of a merge unless the main case is a danger that nobody has answered', () => {
   const reports = [{ danger: false }, { danger: true }]
   const mains = [{ danger: false, step: 3 }, { danger: true, step: 3 }, { danger: true, step: 4 }, undefined]
-  expect(mains.map(main => dangersLeftOut(main, reports).length)).toEqual([1, 0, 1, 1])
+  expect(mains.map(main => unmergeableDangers(main, reports).length)).toEqual([1, 0, 1, 1])
 })
 
 test('a merge warns if only one side is confidential', () => {
@@ -55,7 +55,7 @@ test('a merge warns if only one side is confidential', () => {
 
 test('the main case is the oldest that the crowd resembles, not an older report of something else', () => {
   const mainOf = (similar: number[][]) =>
-    likeliestMain(
+    suggestMainCase(
       similar.map((ids, at) => ({
         case_id: `${at}`,
         reported_at: `2026-03-02T0${at}:00:00Z`,

@@ -14,8 +14,8 @@ const { frame } = vi.hoisted(() => ({
 vi.mock('../src/phone/Frame.vue', frame)
 vi.mock('../src/desk/Panes.vue', frame)
 vi.mock('../src/desk/orders/OrderPane.vue', frame)
-vi.mock('../src/case/steering/Tools.vue', frame)
-vi.mock('../src/phone/day', () => ({ keepOrders: () => {} }))
+vi.mock('../src/case/steering/DepartmentTools.vue', frame)
+vi.mock('../src/phone/prefetch', () => ({ prefetchOrders: () => {} }))
 
 afterEach(() => void vi.useRealTimers())
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { h } from 'vue'
 import { url } from '../src/api/routes'
 import type { PlaceView } from '../src/api/types'
-import { find, loadWholeRoll } from '../src/desk/decisions/onRoll'
+import { searchRoll, loadWholeRoll } from '../src/desk/decisions/rollSearch'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
 import { places } from '../src/session/session'
 import { saveLocal } from '../src/storage/store'
@@ -46,5 +46,5 @@ test('a roll names the flats of a new building', async () => {
 
 test('a flat of a new building is found on a roll', async () => {
   await showWithOldPlaces()
-  expect((await find(vote, '101')).items).toMatchObject([{ name: '东风家园1号楼101' }])
+  expect((await searchRoll(vote, '101')).items).toMatchObject([{ name: '东风家园1号楼101' }])
 })

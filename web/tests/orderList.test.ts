@@ -10,7 +10,7 @@ const { frame } = vi.hoisted(() => ({
 }))
 vi.mock('../src/phone/Frame.vue', frame)
 vi.mock('../src/ui/Listing.vue', frame)
-vi.mock('../src/case/steering/Tools.vue', frame)
+vi.mock('../src/case/steering/DepartmentTools.vue', frame)
 vi.mock('../src/outbox/outbox', async () => {
   const { ref } = await import('vue')
   const result = (id: string, state: string) => ({

@@ -6,7 +6,6 @@ import type { Form } from '../src/forms/form'
 import type { Submission } from '../src/outbox/outbox'
 import type { MediaFile } from '../src/storage/store'
 import { fakeServer, json, offline, refusal, type Received } from './server'
-import { waitFor } from './waiting'
 
 type ReportOptions = Partial<Omit<Submission<'/cases'>, 'draft'>> & { draft?: Form<object> }
 
@@ -34,7 +33,7 @@ async function openPage(account = 'anna') {
     /** Open the form of the newest entry, as its button for corrections does. */
     async edit() {
       const entry = outbox.entries.value.find(({ form }) => form)!
-      await outbox.hold(entry)
+      await outbox.pauseEntry(entry)
       history.replaceState(await reopenDraft(entry.form!, entry.key), '')
       const form = effectScope().run(() => useForm({ draft: 'report', initial: { text: '' } }))!
       history.replaceState(null, '')
@@ -286,7 +285,7 @@ test('what was held back can be sent unchanged', async () => {
   await write(page, 'a leak')
   await page.edit()
   server.handler = accept
-  await page.release(page.entries.value[0]!)
+  await page.resumeEntry(page.entries.value[0]!)
   await idle()
   expect(page.states()).toEqual(['arrived'])
 })

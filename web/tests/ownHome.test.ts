@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { homeChanges, type HomeDraft } from '../src/place/ownHome'
-import { nowhere } from '../src/place/place'
+import { emptyPlace } from '../src/place/place'
 
 const OWN = ['b5', 'h101'].map(code => ({ code, name_zh: code, name_en: code }))
 const FILLED = { grid: 'b5', home: OWN[1]!, filledHome: 'h101' }
 const changes = (given: Partial<HomeDraft>) =>
-  homeChanges({ ...nowhere(), text: '我家门口积水', filledHome: null, ...given }, OWN)
+  homeChanges({ ...emptyPlace(), text: '我家门口积水', filledHome: null, ...given }, OWN)
 
 test.each(['我家门口积水', '家里没水', '屋里不热', 'No water in my flat'])('%s fills in the home', text => {
   expect(changes({ text })).toEqual(FILLED)

@@ -1,12 +1,12 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Account, PlaceView } from '../src/api/types'
 import { currentPosition } from '../src/place/geolocation'
-import { fieldsOf, nearFirst, nowhere, type Place } from '../src/place/place'
+import { toRequestFields, sortByProximity, emptyPlace, type Place } from '../src/place/place'
 import { account, places } from '../src/session/session'
 
 const at = (metresNorth: number) => ({ longitude_deg: 113.57, latitude_deg: 37.87 + metresNorth / 111_320 })
 const BEIJING = { longitude_deg: 116.4, latitude_deg: 39.9 }
-const sent = (place: Partial<Place>) => fieldsOf({ ...nowhere(), ...place })
+const sent = (place: Partial<Place>) => toRequestFields({ ...emptyPlace(), ...place })
 
 beforeEach(() => {
   account.value = { account_id: 'anna', roles: ['resident'] } as Account
@@ -59,6 +59,6 @@ test('the buildings beside the phone come first, then those of the home', () => 
   const all = [building('far', 'g9', 3000), building('same community', 'g2', 900), building('own', 'g1', 0)]
   const among = [...all, building('beside', 'g9', 2060), building('here', 'g9', 2010)] as PlaceView[]
   places.value = [...places.value, ...among]
-  const order = nearFirst(among, at(2000), 'g1').map(({ code }) => code)
+  const order = sortByProximity(among, at(2000), 'g1').map(({ code }) => code)
   expect(order).toEqual(['here', 'beside', 'own', 'same community', 'far'])
 })

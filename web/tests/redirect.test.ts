@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { OrderView, TimelineEntry } from '../src/api/types'
 import { describeRedirect } from '../src/case/handling/redirect'
 import { t } from '../src/case/handling/words'
-import { buildTimeline } from '../src/case/story'
+import { buildTimeline } from '../src/case/timeline'
 import { SENTENCES } from '../src/words/stored'
 
 const NAMES = { department: (code: string) => `${code}局`, place: String, category: String }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { t } from '../src/case/words'
-import { stateInList } from '../src/steps/caseState'
+import { caseStateLabel } from '../src/steps/caseState'
 import { words } from '../src/words/words'
 
 test('a list does not say of a returned case that a department is to sign it', () => {
-  expect(stateInList({ state: 'classified', waits_for: null })).toBe(words.states.classified)
-  expect(stateInList({ state: 'classified', waits_for: 'dispatcher' })).toMatch(/改派|redirected/)
-  expect(stateInList({ state: 'reported', waits_for: 'dispatcher' })).toBe(words.states.reported)
+  expect(caseStateLabel({ state: 'classified', waits_for: null })).toBe(words.states.classified)
+  expect(caseStateLabel({ state: 'classified', waits_for: 'dispatcher' })).toMatch(/改派|redirected/)
+  expect(caseStateLabel({ state: 'reported', waits_for: 'dispatcher' })).toBe(words.states.reported)
 })
 
 test.each(['initial', 'extension', 'resume', 'rework', 'reopening', 'correction'])(

@@ -4,15 +4,15 @@ import { nextStepMessage } from '../src/case/nextStep'
 import { groupFilesByStage } from '../src/case/pictures'
 import { withSupervision } from '../src/case/steering/supervision'
 import {
-  addedOf,
+  extractAdditions,
   addedSinceResult,
   correctionsOfResult,
-  decisiveOf,
+  findExplainingEvent,
   redirectNumbers,
   buildTimeline,
   actorName,
-  type Line,
-} from '../src/case/story'
+  type TimelineLine,
+} from '../src/case/timeline'
 import { t } from '../src/case/words'
 import { additionNotes, reworkNotes } from '../src/desk/orders/slipNotes'
 
@@ -35,7 +35,7 @@ const entry = (minute: number, step: string, detail: Record<string, string> = {}
 })
 const order = (fields: Partial<OrderView>) => ({ order_id: 'o1', department: 'CGJ', ...fields }) as OrderView
 const OF_ORDER = { order_id: 'o1', department: 'CGJ' }
-const told = ({ title, who, facts, quotes }: Line): string =>
+const told = ({ title, who, facts, quotes }: TimelineLine): string =>
   [title, who, ...facts, ...quotes.map(({ label, text }) => label + text)].filter(Boolean).join('|')
 
 test('every question and answer is told, not only the last', () => {
@@ -105,8 +105,8 @@ test('a case that was sent back is explained by the last reason that counted', (
     [],
     NAMES,
   )
-  expect(decisiveOf(lines, 'in_progress')?.quotes[0]?.text).toBe('修错了灯')
-  expect(decisiveOf(lines, 'closed')).toBeUndefined()
+  expect(findExplainingEvent(lines, 'in_progress')?.quotes[0]?.text).toBe('修错了灯')
+  expect(findExplainingEvent(lines, 'closed')).toBeUndefined()
 })
 
 test('photos are labelled in the order of the story, and by cycle after a rework', () => {
@@ -131,7 +131,7 @@ test('what was said after the report is gathered, each answer with its question'
     entry(4, 'add_text', { text: '修错了' }),
     entry(5, 'ask_by_department', { question: '哪一层' }),
   ]
-  const added = addedOf(buildTimeline(entries, [], NAMES))
+  const added = extractAdditions(buildTimeline(entries, [], NAMES))
   expect(added.map(({ question, text }) => [question, text])).toEqual([
     ['哪栋', '七号楼'],
     ['', '修错了'],
@@ -155,7 +155,7 @@ test("a recall is the dispatcher's step, and the system's reason for it is told 
 test('a slip shows an answer with its question, of which a long one is cut', () => {
   const onSlip = (question: string) =>
     additionNotes(
-      storyOf([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
+      buildTimeline([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
     )
   expect(onSlip('是东门吗？')).toEqual([{ text: '问：是东门吗？ 答：是' }])
   expect(onSlip('门'.repeat(200))).toEqual([{ text: `问：${'门'.repeat(50)}… 答：是` }])
@@ -204,7 +204,7 @@ test('redirects are told as the guidance centre’s and counted by cycle; an off
 
 test('a slip says whose words sent the work back', () => {
   const onSlip = (step: string, detail: Record<string, string>) =>
-    reworkNotes(storyOf([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
+    reworkNotes(buildTimeline([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
   expect(onSlip('fail_check', { reason: '还不亮', afar_reason: '在对面看的' })).toEqual([
     '核查意见：还不亮',
     '核查地点的说明：在对面看的',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { tabsOf } from '../src/desk/frame/tabs'
+import { splitTabs } from '../src/desk/frame/tabs'
 
 const divided = (names: string) => {
-  const { tabs, more } = tabsOf(names.split(' ').map(name => ({ name, to: name })))
+  const { tabs, more } = splitTabs(names.split(' ').map(name => ({ name, to: name })))
   return [tabs, more].map(desks => desks.map(({ name }) => name).join(' '))
 }
 

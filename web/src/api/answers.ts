@@ -131,7 +131,7 @@ export function readAddress<Address extends string, Value>(
 
 const PAGE_SIZE = 20
 /** The delay before the rest of a long list is loaded, so that the page's other data comes first. */
-export const REST_MS = 300
+export const REST_OF_LIST_DELAY_MS = 300
 const MAX_PAGE_SIZE = 100
 
 interface Paged {
@@ -204,7 +204,8 @@ function readExpandableList<Page extends Paged>(
   }
   watch(current, resetLimit, { flush: 'sync' })
   watch(reading.answer, result => {
-    if (result?.next_cursor) timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_MS)
+    if (result?.next_cursor)
+      timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_OF_LIST_DELAY_MS)
   })
   onScopeDispose(() => clearTimeout(timer))
   return {

@@ -63,7 +63,7 @@ export interface Options {
  */
 export async function call<Answer>(path: string, options: Options = {}): Promise<Answer> {
   const response = await send(path, options)
-  if (!response.ok) throw await problemOf(response)
+  if (!response.ok) throw await readProblem(response)
   return response.status === 204 ? (undefined as Answer) : response.json()
 }
 
@@ -124,7 +124,7 @@ function trackSession(status: number, path: string, sentAt: number): void {
     signedOut.value = false
 }
 
-export async function problemOf(response: Response): Promise<Problem> {
+export async function readProblem(response: Response): Promise<Problem> {
   // A proxy or a captive portal may answer with a page of its own: it has no code.
   const { code = 'unknown', title = words.unreachable, detail, fields } = await response.json().catch(() => ({}))
   return new Problem(response.status, code, title, detail, fields, Number(response.headers.get('Retry-After')) || null)

@@ -1,5 +1,5 @@
 /** The typed client: path, method, body and answer are checked against the OpenAPI document. */
-import { call, problemOf, send, type Options } from './call'
+import { call, readProblem, send, type Options } from './call'
 import { sendCommand } from './command'
 import type { Answer, Body, BodyAnd, Method, Target } from './routes'
 
@@ -33,7 +33,7 @@ export function download<T extends Target<'post'>>(
 ): Promise<void>
 export async function download(target: string, options: object = {}, name?: string): Promise<void> {
   const response = await send(target, options)
-  if (!response.ok) throw await problemOf(response)
+  if (!response.ok) throw await readProblem(response)
   save(await response.blob(), name ?? response.headers.get('Content-Disposition')?.split('"')[1] ?? '')
 }
 

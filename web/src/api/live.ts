@@ -97,7 +97,7 @@ document.addEventListener('visibilitychange', () => {
 })
 
 /** Start live updates. The server drops the stream when the account changes, which triggers `onReconnection`. */
-export function follow(onReconnection: () => void): void {
+export function startLiveUpdates(onReconnection: () => void): void {
   notifyReconnected = onReconnection
   isEnabled = true
   listen()

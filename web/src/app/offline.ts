@@ -11,7 +11,7 @@ const DOWNLOAD_DELAY_MS = 3000
 /** Download the day's work to the phone of field staff, whichever page they open. */
 function downloadDaysWork(): void {
   if (hasRole('grid_worker') || (hasRole('department') && !wide.matches))
-    import('../phone/day').then(({ keepDay }) => keepDay(hasRole('grid_worker'))).catch(() => {})
+    import('../phone/prefetch').then(({ prefetchDay }) => prefetchDay(hasRole('grid_worker'))).catch(() => {})
 }
 
 const scheduleDownload = () => setTimeout(downloadDaysWork, DOWNLOAD_DELAY_MS)

@@ -12,11 +12,11 @@ const PHONE: Record<string, Page> = {
   '/checks': () => import('../phone/Checks.vue'),
   '/today': () => import('../phone/round/Today.vue'),
   '/diary': () => import('../phone/round/Diary.vue'),
-  '/diary/:id': () => import('../phone/round/Entry.vue'),
+  '/diary/:id': () => import('../phone/round/NewDiaryEntry.vue'),
   '/errands': () => import('../phone/round/Errands.vue'),
   '/errands/:id': () => import('../phone/round/Errand.vue'),
   '/watches': () => import('../phone/care/WatchPage.vue'),
-  '/watches/:id': () => import('../phone/care/AgreeWatch.vue'),
+  '/watches/:id': () => import('../phone/care/NewWatch.vue'),
   '/orders': () => import('../phone/Orders.vue'),
   '/orders/:id': () => import('../pages/OrderPage.vue'),
   '/messages': () => import('../pages/Messages.vue'),
@@ -31,20 +31,20 @@ const PHONE: Record<string, Page> = {
 }
 /** The desks have their own routing, so that phones do not load it. */
 const desk: Page = () => import('../pages/Desk.vue')
-const nearby: Page = () => import('../phone/nearby/Page.vue')
+const nearby: Page = () => import('../phone/nearby/NearbyPage.vue')
 const PAGES: Record<string, Page> = {
   ...PHONE,
   '/volunteers': () => import('../phone/care/Volunteers.vue'),
   '/certificate/:id': () => import('../phone/care/Certificate.vue'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
   '/party': () => import('../phone/party/Offers.vue'),
-  '/earlier': () => import('../pages/Earlier.vue'),
-  '/follow': () => import('../pages/Follow.vue'),
-  '/near': () => import('../phone/care/Near.vue'),
+  '/earlier': () => import('../pages/EarlierReports.vue'),
+  '/follow': () => import('../pages/LookupCodePage.vue'),
+  '/near': () => import('../phone/care/LocalServices.vue'),
   '/nearby': nearby,
   '/nearby/:id': nearby,
-  '/cards': () => import('../phone/care/Cards.vue'),
-  '/card/:id': () => import('../phone/care/Card.vue'),
+  '/cards': () => import('../phone/care/ServiceCards.vue'),
+  '/card/:id': () => import('../phone/care/DoorwayPage.vue'),
   '/desk': desk,
   '/desk/:id': desk,
   '/people': desk,
@@ -55,7 +55,7 @@ const PAGES: Record<string, Page> = {
   '/security': () => import('../desk/accounts/Security.vue'),
   '/invitation': () => import('../desk/accounts/Invitation.vue'),
   '/second-factor': () => import('../desk/accounts/SecondFactor.vue'),
-  '/signed-in': () => import('../desk/accounts/SignedIn.vue'),
+  '/signed-in': () => import('../desk/accounts/ProviderCallback.vue'),
   '/recount': () => import('../decisions/recount/Recount.vue'),
   '/recount/:id': () => import('../decisions/recount/Recount.vue'),
 }
@@ -85,7 +85,7 @@ export const page = computed(() => {
   return components.get(load)!
 })
 
-export const isForAnybody = computed(() => PUBLIC_PATHS.includes(pathSegments.value[1] ?? ''))
+export const isPublicPage = computed(() => PUBLIC_PATHS.includes(pathSegments.value[1] ?? ''))
 
 /** Preload the phone's pages for offline use where there is no service worker. */
 export function preloadPhonePages(): void {

@@ -4,7 +4,7 @@ import { read } from '../api/answers'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { Dweller } from '../api/types'
-import { storedLedger } from '../place/offlineLedger'
+import { redactLedger } from '../place/offlineLedger'
 import { hasRole } from '../session/session'
 import { t } from './words'
 
@@ -14,7 +14,7 @@ export function useHouseholdMembers(household: () => string | null): {
   error: Ref<string>
 } {
   if (hasRole('grid_worker') && !hasRole('clerk')) {
-    const { answer, problem } = read(() => '/round/people', { isPushed: true, stored: storedLedger })
+    const { answer, problem } = read(() => '/round/people', { isPushed: true, stored: redactLedger })
     const people = computed(() => answer.value?.households[household() ?? ''] ?? [])
     const isMissing = () => household() && !people.value.length && problem.value
     return { people, error: computed(() => (isMissing() ? errorMessage(problem.value) : '')) }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { formatDateTime } from '../time/format'
-import type { Addition } from './story'
+import type { Addition } from './timeline'
 import { t } from './words'
 
 /** Lists the answers and additions to a report. */

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, provide, ref } from 'vue'
 import { refreshAll } from '../api/answers'
 import { allows } from '../api/steps'
 import type { CaseView, DepartmentOrder } from '../api/types'
-import { Origin } from '../care/origin'
+import { CaseOrigin } from '../care/lazyComponents'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { Letterhead } from '../district/lazyLetterhead'
 import { caseTitle } from '../district/title'
@@ -18,7 +18,7 @@ import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
 import { words } from '../words/words'
 import Additions from './Additions.vue'
-import { LONGEST_HEADING, caseDeadline, orderDeadline, titleOf } from './course'
+import { MAX_HEADING_LENGTH, caseDeadline, orderDeadline, firstSentence } from './course'
 import Deadline from './Deadline.vue'
 import Facts from './Facts.vue'
 import { useNames } from './names'
@@ -30,7 +30,15 @@ import Pictures from './Pictures.vue'
 import { useCaseRecord } from './record'
 import { markSeen } from './seen'
 import StatusSummary from './StatusSummary.vue'
-import { addedOf, addedSinceResult, decisiveOf, redirectNumbers, buildTimeline, actorName, type Line } from './story'
+import {
+  extractAdditions,
+  addedSinceResult,
+  findExplainingEvent,
+  redirectNumbers,
+  buildTimeline,
+  actorName,
+  type TimelineLine,
+} from './timeline'
 import Timeline from './Timeline.vue'
 import { t } from './words'
 
@@ -44,9 +52,9 @@ const props = defineProps<{
   layout: 'phone' | 'desk' | 'pane'
 }>()
 const step = defineModel<string>('step', { default: '' })
-defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
+defineSlots<{ now?(): unknown; default?(story: { lines: TimelineLine[] }): unknown }>()
 
-const Dangers = defineAsyncComponent(() => import('./alarms/Dangers.vue'))
+const DangerAlarm = defineAsyncComponent(() => import('./alarms/DangerAlarm.vue'))
 const DangerQuestion = defineAsyncComponent(() => import('./danger/DangerQuestion.vue'))
 const RescuerPhone = defineAsyncComponent(() => import('./danger/RescuerPhone.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
@@ -55,7 +63,7 @@ const DecisionOrigin = defineAsyncComponent(() => import('./handling/DecisionOri
 const ResultWarnings = defineAsyncComponent(() => import('./doubts/ResultWarnings.vue'))
 const RedirectNotice = defineAsyncComponent(() => import('./handling/RedirectNotice.vue'))
 const UseAsPlace = defineAsyncComponent(() => import('./handling/UseAsPlace.vue'))
-const Notice = defineAsyncComponent(() => import('./confidential/Notice.vue'))
+const ConfidentialNotice = defineAsyncComponent(() => import('./confidential/ConfidentialNotice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const MergedReports = defineAsyncComponent(() => import('./MergedReports.vue'))
@@ -91,7 +99,7 @@ markSeen(caseId, entries, () => props.view?.mine)
 
 const text = computed(() => caseTitle(props.view?.text, subject.value.category))
 const isLong = computed(
-  () => text.value.length > LONGEST_HEADING || (!!props.view?.decision && text.value.includes('\n')),
+  () => text.value.length > MAX_HEADING_LENGTH || (!!props.view?.decision && text.value.includes('\n')),
 )
 const stateLabel = computed(() => {
   const { order, view } = props
@@ -106,7 +114,7 @@ const lines = computed(() =>
 const nextStep = computed(() => (props.view ? nextStepMessage(props.view, props.order, lines.value) : ''))
 const readAloudText = computed(() => {
   const { view } = props
-  const quotes = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
+  const quotes = findExplainingEvent(lines.value, view?.state ?? '')?.quotes ?? []
   const help = view && needsAdvice(view) ? [words.gas, t.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, stateLabel.value, nextStep.value, ...question, ...quotes.map(quote => quote.text)]
@@ -223,7 +231,7 @@ provide(
           </template>
           <DossierButton v-if="view && (hasRole('archivist') || hasRole('inspector'))" :case-id="caseId" />
         </p>
-        <h2>{{ isLong ? titleOf(text) : text }}</h2>
+        <h2>{{ isLong ? firstSentence(text) : text }}</h2>
       </header>
       <aside :aria-label="t.mayNow">
         <Deadline v-if="deadline" :span="deadline" :provisional="!!subject.provisional" :is-decided="!!view?.decision?.due_on" :category="category" />
@@ -249,13 +257,13 @@ provide(
       <DangerQuestion v-if="showsDangerQuestion" :of="caseId" :denied="!!view?.danger_denied" :for-caller="!hasRole('resident') && !isPhone" />
       <Emergency v-else-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
       <AskPlace v-if="isPhone && view?.mine && isDanger && !view.danger_denied && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
-      <Dangers v-if="hasRole('dispatcher')" :only="caseId" @asks="hasDangerBanner = $event" />
+      <DangerAlarm v-if="hasRole('dispatcher')" :only="caseId" @asks="hasDangerBanner = $event" />
       <DangerNotice v-if="isDanger && !showsDangerQuestion && !hasDangerBanner && !view?.mine && !hasRole('resident')" />
       <p v-if="isDanger && canSupervise && view?.lead && !view.rescue_id && !hasDangerBanner" class="unprinted"><RescuerPhone :department="view.lead" :community="view.community" :name="names.department(view.lead, view.updated_at)" /></p>
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" beside-watch />
       <Emergency v-if="isResponder" calm :reason="t.dangerOnTheSpot" />
       <StageProgress v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!deadline && deadline.due < now()" :actor-name="entry => actorName(entry, names)" />
-      <Origin v-if="!order || order.danger || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
+      <CaseOrigin v-if="!order || order.danger || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <RedirectNotice v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, formatDateTime(view.urged_at)) }}</p>
@@ -275,9 +283,9 @@ provide(
       <div class="report" :class="{ card: isPhone }">
         <p v-if="isPhone || isLong" class="text">{{ text }}</p>
         <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
-        <Additions v-slot="addition" :added="addedOf(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="onStepDone" /></Additions>
+        <Additions v-slot="addition" :added="extractAdditions(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="onStepDone" /></Additions>
         <DecisionOrigin v-if="view?.decision" :decision="view.decision" />
-        <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
+        <ConfidentialNotice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld && hasRole('resident')" class="soft">{{ t.isOfAnother }}</p>
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures :files="files.filter(each => !isFromMergedReport(each, view))" :view="view" :is-lead="isLead" @done="onStepDone" />

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import { caseTitle } from '../district/title'
-import { stateInList } from '../steps/caseState'
+import { caseStateLabel } from '../steps/caseState'
 import { formatDate } from '../time/format'
 import { t } from './words'
 
@@ -26,7 +26,7 @@ const lists = computed(() => {
     <ul>
       <li v-for="earlier in cases" :key="earlier.case_id">
         <a :href="`/cases/${earlier.case_id}`">{{ caseTitle(earlier.excerpt, earlier.category) }}</a>
-        <span class="soft">{{ formatDate(earlier.reported_at) }} · {{ stateInList(earlier) }}</span>
+        <span class="soft">{{ formatDate(earlier.reported_at) }} · {{ caseStateLabel(earlier) }}</span>
       </li>
     </ul>
   </section>

@@ -24,8 +24,6 @@ const MAX_UNCOLLAPSED = 5
 const isLong = computed(() => reports.value.length > MAX_UNCOLLAPSED)
 const isOpen = ref(false)
 const query = ref('')
-/** Keys the search field, which reads its model only when it is mounted. */
-const searchResets = ref(0)
 const visibleReports = computed(() => {
   if (!isLong.value) return reports.value
   return isOpen.value ? findMerged(props.view, query.value, describeReport) : []
@@ -34,9 +32,7 @@ const visibleReports = computed(() => {
 watch(
   () => reports.value.length,
   (count, previousCount) => {
-    if (count > previousCount || visibleReports.value.length) return
-    query.value = ''
-    searchResets.value++
+    if (count < previousCount && !visibleReports.value.length) query.value = ''
   },
 )
 
@@ -57,7 +53,7 @@ function describeReport({ number, grid, address, reported_at: at, master_id: mas
     <h2>{{ t.reports(view.merged_count!) }}</h2>
     <template v-if="isLong">
       <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t.fold : t.unfold }}</button>
-      <SearchField v-if="isOpen" :key="searchResets" v-model="query" class="unprinted" :label="t.find" is-local />
+      <SearchField v-if="isOpen" v-model="query" class="unprinted" :label="t.find" is-local />
       <p v-if="isOpen && !visibleReports.length" class="soft" role="status">{{ t.notFound }}</p>
     </template>
     <p v-if="canSelect && visibleReports.length" class="unprinted">

@@ -5,16 +5,16 @@ import type { CaseView } from '../api/types'
 import { hasRole } from '../session/session'
 import { t as stepWords } from '../steps/words'
 import { words } from '../words/words'
-import { addedSinceResult, correctionsOfResult, decisiveOf, formatScore, type Line } from './story'
+import { addedSinceResult, correctionsOfResult, findExplainingEvent, formatScore, type TimelineLine } from './timeline'
 import TimelineDetails from './TimelineDetails.vue'
 import { t } from './words'
 
 /** Explains a case's state: how it ended, why it was sent back, or the result under review. */
-const props = defineProps<{ view: CaseView; lines: Line[] }>()
+const props = defineProps<{ view: CaseView; lines: TimelineLine[] }>()
 
 const Objection = defineAsyncComponent(() => import('./steps/Objection.vue'))
 
-const line = computed(() => decisiveOf(props.lines, props.view.state))
+const line = computed(() => findExplainingEvent(props.lines, props.view.state))
 const isSentBack = computed(() => !!line.value && line.value.step !== 'work_order.completed')
 const outcomeLines = computed(() => {
   const { state, refusal, lawful_channel: channel, cancelled_for: cause, closure, score, resolved } = props.view
@@ -26,7 +26,7 @@ const outcomeLines = computed(() => {
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${formatScore(score)}`]
   return closure ? [t.closures[closure]] : []
 })
-const TicketEnding = defineAsyncComponent(() => import('./tickets/Ending.vue'))
+const TicketEnding = defineAsyncComponent(() => import('./tickets/EndTicket.vue'))
 const lacksPhone = computed(() => {
   const { view } = props
   return (

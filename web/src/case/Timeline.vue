@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { formatDateTime } from '../time/format'
-import type { Line } from './story'
+import type { TimelineLine } from './timeline'
 import TimelineDetails from './TimelineDetails.vue'
 import { t } from './words'
 
 /** 办理经过: the timeline of a case, oldest event first. */
-defineProps<{ lines: Line[] }>()
+defineProps<{ lines: TimelineLine[] }>()
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { Line } from './story'
+import type { TimelineLine } from './timeline'
 
 /** Shows the actor, facts and quotes of one timeline event. */
-defineProps<{ line: Line }>()
+defineProps<{ line: TimelineLine }>()
 </script>
 
 <template>

@@ -62,11 +62,11 @@ export function orderDeadline(order: OrderView, ledger: DeadlineView[]): Deadlin
 }
 
 /** A longer report would push the buttons off the screen, so only its first sentence becomes the heading. */
-export const LONGEST_HEADING = 120
+export const MAX_HEADING_LENGTH = 120
 const MAX_TITLE_LENGTH = 48
 
 /** Return a report's first sentence, truncated to fit a heading. */
-export function titleOf(text: string): string {
+export function firstSentence(text: string): string {
   const first = /^[^。！？!?\n]+[。！？!?]?/.exec(text.trim())?.[0] ?? text
   return first.length > MAX_TITLE_LENGTH ? `${first.slice(0, MAX_TITLE_LENGTH)}…` : first
 }

@@ -1,5 +1,5 @@
 import type { CaseView, OrderView } from '../api/types'
-import { decisiveOf, type Line } from './story'
+import { findExplainingEvent, type TimelineLine } from './timeline'
 import { t } from './words'
 
 function departmentMessage(view: CaseView, { state, cycle, parts = [] }: OrderView): string {
@@ -12,13 +12,13 @@ function departmentMessage(view: CaseView, { state, cycle, parts = [] }: OrderVi
   return isPartDone && ['signed', 'suspended'].includes(state) ? t.next.lead : ''
 }
 
-function reporterMessage({ state }: CaseView, lines: Line[]): string {
-  if (!['record_dissatisfied', 'reopen'].includes(decisiveOf(lines, state)?.step ?? '')) return ''
+function reporterMessage({ state }: CaseView, lines: TimelineLine[]): string {
+  if (!['record_dissatisfied', 'reopen'].includes(findExplainingEvent(lines, state)?.step ?? '')) return ''
   return state === 'awaiting_conference' ? t.next.conference : t.next.rework
 }
 
 /** Return a message about what happens next after a department's result or a reporter's objection, or ''. */
-export function nextStepMessage(view: CaseView, order: OrderView | undefined, lines: Line[]): string {
+export function nextStepMessage(view: CaseView, order: OrderView | undefined, lines: TimelineLine[]): string {
   if (order) return departmentMessage(view, order)
   return view.mine ? reporterMessage(view, lines) : ''
 }

@@ -1,5 +1,5 @@
 import type { CaseSummary } from '../api/types'
-import { GUESSED } from '../district/title'
+import { GUESSED_GRID_NOTE } from '../words/words'
 
 /** 处置: the last step before a department has answered. */
 const HANDLING_STEP = 3
@@ -25,4 +25,4 @@ export const needsAdvice = ({
 
 /** Return whether the user's own live danger has no address. A selected building counts as one. */
 export const lacksPlace = (summary: Pick<CaseSummary, 'danger' | 'step' | 'mine' | 'address'>): boolean =>
-  !!summary.mine && isLiveDanger(summary) && (!summary.address || summary.address === GUESSED)
+  !!summary.mine && isLiveDanger(summary) && (!summary.address || summary.address === GUESSED_GRID_NOTE)

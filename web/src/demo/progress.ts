@@ -1,5 +1,5 @@
 import { shallowRef, watch } from 'vue'
-import { Problem, problemOf } from '../api/call'
+import { Problem, readProblem } from '../api/call'
 import { url } from '../api/routes'
 import type { CaseView, OrderView, SessionOpened } from '../api/types'
 import { entries } from '../outbox/outbox'
@@ -30,7 +30,7 @@ function save(next: Tour | null): void {
 async function request<Answer>(path: string, options: RequestInit = {}, token = tour.value?.token): Promise<Answer> {
   const headers = { 'Content-Type': 'application/json', Authorization: ['Bearer', token].join(' ') }
   const response = await fetch(`/api/v1${path}`, { ...options, headers, credentials: 'omit', cache: 'no-store' })
-  if (!response.ok) throw await problemOf(response)
+  if (!response.ok) throw await readProblem(response)
   return response.json()
 }
 

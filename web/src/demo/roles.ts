@@ -18,8 +18,8 @@ async function sendPending(): Promise<void> {
   await flushOutbox()
   if (!hasRole('dispatcher')) return
   const decisions = await import('../case/centre/triageDecisions')
-  for (let pauses = 0; decisions.waiting.size && pauses < MOST_PAUSES; pauses++) {
-    decisions.send(true)
+  for (let pauses = 0; decisions.pendingDecisions.size && pauses < MOST_PAUSES; pauses++) {
+    decisions.sendDueDecisions(true)
     await sleep(PAUSE_MS)
   }
 }

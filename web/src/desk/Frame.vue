@@ -7,10 +7,10 @@ import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { useKeys } from '../ui/keys'
 import MenuButton from '../ui/MenuButton.vue'
-import { desksOfMine } from './desks'
+import { availableDesks } from './desks'
 import Bell from './frame/Bell.vue'
 import { useDeskCounts } from './frame/counts'
-import { tabsOf } from './frame/tabs'
+import { splitTabs } from './frame/tabs'
 import { t } from './frame/words'
 
 /** The layout of every desk page: tabs, account link and keyboard shortcuts. The page fills the rest of the window. */
@@ -24,7 +24,7 @@ const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 const Restored = defineAsyncComponent(() => import('../session/restore/Restored.vue'))
-const { tabs, more } = tabsOf(desksOfMine())
+const { tabs, more } = splitTabs(availableDesks())
 const isCurrent = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
 const counts = useDeskCounts()
 defineExpose({ counts })
@@ -67,7 +67,8 @@ onUnmounted(() => {
 })
 
 // Send pending triage decisions now, not when the triage desk is next opened.
-if (hasRole('dispatcher')) void import('../case/centre/triageDecisions').then(({ resume }) => resume())
+if (hasRole('dispatcher'))
+  void import('../case/centre/triageDecisions').then(({ resumeDecisions }) => resumeDecisions())
 </script>
 
 <template>

@@ -1,17 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import KeyCap from '../ui/KeyCap.vue'
-import { known } from '../ui/keys'
+import { activeShortcuts } from '../ui/keys'
 
 /** The current page's keyboard shortcuts. If two share a key, only the first applies. */
-const activeShortcuts = computed(() =>
-  known.filter(({ keys }, index) => !known.slice(0, index).some(shortcut => shortcut.keys.includes(keys[0]!))),
+const distinctShortcuts = computed(() =>
+  activeShortcuts.filter(
+    ({ keys }, index) => !activeShortcuts.slice(0, index).some(shortcut => shortcut.keys.includes(keys[0]!)),
+  ),
 )
 </script>
 
 <template>
   <dl>
-    <div v-for="shortcut in activeShortcuts" :key="shortcut.keys.join()">
+    <div v-for="shortcut in distinctShortcuts" :key="shortcut.keys.join()">
       <dt><KeyCap :of="shortcut.keys.join('+')" alone /></dt>
       <dd>{{ shortcut.name() }}</dd>
     </div>

@@ -34,7 +34,7 @@ const DESKS: readonly Desk[] = [
   { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
-  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('./cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('./cockpit/Cockpit.vue') },
   { name: 'visits', to: '/desk/visits', roles: ['inspector'], page: () => import('./visits/Visits.vue') },
   {
     name: 'conference',
@@ -98,15 +98,15 @@ const DESKS: readonly Desk[] = [
     roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'],
     page: () => import('./organisation/Organisation.vue'),
   },
-  { name: 'cockpit', to: '/cockpit', roles: DISTRICT_ROLES, page: () => import('./cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: DISTRICT_ROLES, page: () => import('./cockpit/Cockpit.vue') },
   { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
   { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('./cockpit/recurring/Problems.vue') },
   { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
-  { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
+  { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/ReportRedirect.vue') },
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
   { name: 'phones', to: '/desk/phones', roles: ['inspector'], page: () => import('./phones/Phones.vue') },
   // Reached from the triage desk and from the reference data.
-  { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
+  { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/DangerRules.vue') },
   // Reached from the triage desk.
   { name: 'triage', to: '/desk/automatic', roles: [], page: () => import('./automatic/Automatic.vue') },
   // Reached from the decisions.
@@ -117,20 +117,20 @@ const DESKS: readonly Desk[] = [
     page: () => import('./decisions/consultation/Courtyards.vue'),
   },
   // Reached from the imports.
-  { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/History.vue') },
-  { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/Moved.vue') },
+  { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/HistoryImports.vue') },
+  { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/RedirectToWindow.vue') },
   // Reached from the window.
   { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./decisions/hearing/Hearings.vue') },
   { name: 'window', to: '/desk/questions', roles: [], page: () => import('./calls/FindQuestions.vue') },
   // On a projector, without tabs.
-  { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./decisions/hearing/Screen.vue') },
+  { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./decisions/hearing/ProjectorScreen.vue') },
   // On a wall, without tabs.
   { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('./cockpit/Wall.vue') },
   {
     name: 'cases',
     to: '/desk/cases',
     roles: STAFF_ROLES.filter(role => role !== 'hotline'),
-    page: () => import('./cases/Table.vue'),
+    page: () => import('./cases/CaseTable.vue'),
   },
   {
     name: 'recurring',
@@ -142,12 +142,12 @@ const DESKS: readonly Desk[] = [
     name: 'search',
     to: '/desk/search',
     roles: ['hotline'],
-    page: () => (hasRole('hotline') ? import('./search/FindCalls.vue') : import('./cases/Moved.vue')),
+    page: () => (hasRole('hotline') ? import('./search/FindCalls.vue') : import('./cases/RedirectToTable.vue')),
   },
-  { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/Moved.vue') },
+  { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/RedirectToTable.vue') },
 ]
 
-export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
+export const availableDesks = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
 
 /** Return the loader of the page at a path. Roles are not checked: the page shows the server's refusal. */
-export const pageAt = (path: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === path)?.page
+export const findDeskPage = (path: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === path)?.page

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { nameOf } from '../words/words'
-import { district, emblemOf, readDistrict } from './district'
+import { district, emblemUrl, readDistrict } from './district'
 import DistrictPhones from './DistrictPhones.vue'
 
 /** The district's emblem, name and phone numbers. With `onPaper` it is seen in print alone; `icon` stands in for an emblem. */
 const props = defineProps<{ onPaper?: boolean; icon?: string }>()
 
-const picture = computed(() => emblemOf(district.value) || props.icon)
+const picture = computed(() => emblemUrl(district.value) || props.icon)
 // The page serves without it, so a failure is not shown; the next page asks again.
 if (!district.value?.code) readDistrict().catch(() => null)
 </script>

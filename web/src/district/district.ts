@@ -18,5 +18,5 @@ export function readDistrict(): Promise<DistrictView> {
 }
 
 /** Return the address of the district's emblem, which changes with it; empty if there is none. */
-export const emblemOf = (profile: DistrictView | null): string =>
+export const emblemUrl = (profile: DistrictView | null): string =>
   profile?.emblem ? `${href('/district/emblem')}?v=${profile.emblem}` : ''

@@ -18,6 +18,3 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
 /** Return what a case is called in lists and headings: its words, else its category. A report may have neither. */
 export const caseTitle = (text: string | null | undefined, category: string | null | undefined): string =>
   inOneLanguage(text ?? '') || nameOf(categories.value.find(({ code }) => code === category)) || words.noWords
-
-/** Ends the address of a danger whose grid is a guess. It is stored, and addresses are in Chinese. */
-export const GUESSED = '未选地点，网格为暂填'

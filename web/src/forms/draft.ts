@@ -3,11 +3,21 @@ import { callerId } from '../api/call'
 import { uuid } from '../lib/uuid'
 import { releaseIfUnchanged } from '../outbox/outbox'
 import { saveDraftFiles, type FormSnapshot, type MediaFile } from '../storage/store'
-import { draftName, earlyInput, loadDraft, saveDraft, type FilesByField } from './draftStorage'
+import {
+  draftName,
+  earlyInput,
+  loadDraft,
+  saveDraft,
+  saveTabDraft,
+  type StoredDraft,
+  type FilesByField,
+} from './draftStorage'
 
 export interface DraftOptions<Values, FileField extends string> {
   /** The draft's name, unique to what the form is about. With `false`, nothing is stored on the device. */
   draft: string | false
+  /** The draft ends with its tab. Use it for register data, since deleting a person cannot reach a device. */
+  tabOnly?: boolean
   /** JSON values. When a getter's result changes, the fields that the user has not edited follow it. */
   initial: Values | (() => Values)
   /** Fields that are never stored, such as passwords, identity numbers and chosen `File`s. */
@@ -64,7 +74,7 @@ export class Draft<Values extends object, FileField extends string = string> {
     const stored = isBlank ? undefined : { key: this.key, said, attempts: this.attempts }
     if (JSON.stringify(stored) === this.lastSaved) return
     this.lastSaved = JSON.stringify(stored)
-    void saveDraft(this.name, stored)
+    this.store(stored)
   }
 
   /** Delete the stored draft and start a new submission. */
@@ -81,7 +91,7 @@ export class Draft<Values extends object, FileField extends string = string> {
     this.baseline = clone(this.values)
     if (!this.name) return
     earlyInput.clear(this.name)
-    void saveDraft(this.name)
+    this.store(undefined)
     if (this.options.files?.length) void saveDraftFiles(this.name, {}, [])
   }
 
@@ -95,6 +105,11 @@ export class Draft<Values extends object, FileField extends string = string> {
       said: clone(Object.fromEntries(this.storableEntries())),
       shots: withoutBytes(this.files),
     }
+  }
+
+  private store(draft: StoredDraft | undefined): void {
+    const save = this.options.tabOnly ? saveTabDraft : saveDraft
+    void save(this.name, draft)
   }
 
   private async load(): Promise<void> {

@@ -37,9 +37,19 @@ export async function saveDraft(name: string, draft?: StoredDraft): Promise<void
 }
 
 export async function loadDraft(name: string): Promise<[StoredDraft | undefined, FilesByField | undefined]> {
+  const tabDraft = sessionStorage.getItem(`tab-draft ${name}`)
+  if (tabDraft) return [JSON.parse(tabDraft), undefined]
   const unwritten = sessionStorage.getItem(`draft ${name}`)
   if (unwritten) await saveDraft(name, JSON.parse(unwritten) ?? undefined)
   return Promise.all([loadLocal<StoredDraft>(`draft ${name}`), loadLocal<FilesByField>(`files ${name}`)])
+}
+
+/** Save or delete a draft that ends with its tab. */
+export async function saveTabDraft(name: string, draft?: StoredDraft): Promise<void> {
+  if (draft) saveInTab(`tab-draft ${name}`, JSON.stringify(draft))
+  else sessionStorage.removeItem(`tab-draft ${name}`)
+  // An earlier release may have stored it on the device.
+  await saveLocal(`draft ${name}`, undefined)
 }
 
 /** Input that is typed before a slow phone has loaded the stored draft, and must not overwrite it. */

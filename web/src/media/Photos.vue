@@ -2,7 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { type MediaFile } from '../storage/store'
 import { words } from '../words/words'
-import { prepare } from './photo'
+import { prepareUpload } from './photo'
 
 /** A camera button, with thumbnails of the added photos and videos. */
 const props = defineProps<{
@@ -31,7 +31,7 @@ async function addFiles(event: Event) {
         errors.value.push(words.tooManyFiles(MAX_FILES, files.length - index))
         break
       }
-      const shot = await prepare(file)
+      const shot = await prepareUpload(file)
       if (typeof shot === 'string') errors.value.push(shot)
       else shots.value = [...shots.value, shot]
       // The model updates only when the parent renders.

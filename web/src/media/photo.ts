@@ -11,7 +11,7 @@ const PREVIEW_SIDE = 160
 const TIMEOUT_MS = 30_000
 
 /** Prepare a file for upload, or return why the server would refuse it. */
-export async function prepare(file: File, takesPdf = false): Promise<MediaFile | string> {
+export async function prepareUpload(file: File, takesPdf = false): Promise<MediaFile | string> {
   filesInProgress.value++
   try {
     const media = await (file.type.startsWith('video/') ? prepareVideo(file) : preparePhoto(file))

@@ -6,7 +6,7 @@ export type Advice = 'registerPhone' | 'noTexts' | 'askForEmail' | 'noEmail' | '
  * Advise a user without any notification channel on how to get one; null if no advice is needed.
  * SMS needs a phone number in the residents' register; e-mail needs the address from a staff invitation.
  */
-export function adviceFor(isResident: boolean, { items, linkable, connected = [] }: OwnContacts): Advice | null {
+export function channelAdvice(isResident: boolean, { items, linkable, connected = [] }: OwnContacts): Advice | null {
   if (items.length) return null
   if (isResident && linkable.length) return null
   if (isResident) return connected.includes('sms') ? 'registerPhone' : 'noTexts'
@@ -15,5 +15,5 @@ export function adviceFor(isResident: boolean, { items, linkable, connected = []
 }
 
 /** Return whether the user has an address on any enabled channel. */
-export const isReached = ({ items }: OwnContacts, enabledChannels: string[]): boolean =>
+export const isReachable = ({ items }: OwnContacts, enabledChannels: string[]): boolean =>
   items.some(({ channel }) => enabledChannels.includes(channel))

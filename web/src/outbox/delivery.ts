@@ -5,7 +5,7 @@ import * as store from '../storage/store'
 import type { Attachment, Entry, Kind, Version } from '../storage/store'
 import { isTimeKnown, now, systemTime } from '../time/clock'
 import { words } from '../words/words'
-import { resume } from './resumable'
+import { uploadResumable } from './resumable'
 
 const PHOTO_TIMEOUT_S = 300
 /** Larger files use a resumable upload. */
@@ -57,7 +57,7 @@ const appendVersion = (versions: Version[] = [], version: Version): Version[] =>
 const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand']
 
 /** Return the changes that strip an anonymous report's content, so that the phone's next user cannot read it. */
-export const withoutWords = ({ kind, attachments }: Entry): Partial<Entry> => ({
+export const strippedContent = ({ kind, attachments }: Entry): Partial<Entry> => ({
   title: words.entryKinds[kind],
   body: { anonymous: true },
   sent: null,
@@ -71,7 +71,7 @@ function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
     ...entry,
     ...((entry.isPrivate || isAboutHousehold) && { body: {}, sent: null, form: null }),
     ...(isAboutHousehold && { title: words.entryKinds[entry.kind] }),
-    ...(!!entry.body.anonymous && withoutWords(entry)),
+    ...(!!entry.body.anonymous && strippedContent(entry)),
     state: 'arrived',
     problem: null,
     unanswered: [],
@@ -190,7 +190,7 @@ export async function upload(
   const bytes = bytesInMemory ?? (await store.bytesOf(file.key))?.bytes
   if (!bytes) throw new Problem(422, 'file_lost', words.fileLost)
   const blob = new Blob([bytes], { type: file.type })
-  if (blob.size > MAX_SINGLE_UPLOAD_BYTES) return resume(file.key, blob)
+  if (blob.size > MAX_SINGLE_UPLOAD_BYTES) return uploadResumable(file.key, blob)
   const form = new FormData()
   form.set('file', blob, 'file')
   const stored = await postWithKey('/media', form, { key: file.key, timeoutS: PHOTO_TIMEOUT_S })

@@ -6,7 +6,7 @@ import type { MediaFile } from '../storage/store'
 import * as store from '../storage/store'
 import type { Attachment, Entry, FormSnapshot, Kind } from '../storage/store'
 import { DAY_MS } from '../time/clock'
-import { withoutWords } from './delivery'
+import { strippedContent } from './delivery'
 import { Lane, type Progress } from './lane'
 
 /** The current account's outbox entries, newest first. */
@@ -80,7 +80,7 @@ export async function openOutbox(account: string): Promise<void> {
   owner = account
   // Earlier releases kept the text of anonymous reports.
   for (const { key, state, body, sent } of await store.allEntries())
-    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.updateEntry(key, withoutWords)
+    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.updateEntry(key, strippedContent)
   await refresh()
   await prune()
   void flushOutbox()
@@ -171,14 +171,14 @@ function attachFiles(
 }
 
 /** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
-export async function hold({ key }: Entry): Promise<boolean> {
+export async function pauseEntry({ key }: Entry): Promise<boolean> {
   const held = await store.updateEntry(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
   await changed()
   return held?.state === 'refused'
 }
 
 /** Resume sending a paused entry unchanged. */
-export async function release({ key, form }: Entry): Promise<void> {
+export async function resumeEntry({ key, form }: Entry): Promise<void> {
   await store.updateEntry(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
   if (form?.name.endsWith(key)) await store.saveEntries([], [], form.name)
   await changed()
@@ -189,7 +189,7 @@ export async function release({ key, form }: Entry): Promise<void> {
 export function releaseIfUnchanged(key: string, form: FormSnapshot): void {
   const entry = entries.value.find(each => each.key === key)
   if (entry?.form && !entry.problem && hasSameValues(entry.form, form) && fileKeys(entry.form) === fileKeys(form))
-    void release(entry)
+    void resumeEntry(entry)
 }
 
 const fileKeys = ({ shots }: FormSnapshot): string =>

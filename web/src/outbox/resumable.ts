@@ -1,4 +1,4 @@
-import { problemOf, send, Unreachable } from '../api/call'
+import { readProblem, send, Unreachable } from '../api/call'
 import { url } from '../api/routes'
 import type { UploadState } from '../api/types'
 
@@ -9,14 +9,14 @@ const CHUNK_TIMEOUT_S = 120
 const LAST_CHUNK_TIMEOUT_S = 600
 
 /** Upload a file in chunks (tus), resuming an interrupted upload. Return its id. Throws: Problem, Unreachable. */
-export async function resume(key: string, file: Blob): Promise<string> {
+export async function uploadResumable(key: string, file: Blob): Promise<string> {
   // The same key returns the existing upload and its offset.
   const created = await send('/uploads', {
     method: 'POST',
     key,
     headers: { ...TUS, 'Upload-Length': String(file.size) },
   })
-  if (!created.ok) throw await problemOf(created)
+  if (!created.ok) throw await readProblem(created)
   const { upload_id: id, media, offset_bytes } = (await created.json()) as UploadState
   let [mediaId, offset] = [media?.media_id ?? null, offset_bytes]
   while (!mediaId) {
@@ -30,7 +30,7 @@ export async function resume(key: string, file: Blob): Promise<string> {
     })
     // A delayed chunk moved the offset, or the upload expired. The next attempt asks for its state.
     if ([404, 409].includes(answer.status)) throw new Unreachable('the upload stands elsewhere')
-    if (!answer.ok) throw await problemOf(answer)
+    if (!answer.ok) throw await readProblem(answer)
     mediaId = answer.headers.get('Media-Id')
     const next = Number(answer.headers.get('Upload-Offset'))
     if (!mediaId && next <= offset) throw new Unreachable('the upload does not move')

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import Case from '../case/Case.vue'
-import { titleOf } from '../case/course'
+import { firstSentence } from '../case/course'
 import { caseTitle } from '../district/title'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wide } from '../router/router'
@@ -15,7 +15,7 @@ const caseId = id.value
 const isAtDesk = hasDesk.value && wide.matches
 const reading = read(() => url('/cases/{case_id}', { case_id: caseId }))
 const view = reading.answer
-const title = computed(() => (view.value ? titleOf(caseTitle(view.value.text, view.value.category)) : ''))
+const title = computed(() => (view.value ? firstSentence(caseTitle(view.value.text, view.value.category)) : ''))
 /** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 </script>

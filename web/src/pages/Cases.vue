@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
-import { desksOfMine } from '../desk/desks'
-import { tabsOf } from '../desk/frame/tabs'
+import { availableDesks } from '../desk/desks'
+import { splitTabs } from '../desk/frame/tabs'
 import { t as deskWords } from '../desk/frame/words'
 import ChoiceField from '../forms/ChoiceField.vue'
 import CaseRows from '../phone/CaseRows.vue'
@@ -17,7 +17,7 @@ const stage = ref('')
 const search = ref('')
 const cases = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
 /** The phone has tabs of its own for these. */
-const desks = tabsOf(desksOfMine()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
+const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
 </script>
 
 <template>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { api } from '../api/client'
-import { desksOfMine, pageAt } from '../desk/desks'
-import { tabsOf } from '../desk/frame/tabs'
+import { availableDesks, findDeskPage } from '../desk/desks'
+import { splitTabs } from '../desk/frame/tabs'
 import { navigate, lazyPage, path } from '../router/router'
 import { hasRole } from '../session/session'
 
 /** Shows the desk page for the URL. Other URLs redirect to an unfinished setup, or to the first tab with work. */
 const address = path.value.replace(/\/$/, '')
-const load = pageAt(address)
+const load = findDeskPage(address)
 const page = load && lazyPage(load)
 const Home = lazyPage(() => import('./Home.vue'))
-const tabs = tabsOf(desksOfMine()).tabs
+const tabs = splitTabs(availableDesks()).tabs
 const TIMEOUT_S = 2
 
 async function redirectToWork() {

@@ -5,7 +5,7 @@ import { callerId } from '../api/call'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
-import { unread } from '../notifications/unread'
+import { unreadCount } from '../notifications/unread'
 import PhoneFrame from '../phone/Frame.vue'
 import { navigate, hasDesk, wide } from '../router/router'
 import { hasRole } from '../session/session'
@@ -18,7 +18,7 @@ const isAtDesk = hasDesk.value && wide.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
 const messages = readList(url('/messages', { everything: true }))
-watch(messages.answer, page => (unread.value = page?.unread ?? unread.value))
+watch(messages.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 const announcements = hasRole('resident') ? read(() => '/announcements').answer : null
 
 function announcementText({ case_id, template }: MessageView): string | null | undefined {

@@ -3,7 +3,7 @@ import type { CasePage } from '../api/types'
 import { isLiveDanger, isPossibleDanger } from '../danger/state'
 import { t } from '../district/offices/words'
 import { caseTitle } from '../district/title'
-import { stateInList } from '../steps/caseState'
+import { caseStateLabel } from '../steps/caseState'
 import { isPast } from '../time/clock'
 import { formatRelative } from '../time/format'
 import ListRow from '../ui/ListRow.vue'
@@ -19,7 +19,7 @@ const formatDetails = ({ grid, category, excerpt, reported_at: reportedAt }: Cas
 
 function formatState(summary: CasePage['items'][number]): string {
   const isDanger = isLiveDanger(summary) && !isPossibleDanger(summary)
-  return [isDanger && words.danger, stateInList(summary), isPast(summary.due_at) && words.late]
+  return [isDanger && words.danger, caseStateLabel(summary), isPast(summary.due_at) && words.late]
     .filter(Boolean)
     .join(' · ')
 }

@@ -5,12 +5,12 @@ import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CheckRows from './CheckRows.vue'
-import { keepCases } from './day'
 import Frame from './Frame.vue'
+import { prefetchCases } from './prefetch'
 
 const cases = readList(url('/desks/checks', { order: 'due' }))
 watch(cases.answer, page => {
-  if (page && !cases.problem.value) void keepCases(page.items)
+  if (page && !cases.problem.value) void prefetchCases(page.items)
 })
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { isInsideWechat } from '../lib/capabilities'
-import { connection, entries, refused, release, flushOutbox, waiting } from '../outbox/outbox'
+import { connection, entries, refused, resumeEntry, flushOutbox, waiting } from '../outbox/outbox'
 import { path } from '../router/router'
 import { account, hasRole, places, renewing } from '../session/session'
 import { isAtRisk } from '../storage/store'
@@ -20,7 +20,7 @@ const unsentCount = computed(() => entries.value.filter(({ state }) => state !==
 /** The key of the outbox entry that this page was opened to edit, if any. */
 const editedKey: unknown = history.state?.key
 const editedEntry = computed(() => refused.value.find(({ key, problem }) => key === editedKey && !problem))
-const sendUnchanged = () => release(editedEntry.value!).then(() => history.back())
+const sendUnchanged = () => resumeEntry(editedEntry.value!).then(() => history.back())
 const headerText = computed(() => {
   const code = account.value?.grid ?? account.value?.community
   return nameOf(places.value.find(each => each.code === code)) || account.value?.display_name

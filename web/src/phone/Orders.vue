@@ -4,7 +4,7 @@ import { readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { url } from '../api/routes'
 import type { OrderPage } from '../api/types'
-import { marksOf } from '../case/steering/marks'
+import { orderBadges } from '../case/steering/marks'
 import { t } from '../case/steering/words'
 import { inOneLanguage } from '../district/title'
 import { entries } from '../outbox/outbox'
@@ -14,13 +14,13 @@ import Listing from '../ui/Listing.vue'
 import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
 import { named, words } from '../words/words'
-import { keepOrders } from './day'
 import Frame from './Frame.vue'
-import Kept from './Kept.vue'
 import LastCompletion from './orders/LastCompletion.vue'
+import OutboxEntries from './OutboxEntries.vue'
+import { prefetchOrders } from './prefetch'
 
 /** A department's open orders. A search also finds finished ones. */
-const Tools = defineAsyncComponent(() => import('../case/steering/Tools.vue'))
+const DepartmentTools = defineAsyncComponent(() => import('../case/steering/DepartmentTools.vue'))
 const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
 const search = ref('')
 const offeredOrFound = readList(() =>
@@ -61,7 +61,7 @@ prefetchWhenLoaded(offeredOrFound)
 /** Prefetch a list's orders for offline use whenever it loads. */
 function prefetchWhenLoaded(list: typeof signedOrders): typeof signedOrders {
   watch(list.answer, page => {
-    if (page && !search.value && !list.problem.value) void keepOrders(page.items)
+    if (page && !search.value && !list.problem.value) void prefetchOrders(page.items)
   })
   return list
 }
@@ -82,7 +82,7 @@ function rowTone(order: Order) {
 const formatState = (order: Order) =>
   [
     isDanger(order) && words.danger,
-    ...marksOf(order),
+    ...orderBadges(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
     order.due_at && (isPast(order.due_at) ? words.late : words.dueBy(formatDateTime(order.due_at))),
@@ -94,7 +94,7 @@ const formatState = (order: Order) =>
 <template>
   <Frame>
     <h1>{{ words.orders }}</h1>
-    <Kept :entries="entries.filter(({ state }) => state !== 'arrived')" />
+    <OutboxEntries :entries="entries.filter(({ state }) => state !== 'arrived')" />
     <LastCompletion v-if="!search" :orders="orders" />
     <SearchField v-model="search" :label="words.casesFind" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
@@ -115,7 +115,7 @@ const formatState = (order: Order) =>
         </ul>
       </section>
     </Listing>
-    <Tools />
+    <DepartmentTools />
   </Frame>
 </template>
 

@@ -11,13 +11,13 @@ import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
 import Frame from './Frame.vue'
-import Kept from './Kept.vue'
+import OutboxEntries from './OutboxEntries.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
 const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../signin/guest/Standing.vue'))
+const GuestStanding = defineAsyncComponent(() => import('../signin/guest/GuestInfo.vue'))
 const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
-const Unconfirmed = defineAsyncComponent(() => import('../signin/window/Unconfirmed.vue'))
+const UnconfirmedPhone = defineAsyncComponent(() => import('../signin/window/UnconfirmedPhone.vue'))
 const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
@@ -64,13 +64,13 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
     <DangerWarning v-else-if="unsentText" :text="unsentText" />
     <AskPlace v-if="latestCase?.mine && isLiveDanger(latestCase) && !latestCase.danger_denied" v-show="!needsUnsentWarning" :key="latestCase.case_id" :of="latestCase.case_id" :is-missing="lacksPlace(latestCase)" />
-    <Kept :entries="localEntries" />
+    <OutboxEntries :entries="localEntries" />
     <Offices v-if="entryOverGuestLimit" :place="String(entryOverGuestLimit.body.grid ?? '')" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !localEntries.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" own />
     </Listing>
     <GuestStanding v-if="account?.guest" :has-reported="!!latestCase" />
-    <Unconfirmed v-if="account?.phone_unconfirmed_since" />
+    <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
     <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
   </Frame>

@@ -11,9 +11,18 @@ import TextField from '../forms/TextField.vue'
 import { preloadComponent } from '../lib/preload'
 import Photos from '../media/Photos.vue'
 import type { HomeDraft } from '../place/ownHome'
-import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, markAsGuessed, type Home, type Place } from '../place/place'
+import {
+  toRequestFields,
+  resolveGrid,
+  emptyPlace,
+  ownGrids,
+  resolvePoint,
+  markAsGuessed,
+  type Home,
+  type Place,
+} from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
-import { prefilled } from '../place/prefill'
+import { consumePrefill } from '../place/prefill'
 import { navigate, id } from '../router/router'
 import { account, categories, isOffered, hasRole, refreshReferenceData } from '../session/session'
 import { isElder } from '../ui/elder'
@@ -33,7 +42,7 @@ const ComplaintField = preloadComponent(() => import('../case/complaint/Complain
 const Recorder = defineAsyncComponent(() => import('../media/voice/Recorder.vue'))
 const SimilarReports = defineAsyncComponent(() => import('../case/SimilarReports.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
-const PlaceFromWords = defineAsyncComponent(() => import('../place/PlaceFromWords.vue'))
+const PlaceSuggestions = defineAsyncComponent(() => import('../place/PlaceSuggestions.vue'))
 const PhonePosition = defineAsyncComponent(() => import('../place/PhonePosition.vue'))
 const ContactStep = defineAsyncComponent(() => import('../signin/guest/ContactStep.vue'))
 
@@ -54,7 +63,7 @@ interface ReportValues extends HomeDraft {
   scanned?: { grid: string; address: string }
 }
 const initial: ReportValues = {
-  ...nowhere(),
+  ...emptyPlace(),
   text: '',
   filledHome: null,
   category: null,
@@ -77,7 +86,7 @@ const form = useForm({
 })
 const { values, files } = form
 const update = (changes: Partial<ReportValues>) => Object.assign(values, changes)
-update(prefilled())
+update(consumePrefill())
 // The last step must open even if the network is gone by then.
 if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest/ContactStep.vue')]).catch(() => {})
 
@@ -113,12 +122,12 @@ const place = computed<Place>({ get: () => values, set: update })
 const placesInText = ref<readonly Home[]>([])
 /** A resident's report without a place goes to the grid where they live. */
 const defaultsToHome = computed(() => !ownGrids().length && !!account.value?.community && !values.forOther)
-const hasPlace = computed(() => !!(defaultsToHome.value || ownGrids().length || values.grid || pointOf(values)))
+const hasPlace = computed(() => !!(defaultsToHome.value || ownGrids().length || values.grid || resolvePoint(values)))
 const mayFillHome = computed(() => defaultsToHome.value && hasRole('resident') && !id.value && !isSecret.value)
 const mayKeepDoorway = computed(() => values.grid === values.scanned?.grid && !isSecret.value)
 const placeHint = computed(() => {
   if (isDanger.value && !hasPlace.value) return words.placeIfKnown
-  return defaultsToHome.value && !pointOf(values) && !placesInText.value.length ? words.nearHome : ''
+  return defaultsToHome.value && !resolvePoint(values) && !placesInText.value.length ? words.nearHome : ''
 })
 // A prefilled flat would identify a reporter who then asks for secrecy.
 watch(mayFillHome, isAllowed => {
@@ -169,7 +178,7 @@ function submit() {
 async function send() {
   const { danger, complaint, accused, anonymous, forOther, theirPhone } = values
   const text = values.text.trim() + (forOther ? words.forOtherNote(theirPhone.trim()) : '')
-  const common = { ...fieldsOf(values), text, category: isCategoryClosed.value ? null : values.category }
+  const common = { ...toRequestFields(values), text, category: isCategoryClosed.value ? null : values.category }
   // The server will fall back on the reporter's own home.
   if (forOther && isDanger.value && !hasPlace.value) common.address = markAsGuessed(common.address)
   const evidence = [...files.evidence, ...files.sounds]
@@ -236,7 +245,7 @@ usePageClass('has-sticky-buttons')
 
       <FormField name="place" label="">
         <PlaceField v-model="place" :simple="isElder" :hint="placeHint" compact>
-          <PlaceFromWords v-model="place" :text="values.text" :near="account?.grid ?? null" @named="placesInText = $event" />
+          <PlaceSuggestions v-model="place" :text="values.text" :near="account?.grid ?? null" @named="placesInText = $event" />
           <PhonePosition v-if="!values.forOther" v-model="place" :is-started="hasContent" :is-correction="!!id" />
           <OwnHome v-if="mayFillHome" :places-in-text="placesInText" :draft="values" @changed="update" />
         </PlaceField>
@@ -268,7 +277,7 @@ usePageClass('has-sticky-buttons')
       <Photos v-if="needsBeforeAndAfter" v-model="files.after" :label="words.after" compact />
       <CheckboxField v-if="isSettled" v-model="values.confirmed" :label="words.residentAgrees" />
 
-      <SimilarReports v-if="account && !id && !isSettled && !values.complaint" :category="values.category" :point="pointOf(place)" :grid="gridIn(place)" :text="values.text" @joined="onJoined" />
+      <SimilarReports v-if="account && !id && !isSettled && !values.complaint" :category="values.category" :point="resolvePoint(place)" :grid="resolveGrid(place)" :text="values.text" @joined="onJoined" />
 
       <div class="pair">
         <CheckboxField v-if="!isElder && !hasRole('grid_worker')" v-model="values.forOther" :label="words.forOther" />

@@ -5,14 +5,14 @@ import { PlaceMap } from '../map/placeMap'
 import { places } from '../session/session'
 import { nameOf, words } from '../words/words'
 import { currentPosition } from './geolocation'
-import { isPointAt, gridIn, offeredPlaces, placeOf, pointOf, type Place } from './place'
+import { isPointAt, resolveGrid, offeredPlaces, findPlace, resolvePoint, type Place } from './place'
 
 /** Selects a point by moving the map under a fixed pin. */
 const props = defineProps<{ place: Place }>()
 const emit = defineEmits<{ marked: [changes: Partial<Place>] }>()
 const pin = ref<{ point: Point; grid: string | null }>()
 /** Defaults to the phone's position, unless the user has moved the map before that is known. */
-const initialPoint = ref(pointOf(props.place))
+const initialPoint = ref(resolvePoint(props.place))
 /** The map reports its initial position as the first move. */
 let moveCount = 0
 onMounted(async () => {
@@ -27,7 +27,7 @@ const gridName = computed(() => nameOf(places.value.find(({ code }) => code === 
 
 /** A pin also selects its grid, unless it is next to the selected building. */
 function confirmPin(point: Point, grid: string | null) {
-  const chosen = placeOf(props.place.grid)
+  const chosen = findPlace(props.place.grid)
   const isBeside = chosen?.tier === 'building' && isPointAt(point, chosen)
   const marked = offeredPlaces().find(({ code }) => code === grid)?.code ?? null
   emit('marked', { point, locatedAt: null, ...(!isBeside && { grid: marked, home: null }) })
@@ -37,7 +37,7 @@ function confirmPin(point: Point, grid: string | null) {
 <template>
   <div class="field mark">
     <p class="soft">{{ words.mapHow }}</p>
-    <PlaceMap :point="initialPoint" :grid="gridIn(place)" chooses @moved="onMoved" />
+    <PlaceMap :point="initialPoint" :grid="resolveGrid(place)" chooses @moved="onMoved" />
     <p role="status">{{ gridName }}</p>
     <button type="button" class="button main" :disabled="!pin" @click="confirmPin(pin!.point, pin!.grid)">{{ words.itIsHere }}</button>
   </div>

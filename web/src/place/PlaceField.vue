@@ -5,7 +5,7 @@ import TextField from '../forms/TextField.vue'
 import { preloadComponent } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
-import { isPointAt, offeredPlaces, ownGrids, placeOf, type Home, type Place } from './place'
+import { isPointAt, offeredPlaces, ownGrids, findPlace, type Home, type Place } from './place'
 
 /** Selects a place: a building or grid, a household, a pin on the map, and a typed address. */
 const props = defineProps<{
@@ -19,7 +19,7 @@ const props = defineProps<{
 const place = defineModel<Place>({ required: true })
 const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
-const Households = defineAsyncComponent(() => import('./Households.vue'))
+const HouseholdFinder = defineAsyncComponent(() => import('./HouseholdFinder.vue'))
 
 const openPicker = ref<'building' | 'household' | 'point' | null>(null)
 const titles = computed(() => ({
@@ -27,7 +27,7 @@ const titles = computed(() => ({
   household: words.whichHousehold,
   point: words.markPlace,
 }))
-const selectedPlace = computed(() => placeOf(place.value.grid))
+const selectedPlace = computed(() => findPlace(place.value.grid))
 const hasPin = computed(() => !!place.value.point && !place.value.locatedAt)
 const address = computed({ get: () => place.value.address, set: typed => update({ address: typed }) })
 /** Once shown, the field stays, even if it is emptied. */
@@ -43,7 +43,7 @@ function update(changes: Partial<Place>) {
 
 /** Choosing a building or grid removes a pin that lies elsewhere. */
 function choosePlace({ key }: { key: string }) {
-  const isElsewhere = hasPin.value && !isPointAt(place.value.point!, placeOf(key)!)
+  const isElsewhere = hasPin.value && !isPointAt(place.value.point!, findPlace(key)!)
   update({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
 }
 
@@ -69,7 +69,7 @@ const chooseHome = (home: Home | null) => update({ home })
     </div>
     <Sheet :model-value="!!openPicker" :title="titles[openPicker ?? 'building']" @update:model-value="openPicker = null">
       <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="update" />
-      <Households v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
+      <HouseholdFinder v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
       <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />
     </Sheet>
   </div>

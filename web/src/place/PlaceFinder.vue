@@ -5,18 +5,18 @@ import { reloadReferenceData } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { matchesBuilding } from './address'
-import { neighbourhood } from './chosen'
-import { nearFirst, placeOf } from './place'
+import { neighbourhood } from './neighbourhood'
+import { sortByProximity, findPlace } from './place'
 
 /** Searches places by any spelling of their address. Those near `here` or the user's home come first. */
 const props = defineProps<{ among: PlaceView[]; here?: Point | null }>()
 const emit = defineEmits<{ chosen: [item: { key: string }] }>()
 
 const items = computed(() =>
-  nearFirst(props.among, props.here ?? null, neighbourhood.value).map(each => ({
+  sortByProximity(props.among, props.here ?? null, neighbourhood.value).map(each => ({
     key: each.code,
     name: nameOf(each),
-    hint: nameOf(placeOf(each.parent)),
+    hint: nameOf(findPlace(each.parent)),
   })),
 )
 /** Users of the English pages still copy the Chinese address from the door. */

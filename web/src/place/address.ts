@@ -24,7 +24,7 @@ const normalizeAddress = (address: string): string =>
  * 四矿小区2号楼3单元301. Numbers count whole and in their order; the last one may be unfinished.
  * Buildings and grids are found however their numbers are spelt: 三栋 and 3# find 3号楼, 第1网格 finds 第一网格.
  */
-export function isAddress(name: string, typed: string): boolean {
+export function matchesAddress(name: string, typed: string): boolean {
   const parts = normalizeAddress(typed).match(/\d+#?|\p{L}+/gu) ?? []
   let rest = normalizeAddress(name)
   return (
@@ -41,7 +41,7 @@ export function isAddress(name: string, typed: string): boolean {
 
 /** Return whether typed text matches a building or grid, even in a longer address: `1-1-102` finds 1号楼. */
 export const matchesBuilding = (name: string, typed: string): boolean =>
-  isAddress(name, typed) || isAddress(name, normalizeAddress(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))
+  matchesAddress(name, typed) || matchesAddress(name, normalizeAddress(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))
 
 /** Return the numbers of the buildings in a text. */
 export const buildingNumbers = (text: string): string[] =>

@@ -29,7 +29,7 @@ export function currentPosition({ roughly = false } = {}): Promise<Point | null>
 const METRES_PER_DEGREE = 111_320
 
 /** Return how many metres to the north and to the east `there` is. */
-export function offset(here: Point, there: Point): [number, number] {
+export function offsetInMetres(here: Point, there: Point): [number, number] {
   const north = (there.latitude_deg - here.latitude_deg) * METRES_PER_DEGREE
   const east =
     (there.longitude_deg - here.longitude_deg) * METRES_PER_DEGREE * Math.cos((here.latitude_deg * Math.PI) / 180)
@@ -37,8 +37,8 @@ export function offset(here: Point, there: Point): [number, number] {
 }
 
 /** Return how far and in which direction `there` is. */
-export function wayTo(here: Point, there: Point): string {
-  const [north, east] = offset(here, there)
+export function formatDirections(here: Point, there: Point): string {
+  const [north, east] = offsetInMetres(here, there)
   const octant = Math.round(Math.atan2(east, north) / (Math.PI / 4) + 8) % 8
   return words.away(words.metres(Math.hypot(north, east)), words.directions[octant]!)
 }

@@ -2,9 +2,9 @@
 import { Unreachable } from '../api/call'
 import { adviceFor } from '../danger/advice'
 import { places, refreshReferenceData } from '../session/session'
-import { neighbourhood } from './chosen'
-import { placesNamed } from './named'
-import { gridOf, nearFirst, offeredPlaces, markAsGuessed } from './place'
+import { neighbourhood } from './neighbourhood'
+import { gridOf, sortByProximity, offeredPlaces, markAsGuessed } from './place'
+import { findPlacesInText } from './placesInText'
 
 /**
  * Return the likeliest grid for a danger that the server could not place, and an address that says so; null for any other
@@ -15,9 +15,9 @@ export async function guessedPlace(report: { text?: string; address?: string; da
   if (!danger && !adviceFor(text)) return null
   if (!places.value.length) await refreshReferenceData()
   if (!places.value.length) throw new Unreachable()
-  const named = (await placesNamed({ text, address, near: null })).map(gridOf)
+  const named = (await findPlacesInText({ text, address, near: null })).map(gridOf)
   const offered = offeredPlaces().filter(({ tier }) => tier === 'grid')
-  const grids = nearFirst(offered, null, neighbourhood.value).map(({ code }) => code)
+  const grids = sortByProximity(offered, null, neighbourhood.value).map(({ code }) => code)
   const grid = grids.find(code => named.includes(code)) ?? grids[0]
   return grid ? { grid, address: markAsGuessed(address) } : null
 }

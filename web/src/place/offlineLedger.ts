@@ -15,18 +15,18 @@ const loadDueHouseholds = async (): Promise<Set<string>> =>
 const NO_VISITS = { visits: null, visits_every_days: null, visits_due_on: null, visits_about: null }
 
 /** Remove the visit schedules of households that are not due: they reveal who needs care. */
-export async function storedHomes({ items }: Doorsteps): Promise<Doorsteps> {
+export async function redactHomes({ items }: Doorsteps): Promise<Doorsteps> {
   const dueCodes = await loadDueHouseholds()
   return { items: items.map(each => (dueCodes.has(each.code) ? each : { ...each, ...NO_VISITS })) }
 }
 
-export async function storedLedger({ households }: GridLedger): Promise<GridLedger> {
+export async function redactLedger({ households }: GridLedger): Promise<GridLedger> {
   const dueCodes = await loadDueHouseholds()
   return { households: Object.fromEntries(Object.entries(households).filter(([code]) => dueCodes.has(code))) }
 }
 
 /** Remove confidential entries and versions, and the entries of households that are not due. */
-export async function storedDiary(page: DiaryPage): Promise<DiaryPage> {
+export async function redactDiary(page: DiaryPage): Promise<DiaryPage> {
   const dueCodes = await loadDueHouseholds()
   return {
     ...page,
@@ -37,7 +37,7 @@ export async function storedDiary(page: DiaryPage): Promise<DiaryPage> {
 }
 
 /** Return the latest cached version of every diary entry, newest entry first. */
-export async function storedEntries(): Promise<DiaryEntryView[]> {
+export async function loadCachedDiary(): Promise<DiaryEntryView[]> {
   const copies = await Promise.all((await copiesAt('/diary')).map(address => loadCopy<DiaryPage>(address)))
   const found = copies
     .flatMap(copy => copy ?? [])
@@ -49,7 +49,7 @@ export async function storedEntries(): Promise<DiaryEntryView[]> {
 }
 
 /** Read the households that somebody looks after. */
-export const readHomes = (): Reading<Doorsteps> => read(() => '/round/homes', { stored: storedHomes })
+export const readHomes = (): Reading<Doorsteps> => read(() => '/round/homes', { stored: redactHomes })
 
 /** Return the URL of the latest diary entries, optionally for one household. */
-export const lastEntries = (household: string | null) => url('/diary', { limit: 3, household, withdrawn: false })
+export const latestEntriesUrl = (household: string | null) => url('/diary', { limit: 3, household, withdrawn: false })

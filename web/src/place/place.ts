@@ -1,9 +1,9 @@
 /** A report's place as it is entered in a form, and its conversion to request fields. */
 import { ReportCaseLimits } from '../api/lengths'
 import type { PlaceView, Point } from '../api/types'
-import { GUESSED } from '../district/title'
 import { account, isOffered, hasRole, places } from '../session/session'
-import { offset } from './geolocation'
+import { GUESSED_GRID_NOTE } from '../words/words'
+import { offsetInMetres } from './geolocation'
 
 export interface Home {
   code: string
@@ -21,14 +21,14 @@ export interface Place {
   locatedAt: number | null
 }
 
-export const nowhere = (): Place => ({ grid: null, home: null, address: '', point: null, locatedAt: null })
+export const emptyPlace = (): Place => ({ grid: null, home: null, address: '', point: null, locatedAt: null })
 
 /** Within this distance, a position counts as being at a building. */
 const BESIDE_M = 100
 /** At this distance from every building, a position is outside the district. */
 const OUTSIDE_M = 2000
 
-export const placeOf = (code: string | null | undefined): PlaceView | undefined =>
+export const findPlace = (code: string | null | undefined): PlaceView | undefined =>
   places.value.find(each => each.code === code)
 
 export const gridOf = (place: PlaceView | undefined): string | null =>
@@ -41,7 +41,7 @@ function coordinatesOf(place: PlaceView | undefined): Point | null {
 
 function metresTo(point: Point, place: PlaceView): number {
   const there = coordinatesOf(place)
-  return there ? Math.hypot(...offset(point, there)) : Infinity
+  return there ? Math.hypot(...offsetInMetres(point, there)) : Infinity
 }
 
 /** Return the building or grid that is nearest to a position; undefined if none has a position. */
@@ -83,7 +83,7 @@ export function offeredPlaces(): PlaceView[] {
 }
 
 /** Sort places: buildings next to `here` first, then the user's building, grid and community. */
-export function nearFirst(among: PlaceView[], here: Point | null, home: string): PlaceView[] {
+export function sortByProximity(among: PlaceView[], here: Point | null, home: string): PlaceView[] {
   const parents = new Map(places.value.map(({ code, parent }) => [code, parent]))
   const ancestry = (code?: string | null): string[] => (code ? [code, ...ancestry(parents.get(code))] : [])
   const own = ancestry(home)
@@ -98,8 +98,8 @@ export function nearFirst(among: PlaceView[], here: Point | null, home: string):
 }
 
 /** Return the position to send. A selected place overrides the phone's position. */
-export function pointOf({ grid, point, locatedAt }: Place): Point | null {
-  const chosen = placeOf(grid)
+export function resolvePoint({ grid, point, locatedAt }: Place): Point | null {
+  const chosen = findPlace(grid)
   const isPhoneElsewhere =
     point && locatedAt && (chosen ? !isPointAt(point, chosen) : locateInDistrict(point) === 'outside')
   if (point && !isPhoneElsewhere) return point
@@ -107,16 +107,16 @@ export function pointOf({ grid, point, locatedAt }: Place): Point | null {
 }
 
 /** Return the grid of a place. Without one the server goes by the position, by that of a photo, or by the reporter's home. */
-export function gridIn({ grid }: Place): string | null {
+export function resolveGrid({ grid }: Place): string | null {
   const own = ownGrids()
-  return gridOf(placeOf(grid)) ?? (own.length === 1 ? own[0]! : null)
+  return gridOf(findPlace(grid)) ?? (own.length === 1 ? own[0]! : null)
 }
 
 /** Return the fields of a report that say where it is. */
-export function fieldsOf(place: Place) {
-  const chosen = placeOf(place.grid)
-  const grid = gridIn(place)
-  const point = pointOf(place)
+export function toRequestFields(place: Place) {
+  const chosen = findPlace(place.grid)
+  const grid = resolveGrid(place)
+  const point = resolvePoint(place)
   const building = chosen?.tier === 'building' ? chosen : null
   const address = fullAddress(place.home ?? building, place.address.trim())
   return {
@@ -136,6 +136,6 @@ function fullAddress(chosen: Pick<Home, 'name_zh'> | null, typed: string): strin
 
 /** Append a note that the report's grid is only a guess. */
 export const markAsGuessed = (address = ''): string =>
-  address.endsWith(GUESSED)
+  address.endsWith(GUESSED_GRID_NOTE)
     ? address
-    : `${address.slice(0, ReportCaseLimits.address.maxlength - GUESSED.length - 1)} ${GUESSED}`.trim()
+    : `${address.slice(0, ReportCaseLimits.address.maxlength - GUESSED_GRID_NOTE.length - 1)} ${GUESSED_GRID_NOTE}`.trim()

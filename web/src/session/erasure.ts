@@ -35,18 +35,22 @@ const draftKeys = async (account: string): Promise<string[]> => [
   ...(await localKeys(`files ${account} `)),
 ]
 
+const tabDraftKeys = (account: string): string[] =>
+  Object.keys(sessionStorage).filter(key =>
+    ['draft', 'tab-draft', 'typed'].some(kind => key.startsWith(`${kind} ${account} `)),
+  )
+
+const hasInput = (draft?: { said?: object }): boolean => Object.keys(draft?.said ?? {}).length > 0
+
 /** Return whether an account has entered something in a form without sending it. */
 export async function hasDrafts(account: string): Promise<boolean> {
-  for (const key of await draftKeys(account)) {
-    const draft = await loadLocal<{ said?: object }>(key)
-    if (key.startsWith('files ') || Object.keys(draft?.said ?? {}).length) return true
-  }
-  return false
+  for (const key of await draftKeys(account))
+    if (key.startsWith('files ') || hasInput(await loadLocal(key))) return true
+  return tabDraftKeys(account).some(key => hasInput(JSON.parse(sessionStorage[key])))
 }
 
 /** Delete an account's drafts. Its outbox and ballot receipts stay. */
 export async function eraseDrafts(account: string): Promise<void> {
-  for (const key of Object.keys(sessionStorage))
-    if (key.startsWith(`draft ${account} `) || key.startsWith(`typed ${account} `)) sessionStorage.removeItem(key)
+  for (const key of tabDraftKeys(account)) sessionStorage.removeItem(key)
   await erase([], await draftKeys(account))
 }

@@ -3,7 +3,7 @@ import { afterPageLoads, refreshAll } from '../api/answers'
 import { callAs, callerId, endReason, Problem, signedOut, isFinal } from '../api/call'
 import { api } from '../api/client'
 import { eraseExpiredCopies } from '../api/copies'
-import { follow } from '../api/live'
+import { startLiveUpdates } from '../api/live'
 import { url } from '../api/routes'
 import type { Account, CategoryView, PlaceView } from '../api/types'
 import { openOutbox } from '../outbox/outbox'
@@ -24,7 +24,7 @@ export const categories = shallowRef<CategoryView[]>([])
 export const places = shallowRef<PlaceView[]>([])
 
 /** The retry interval while the server is starting. */
-export const TRIED_AGAIN_AFTER_MS = 3000
+export const STARTUP_RETRY_MS = 3000
 
 /** Return whether the account has a role. This only selects what is shown; the server enforces access. */
 export const hasRole = (role: string): boolean => account.value?.roles.includes(role) ?? false
@@ -36,7 +36,7 @@ export async function restoreSession(): Promise<void> {
   else
     await api.get('/me').then(
       me => startSession(me.account),
-      error => isDefiniteRefusal(error) || setTimeout(retryRestore, TRIED_AGAIN_AFTER_MS),
+      error => isDefiniteRefusal(error) || setTimeout(retryRestore, STARTUP_RETRY_MS),
     )
 }
 
@@ -145,7 +145,7 @@ export async function startSession(who: Account): Promise<void> {
   void openOutbox(who.account_id)
   void refreshReferenceData()
   void afterPageLoads().then(eraseExpiredCopies)
-  if (!who.by_window_code && who.guest !== 'lookup_code') follow(refreshAccount)
+  if (!who.by_window_code && who.guest !== 'lookup_code') startLiveUpdates(refreshAccount)
   // Protects the outbox from eviction. Firefox prompts for it, so it waits until sign-in.
   void navigator.storage?.persist?.()
 }

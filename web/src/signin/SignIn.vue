@@ -11,7 +11,7 @@ import TextField from '../forms/TextField.vue'
 import { sleep } from '../lib/async'
 import { isInsideWechat } from '../lib/capabilities'
 import { path } from '../router/router'
-import { account, signIn, TRIED_AGAIN_AFTER_MS, type SignOutNotice } from '../session/session'
+import { account, signIn, STARTUP_RETRY_MS, type SignOutNotice } from '../session/session'
 import DisplayOptions from '../ui/DisplayOptions.vue'
 import { inChinese, words } from '../words/words'
 import PhoneSignIn from './PhoneSignIn.vue'
@@ -51,7 +51,7 @@ async function loadWithRetries(load: () => Promise<unknown>): Promise<void> {
   try {
     if (isMounted) await load()
   } catch (error) {
-    if (!isFinal(error)) setTimeout(() => loadWithRetries(load), TRIED_AGAIN_AFTER_MS)
+    if (!isFinal(error)) setTimeout(() => loadWithRetries(load), STARTUP_RETRY_MS)
   }
 }
 
@@ -77,7 +77,7 @@ async function runSignInStep(step: () => Promise<unknown>, attempt = 1): Promise
     if (!(error instanceof Problem)) throw error
     if (error.code === 'code_needed') needsSecondFactor.value = true
     if (error.status !== 503 || attempt === MAX_ATTEMPTS || !isMounted) throw error
-    await sleep(TRIED_AGAIN_AFTER_MS)
+    await sleep(STARTUP_RETRY_MS)
     await runSignInStep(step, attempt + 1)
   }
 }

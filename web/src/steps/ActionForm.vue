@@ -12,6 +12,8 @@ import { t as formWords } from '../forms/words'
 import { upload } from '../outbox/delivery'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
+import LeadChange from './LeadChange.vue'
+import { usePrivacyWarning } from './redaction'
 import {
   buildPath,
   buildBody,
@@ -19,21 +21,19 @@ import {
   defaultValue,
   validateFields,
   findErrorField,
-  formOf,
+  findFormSchema,
   keepsDepartments,
-  lackOfWork,
+  findIncompleteTask,
   requiredGroups,
-  type Answers,
-  type View,
-} from './form'
-import LeadChange from './LeadChange.vue'
-import { usePrivacyWarning } from './redaction'
+  type StepValues,
+  type StepSubject,
+} from './schema'
 import StepField from './StepField.vue'
 import { t } from './words'
 
 /** The form for one step in the `actions` of a case, an order or a decision. Its fields come from `forms.json`. */
 const props = defineProps<{
-  view: View
+  view: StepSubject
   step: string
   /** The form is always open, so it has no heading or close button. */
   isFixed?: boolean
@@ -53,7 +53,7 @@ const omittedFields = [
   ...(isDeskCheck ? ['point', 'afar_reason'] : []),
   ...(departmentsStay ? ['lead', 'co_handlers'] : []),
 ]
-const fullSchema = formOf(props.step)!
+const fullSchema = findFormSchema(props.step)!
 const schema = {
   ...fullSchema,
   fixed: { ...fullSchema.fixed, ...props.view.fixed },
@@ -74,7 +74,7 @@ const needs = computed(() => [
 ])
 const requiredFields = computed(() => requiredGroups(schema, needs.value).map(([preferred]) => preferred))
 
-const form = useForm<Answers, string>({
+const form = useForm<StepValues, string>({
   draft: draftTitle(props.step, props.view),
   initial: Object.fromEntries(
     valueFields.map(field => [field.name, props.view.given?.[field.name] ?? defaultValue(field)]),
@@ -103,7 +103,7 @@ function validate() {
   const messages = { needed: formWords.needed, atLeast: formWords.atLeast, needsFile: t.needsFile }
   const errors = validateFields(schema, needs.value, values, fieldsWithFiles, messages)
   for (const { name, kind } of schema.fields) {
-    const incomplete = kind === 'work' && lackOfWork(values[name] as WorkItem[])
+    const incomplete = kind === 'work' && findIncompleteTask(values[name] as WorkItem[])
     if (incomplete) errors[name] = t.workLacks(...incomplete)
   }
   const warning = props.step === 'redact' && checkPrivacy(values.text as string, props.view)

@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import ActionMenu from '../ui/ActionMenu.vue'
 import KeyCap from '../ui/KeyCap.vue'
-import { formOf, primaryStep, type View } from './form'
 import { ActionForm } from './lazyForm'
+import { findFormSchema, primaryStep, type StepSubject } from './schema'
 import { t } from './words'
 
 /** Shows a button for each step that the user may take, or the form of the selected step. */
 const props = defineProps<{
-  view: View
+  view: StepSubject
   /** Steps to leave out. */
   without?: string[]
   /** Keyboard shortcuts to show, by step. */
@@ -40,7 +40,7 @@ const MAX_BUTTONS = 3
 const steps = computed(() =>
   (props.view.actions ?? [])
     .map(({ step }) => step)
-    .filter(step => formOf(step) && !PICTURE_STEPS.includes(step) && !props.without?.includes(step)),
+    .filter(step => findFormSchema(step) && !PICTURE_STEPS.includes(step) && !props.without?.includes(step)),
 )
 const primary = computed(() => primaryStep(props.view))
 const menuSteps = computed(() => {

@@ -8,8 +8,8 @@ import type { CaseSummary } from '../api/types'
 import { caseTitle } from '../district/title'
 import ErrorMessage from '../ui/ErrorMessage.vue'
 import SearchField from '../ui/SearchField.vue'
-import { stateInList } from './caseState'
-import { differences, mainCases } from './merging'
+import { caseStateLabel } from './caseState'
+import { differences, rankMergeTargets } from './merging'
 import { t } from './words'
 
 /** Searches the other open cases by number or text, and selects one. */
@@ -26,7 +26,7 @@ const { answer: results, error } = useSearch(
   () => query.value,
   q => api.post('/cases/table', { q, related: true, open: true, limit: SEARCH_LIMIT }),
 )
-const candidates = computed(() => mainCases(results.value?.items ?? [], props.except).slice(0, MAX_SHOWN))
+const candidates = computed(() => rankMergeTargets(results.value?.items ?? [], props.except).slice(0, MAX_SHOWN))
 const currentCase = read(() => url('/cases/{case_id}', { case_id: props.except! })).answer
 const mismatches = computed(() => {
   const main = candidates.value.find(({ case_id }) => case_id === selectedId.value)
@@ -40,7 +40,7 @@ const mismatches = computed(() => {
     <SearchField :id="id" v-model="query" :label="t.findCase" :aria-label="null" autocomplete="off" @keydown.enter.prevent />
     <label v-for="candidate in candidates" :key="candidate.case_id" :class="{ checked: candidate.case_id === selectedId }">
       <input v-model="selectedId" type="radio" :name="id" :value="candidate.case_id" @change="emit('found', candidate)">
-      <span>{{ caseTitle(candidate.excerpt, candidate.category) }}<small class="soft">{{ [candidate.number, candidate.address, stateInList(candidate)].filter(Boolean).join(' · ') }}</small></span>
+      <span>{{ caseTitle(candidate.excerpt, candidate.category) }}<small class="soft">{{ [candidate.number, candidate.address, caseStateLabel(candidate)].filter(Boolean).join(' · ') }}</small></span>
     </label>
     <p v-for="difference in mismatches" :key="difference" class="notice late" role="alert">{{ t.differs[difference] }}</p>
     <p v-if="results && !candidates.length" class="soft" role="status">{{ t.noCase }}</p>

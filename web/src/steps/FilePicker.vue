@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
-import { prepare } from '../media/photo'
+import { prepareUpload } from '../media/photo'
 import { type MediaFile } from '../storage/store'
 import ErrorMessage from '../ui/ErrorMessage.vue'
 import { words } from '../words/words'
@@ -34,7 +34,7 @@ async function prepareFiles(picked: File[]) {
         errors.value.push(words.tooManyFiles(MAX_FILES, picked.length - index))
         break
       }
-      const attachment = await prepare(file, true)
+      const attachment = await prepareUpload(file, true)
       if (typeof attachment === 'string') errors.value.push(attachment)
       else attachments.value = [...attachments.value, attachment]
       await nextTick()

@@ -4,11 +4,11 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import { nameOfCode, readNames } from '../district/names'
 import { categories } from '../session/session'
-import type { Answers } from './form'
+import type { StepValues } from './schema'
 import { t } from './words'
 
 /** Shows whether a category correction changes the lead department, and offers to keep the current one. */
-const props = defineProps<{ caseId: string; lead: string; answers: Answers }>()
+const props = defineProps<{ caseId: string; lead: string; answers: StepValues }>()
 const emit = defineEmits<{ keep: [lead: string] }>()
 
 void readNames()

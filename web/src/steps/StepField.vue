@@ -16,16 +16,16 @@ import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import CaseField from './CaseField.vue'
 import FilePicker from './FilePicker.vue'
-import { type FieldValue, type FieldSchema, type View } from './form'
 import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import SavedRepliesButton from './SavedRepliesButton.vue'
+import { type FieldValue, type FieldSchema, type StepSubject } from './schema'
 import { t } from './words'
-import { kindsWithDepartments, offeredKinds } from './work'
+import { categoryPickerItems, selectableCategories } from './work'
 import WorkField from './WorkField.vue'
 
 /** Renders one field of a step's form with the control that suits its kind. */
-const props = defineProps<{ step: string; field: FieldSchema; view: View; optional: boolean }>()
+const props = defineProps<{ step: string; field: FieldSchema; view: StepSubject; optional: boolean }>()
 const model = defineModel<FieldValue>({ default: null })
 const files = defineModel<MediaFile[]>('files', { default: () => [] })
 
@@ -99,14 +99,14 @@ function placesOrDepartments() {
 }
 
 const pickerItems = computed(() => {
-  if (props.field.kind === 'category') return kindsWithDepartments(departments?.value?.items ?? [])
+  if (props.field.kind === 'category') return categoryPickerItems(departments?.value?.items ?? [])
   return placesOrDepartments()
     .map(item => ({ key: item.code, name: nameOf(item), hint: orders && hasReturned(item.code) ? t.hasReturned : '' }))
     .sort((a, b) => Number(!!a.hint) - Number(!!b.hint))
 })
 
 const suggestCategories = (typed: string): string[] =>
-  props.field.kind === 'category' ? likelyCategories(typed, offeredKinds.value) : []
+  props.field.kind === 'category' ? likelyCategories(typed, selectableCategories.value) : []
 
 const options = computed((): Option<FieldValue>[] => {
   const { kind, name, values = [], least = 0, most = 0 } = props.field

@@ -6,7 +6,7 @@ import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import PickField from './PickField.vue'
 import { t } from './words'
-import { kindsWithDepartments, offeredKinds, ownGrids } from './work'
+import { categoryPickerItems, selectableCategories, ownGrids } from './work'
 
 /** Edits a list of tasks for departments. Each task becomes a case. */
 const props = defineProps<{
@@ -18,11 +18,11 @@ const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = read(() => '/reference/departments').answer
 const gridName = (grid: string): string => nameOf(ownGrids.value.find(({ code }) => code === grid))
-const categoryItems = computed(() => kindsWithDepartments(departments.value?.items ?? []))
+const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const departmentName = (category: string): string => categoryItems.value.find(({ key }) => key === category)?.hint ?? ''
 const suggestCategories = (query: string): string[] => [
   ...categoryItems.value.filter(({ hint }) => hint.toLowerCase().includes(query)).map(({ key }) => key),
-  ...likelyCategories(query, offeredKinds.value),
+  ...likelyCategories(query, selectableCategories.value),
 ]
 
 const updateTask = (position: number, changes: Partial<WorkItem>): void => {

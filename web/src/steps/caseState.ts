@@ -9,5 +9,5 @@ export const awaitsRedirect = ({ state, waits_for: role }: CaseStatus): boolean 
   state === 'classified' && !!role && !hasRole('resident')
 
 /** Return the state label for a case in a list, where its orders are not loaded. */
-export const stateInList = (status: CaseStatus): string =>
+export const caseStateLabel = (status: CaseStatus): string =>
   awaitsRedirect(status) ? words.awaitsRedirect : (words.states[status.state] ?? status.state)

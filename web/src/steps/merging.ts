@@ -2,7 +2,7 @@ import type { CaseSummary, SimilarCase, TriageItem } from '../api/types'
 import { isLiveDanger } from '../danger/state'
 
 /** The fields that are compared before a report is merged into a main case. */
-export interface Compared {
+export interface MergeFields {
   community?: string | undefined
   category?: string | null | undefined
   confidential?: boolean | undefined
@@ -12,7 +12,7 @@ export interface Compared {
 
 export type Difference = 'community' | 'category' | 'confidential' | 'wordless'
 
-function differs(name: Difference, main: Compared, report: Compared): boolean {
+function differs(name: Difference, main: MergeFields, report: MergeFields): boolean {
   // A report without text needs a warning: once merged, nobody listens to its recording, which may describe a danger.
   if (name === 'wordless') return (report.excerpt ?? report.text) === ''
   if (name === 'confidential') return !main[name] !== !report[name]
@@ -20,13 +20,13 @@ function differs(name: Difference, main: Compared, report: Compared): boolean {
 }
 
 /** List the ways in which reports differ from their main case. Unknown values are ignored. */
-export const differences = (main: Compared, reports: readonly Compared[]): Difference[] =>
+export const differences = (main: MergeFields, reports: readonly MergeFields[]): Difference[] =>
   (['wordless', 'community', 'category', 'confidential'] as const).filter(name =>
     reports.some(report => differs(name, main, report)),
   )
 
 /** Return the reports that cannot go into a main case: a danger to life is merged only into an unresolved danger. */
-export const dangersLeftOut = <Report extends Pick<CaseSummary, 'danger'>>(
+export const unmergeableDangers = <Report extends Pick<CaseSummary, 'danger'>>(
   main: Pick<CaseSummary, 'danger' | 'step'> | undefined,
   reports: readonly Report[],
 ): Report[] => (main && isLiveDanger(main) ? [] : reports.filter(report => report.danger))
@@ -43,7 +43,7 @@ export const classifiedFirst = <Case extends Pick<CaseSummary, 'case_id' | 'step
 const MAX_RELATED = 2
 
 /** Rank search results for merging: classified matches, then a few related classified cases, then new reports. */
-export function mainCases<Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at' | 'related'>>(
+export function rankMergeTargets<Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at' | 'related'>>(
   results: readonly Case[],
   excludedId: string | undefined,
 ): Case[] {
@@ -73,7 +73,7 @@ export function similarToAll(reports: readonly Pick<TriageItem, 'case_id' | 'sim
 }
 
 /** Suggest a main case: in the largest group of similar reports, the oldest one that another report points to. */
-export function likeliestMain<Report extends Pick<TriageItem, 'case_id' | 'similar' | 'reported_at'>>(
+export function suggestMainCase<Report extends Pick<TriageItem, 'case_id' | 'similar' | 'reported_at'>>(
   reports: readonly Report[],
 ): Report | undefined {
   const similarIds = (report: Report): string[] => report.similar?.map(item => item.case_id) ?? []

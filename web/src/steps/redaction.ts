@@ -1,9 +1,9 @@
 import type { CaseView } from '../api/types'
-import type { View } from './form'
+import type { StepSubject } from './schema'
 import { t } from './words'
 
 /** Add initial form values to a case, for the steps that edit existing data. */
-export function forStep(view: CaseView, step: string): View {
+export function withInitialValues(view: CaseView, step: string): StepSubject {
   const { redaction, restriction } = view
   if (step === 'name_accused')
     return {

@@ -8,12 +8,14 @@ import { nameOf } from '../words/words'
 export const ownGrids = computed(() =>
   places.value.filter(place => place.tier === 'grid' && place.parent === account.value?.community && isOffered(place)),
 )
-export const offeredKinds = computed(() => categories.value.filter(category => category.parent && isOffered(category)))
+export const selectableCategories = computed(() =>
+  categories.value.filter(category => category.parent && isOffered(category)),
+)
 
 /** Return the categories to choose from, each with the department that it goes to. */
-export function kindsWithDepartments(departments: DepartmentView[]): { key: string; name: string; hint: string }[] {
+export function categoryPickerItems(departments: DepartmentView[]): { key: string; name: string; hint: string }[] {
   const names = new Map(departments.map(department => [department.code, nameOf(department)]))
-  return offeredKinds.value.map(category => ({
+  return selectableCategories.value.map(category => ({
     key: category.code,
     name: nameOf(category),
     hint: names.get(category.department ?? '') ?? '',
@@ -21,7 +23,7 @@ export function kindsWithDepartments(departments: DepartmentView[]): { key: stri
 }
 
 /** Return a function that suggests a task's grid and category from its text and the name of its owner. */
-export function useProposal(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {
+export function useTaskSuggestion(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {
   const departments = read(() => '/reference/departments').answer
   return (text, owner) => {
     const matchesOwner = (name: string) => !!owner && !!name && (owner.includes(name) || name.includes(owner))
@@ -29,10 +31,10 @@ export function useProposal(): (text: string, owner: string) => Pick<WorkItem, '
       departments.value?.items.filter(
         department => matchesOwner(department.name_zh) || matchesOwner(department.name_en),
       ) ?? []
-    const ownerCategories = offeredKinds.value.filter(({ department }) =>
+    const ownerCategories = selectableCategories.value.filter(({ department }) =>
       ownerDepartments.some(({ code }) => code === department),
     )
-    const [likeliest] = likelyCategories(text, ownerCategories.length ? ownerCategories : offeredKinds.value)
+    const [likeliest] = likelyCategories(text, ownerCategories.length ? ownerCategories : selectableCategories.value)
     return { grid: ownGrids.value[0]?.code ?? '', category: likeliest ?? ownerCategories[0]?.code ?? '' }
   }
 }

@@ -1,7 +1,7 @@
 import { onScopeDispose, shallowReactive } from 'vue'
 
 /** A keyboard shortcut. */
-export interface Key {
+export interface Shortcut {
   /** As `KeyboardEvent.key` names them, in lower case; any of them will do. */
   keys: readonly string[]
   name: () => string
@@ -9,12 +9,12 @@ export interface Key {
 }
 
 /** The active shortcuts, highest priority first. */
-export const known = shallowReactive<Key[]>([])
+export const activeShortcuts = shallowReactive<Shortcut[]>([])
 
 /** Register shortcuts while a component is mounted. Fallbacks apply only to keys that the page does not use. */
-export function useKeys(keys: readonly Key[], isFallback = false): void {
-  known.splice(isFallback ? known.length : 0, 0, ...keys)
-  onScopeDispose(() => keys.forEach(key => known.splice(known.indexOf(key), 1)))
+export function useKeys(keys: readonly Shortcut[], isFallback = false): void {
+  activeShortcuts.splice(isFallback ? activeShortcuts.length : 0, 0, ...keys)
+  onScopeDispose(() => keys.forEach(key => activeShortcuts.splice(activeShortcuts.indexOf(key), 1)))
 }
 
 /** With an input method on, `key` is `Process`, so the physical key is used instead. */
@@ -36,7 +36,7 @@ function onKeydown(event: KeyboardEvent): void {
   const pressed = pressedKey(event)
   // Enter and the space bar press the button that has the focus.
   if (isTyping || (['enter', ' '].includes(pressed) && target.closest('button, a, input, summary'))) return
-  const key = known.find(({ keys }) => keys.includes(pressed))
+  const key = activeShortcuts.find(({ keys }) => keys.includes(pressed))
   if (!key) return
   event.preventDefault()
   key.does(pressed)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isAddress } from '../../place/address'
+import { matchesAddress } from '../../place/address'
 import { readHomes } from '../../place/offlineLedger'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -15,7 +15,7 @@ const homes = readHomes()
 const isChoosing = ref(false)
 const selectedHome = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
 const options = computed(() => [
-  ...(props.none ? [{ key: '', name: props.none, hint: '' }] : []),
+  ...(props.noneLabel ? [{ key: '', name: props.noneLabel, hint: '' }] : []),
   ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 ])
 
@@ -29,7 +29,7 @@ function choose({ key }: { key: string }) {
   <div v-if="homes.answer.value?.items.length" class="field">
     <p class="label">{{ label ?? t.home }}</p>
     <button type="button" class="button" @click="isChoosing = true">{{ nameOf(selectedHome) || t.chooseHome }}</button>
-    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="options" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
+    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="options" :label="words.search" :way="{ finds: matchesAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
   </div>
   <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">{{ homes.answer.value ? t.noHomes : t.homesLater }}</p>
   <div v-else class="field">

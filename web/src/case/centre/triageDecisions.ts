@@ -33,7 +33,7 @@ const RETRY_MS = 5000
 const MAX_IN_FLIGHT = 4
 
 /** Pending decisions by idempotency key, oldest first. */
-export const waiting = shallowReactive(new Map<string, Decision>())
+export const pendingDecisions = shallowReactive(new Map<string, Decision>())
 /** Each case's version after its decision, used to ignore stale lists. */
 export const decidedVersions = shallowReactive(new Map<string, number>())
 /** Decisions that the server has refused, by case, with its reason. */
@@ -45,7 +45,8 @@ const endsCase = ({ step }: Decision): boolean => step === 'merge' || step === '
 
 /** Return whether this device has merged or refused a report since a list was loaded at `readAt`. */
 export const hasEndedSince = (caseId: string, readAt: number): boolean =>
-  (endedAt.get(caseId) ?? 0) > readAt || [...waiting.values()].some(each => each.caseId === caseId && endsCase(each))
+  (endedAt.get(caseId) ?? 0) > readAt ||
+  [...pendingDecisions.values()].some(each => each.caseId === caseId && endsCase(each))
 
 const keysInFlight = new Set<string>()
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -61,7 +62,7 @@ export function enqueueDecisions(decisions: readonly NewDecision[]): void {
   for (const each of decisions) {
     const decision = { ...each, key: uuid(), together, madeAt: Date.now() }
     refusals.delete(each.caseId)
-    waiting.set(decision.key, decision)
+    pendingDecisions.set(decision.key, decision)
     void saveLocal(storageKey(decision), decision)
   }
   scheduleSend(UNDO_MS)
@@ -69,9 +70,9 @@ export function enqueueDecisions(decisions: readonly NewDecision[]): void {
 
 /** Cancel the last unsent group of decisions, and return its case ids. */
 export function undo(): string[] {
-  const last = [...waiting.values()].filter(({ key }) => !keysInFlight.has(key)).pop()
+  const last = [...pendingDecisions.values()].filter(({ key }) => !keysInFlight.has(key)).pop()
   if (!last) return []
-  const group = [...waiting.values()].filter(
+  const group = [...pendingDecisions.values()].filter(
     ({ together, key }) => together === last.together && !keysInFlight.has(key),
   )
   group.forEach(dequeue)
@@ -79,31 +80,32 @@ export function undo(): string[] {
 }
 
 /** Load and send the decisions that another tab or an earlier visit stored. */
-export async function resume(): Promise<void> {
+export async function resumeDecisions(): Promise<void> {
   const stored = await Promise.all((await localKeys(`decision ${callerId()} `)).map(name => loadLocal<Decision>(name)))
-  for (const each of stored.sort((a, b) => (a?.madeAt ?? 0) - (b?.madeAt ?? 0))) if (each) waiting.set(each.key, each)
-  send()
+  for (const each of stored.sort((a, b) => (a?.madeAt ?? 0) - (b?.madeAt ?? 0)))
+    if (each) pendingDecisions.set(each.key, each)
+  sendDueDecisions()
 }
 
 function dequeue(decision: Decision): void {
-  waiting.delete(decision.key)
+  pendingDecisions.delete(decision.key)
   undeliveredKeys.delete(decision.key)
   void saveLocal(storageKey(decision), undefined)
 }
 
 function scheduleSend(inMs: number): void {
   clearTimeout(timer)
-  if (waiting.size) timer = setTimeout(send, inMs)
+  if (pendingDecisions.size) timer = setTimeout(sendDueDecisions, inMs)
 }
 
 /** Send the decisions whose undo period is over, or all of them `immediately`. */
-export function send(immediately = false): void {
+export function sendDueDecisions(immediately = false): void {
   if (signedOut.value) return
-  const due = [...waiting.values()].filter(
+  const due = [...pendingDecisions.values()].filter(
     each => !keysInFlight.has(each.key) && (immediately || Date.now() - each.madeAt >= UNDO_MS),
   )
   for (const each of due.slice(0, MAX_IN_FLIGHT - keysInFlight.size)) void deliver(each)
-  const next = [...waiting.values()].find(({ key }) => !keysInFlight.has(key))
+  const next = [...pendingDecisions.values()].find(({ key }) => !keysInFlight.has(key))
   if (next) scheduleSend(undeliveredKeys.size ? RETRY_MS : Math.max(0, next.madeAt + UNDO_MS - Date.now()))
 }
 
@@ -128,12 +130,12 @@ async function deliver(decision: Decision): Promise<void> {
     keysInFlight.delete(key)
   }
   if (undeliveredKeys.size) scheduleSend(RETRY_MS)
-  else send()
+  else sendDueDecisions()
 }
 
-addEventListener('online', () => send())
-watch(signedOut, () => send())
+addEventListener('online', () => sendDueDecisions())
+watch(signedOut, () => sendDueDecisions())
 // The page may be closing, so skip the undo period.
 document.addEventListener('visibilitychange', () => {
-  if (document.visibilityState === 'hidden') send(true)
+  if (document.visibilityState === 'hidden') sendDueDecisions(true)
 })

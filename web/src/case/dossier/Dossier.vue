@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nameOf, words } from '../../words/words'
 import AfterSealing from '../erasure/AfterSealing.vue'
-import { formatScore } from '../story'
+import { formatScore } from '../timeline'
 import { t as caseWords } from '../words'
 import { formatTimestamp, describePunctuality, type Dossier } from './dossier'
 import { t } from './words'

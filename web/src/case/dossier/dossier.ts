@@ -11,7 +11,7 @@ import { createNames, type Names } from '../names'
 import { groupFilesByStage } from '../pictures'
 import { entriesWithResolutions } from '../record'
 import { withSupervision } from '../steering/supervision'
-import { buildTimeline, formatRoleAndName, type Line } from '../story'
+import { buildTimeline, formatRoleAndName, type TimelineLine } from '../timeline'
 import { t } from '../words'
 import { t as dossierWords } from './words'
 
@@ -19,7 +19,7 @@ import { t as dossierWords } from './words'
 export interface Dossier {
   view: CaseView
   names: Names
-  lines: Line[]
+  lines: TimelineLine[]
   orders: OrderView[]
   deadlines: DeadlineView[]
   /** Oldest first; null if they were not asked for. */

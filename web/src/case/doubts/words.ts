@@ -6,7 +6,6 @@ const zh = {
     `部门填报${done}已办完，但结果${received}才送到。区指导中心认可之前，按超期计算。`,
   ratedForYou: '这个评价是工作人员替您登记的。',
   mayCorrect: '如果不是您的意思，归档前可以修改。',
-  toRuleOn: '办结时间待认定',
 }
 
 const en: typeof zh = {
@@ -16,7 +15,6 @@ const en: typeof zh = {
     `The department says it was done ${done}, but the result arrived ${received}. It is overdue unless the guidance centre accepts that time.`,
   ratedForYou: 'A member of staff entered this rating for you. ',
   mayCorrect: 'If it is not what you think, you can change it until the case is archived.',
-  toRuleOn: 'Overdue results to decide on',
 }
 
 export const t = bilingual(zh, en)

@@ -8,7 +8,7 @@ export interface Due {
 }
 
 /** Describe the time remaining or overdue. */
-export function dueOf(at: string | null | undefined): Due | null {
+export function describeDue(at: string | null | undefined): Due | null {
   if (!at) return null
   const remainingMs = Date.parse(at) - now()
   return remainingMs < 0

@@ -9,7 +9,7 @@ import type { Mark } from '../../map/source'
 import { places } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import { named } from '../../words/words'
-import { dueOf } from '../queue/due'
+import { describeDue } from '../queue/due'
 import { t } from './words'
 
 /** A department's open orders on a map. */
@@ -67,7 +67,7 @@ const listedOrders = computed(
     <ul>
       <li v-for="order in listedOrders" :key="order.order_id">
         <a :href="`/orders/${order.order_id}`">{{ orderTitle(order) }}</a>
-        <p class="soft">{{ named(names, order.grid) }} {{ order.address }} {{ dueOf(order.due_at)?.text }}</p>
+        <p class="soft">{{ named(names, order.grid) }} {{ order.address }} {{ describeDue(order.due_at)?.text }}</p>
       </li>
     </ul>
   </Listing>

@@ -18,7 +18,7 @@ import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import type { Names } from '../names'
 import DutyPhone from './DutyPhone.vue'
-import { isOpen, unitOf } from './marks'
+import { isOpen, dutyUnitCode } from './marks'
 import { t } from './words'
 
 /** Lets a dispatcher or inspector call, urge or supervise the departments working on a case. */
@@ -73,7 +73,7 @@ async function supervise() {
 
 <template>
   <div v-if="!hasEnded || supervision" class="steer unprinted">
-    <DutyPhone v-for="part in openParts" :key="unitOf(part.department, order!.community)" :unit="unitOf(part.department, order!.community)" :name="names.department(part.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
+    <DutyPhone v-for="part in openParts" :key="dutyUnitCode(part.department, order!.community)" :unit="dutyUnitCode(part.department, order!.community)" :name="names.department(part.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
     <AppForm v-if="values.isWriting" :form="form" :action="supervise" :submit-label="supervision ? t.save : t.start" @cancel="values.isWriting = false">
       <TextField id="instruction" v-model="values.text" :label="t.instruction" rows="3" v-bind="SuperviseOrderLimits.text" name="text" required />
       <TextField id="supervised-until" v-model="values.due_on" :label="t.dueOn" type="date" :min="localDay()" name="due_on" required />

@@ -10,14 +10,11 @@ export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', '
 export const ownDepartment = (): string => (hasRole('department') ? (account.value?.department ?? '') : COMMUNITY)
 
 /** Return the department's code, or the community's own code if a community does the work. */
-export const unitOf = (department: string, community: string | null | undefined): string =>
+export const dutyUnitCode = (department: string, community: string | null | undefined): string =>
   department === COMMUNITY ? (community ?? '') : department
 
-/** Return when a supervision becomes overdue: at the end of its day in the district. */
-export const endOf = (day: string): string => `${day}T23:59:59+08:00`
-
 /** Return an order's "supervised" and "urged" badges. */
-export function marksOf({ parts = [], supervision }: OrderView): string[] {
+export function orderBadges({ parts = [], supervision }: OrderView): string[] {
   const isUrged = parts.some(part => part.urged_at && part.department === ownDepartment())
   return [...(supervision ? [t.marks.supervised] : []), ...(isUrged ? [t.marks.urged] : [])]
 }

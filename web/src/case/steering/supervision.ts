@@ -1,7 +1,7 @@
 import type { CentreSupervision, OrderView } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
-import { formatRoleAndName, type Line } from '../story'
+import { formatRoleAndName, type TimelineLine } from '../timeline'
 import { t } from '../words'
 
 const END_STEP = 'end_supervision'
@@ -15,14 +15,17 @@ export function latestSupervisor(orders: readonly OrderView[]): string {
   return formatAuthor(supervision.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).pop()?.detail ?? {})
 }
 
-function createLine(step: string, at: string, key: string): Line {
+function createLine(step: string, at: string, key: string): TimelineLine {
   return { key, at, step, title: t.orderDeeds[step]!, who: '', facts: [], quotes: [], link: null, isUnused: false }
 }
 
 /** Insert the guidance centre's supervision events into a timeline, by time. */
-export function withSupervision(story: readonly Line[], supervision: CentreSupervision | undefined): Line[] {
+export function withSupervision(
+  story: readonly TimelineLine[],
+  supervision: CentreSupervision | undefined,
+): TimelineLine[] {
   const added = (supervision?.entries ?? []).map(
-    (entry, index): Line => ({
+    (entry, index): TimelineLine => ({
       ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
       who: formatAuthor(entry),
       facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],

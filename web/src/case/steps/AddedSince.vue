@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Addition } from '../story'
+import type { Addition } from '../timeline'
 import { t } from '../words'
 
 /** Shows the checker what was added after the result, because it may dispute the work. */

@@ -10,18 +10,18 @@ import TextField from '../../forms/TextField.vue'
 import { mapLink } from '../../map/link'
 import Photos from '../../media/Photos.vue'
 import { waiting } from '../../outbox/outbox'
-import { offset, wayTo, currentPosition } from '../../place/geolocation'
+import { offsetInMetres, formatDirections, currentPosition } from '../../place/geolocation'
 import { navigate } from '../../router/router'
 import { t as stepWords } from '../../steps/words'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
-import { addedSinceResult, type Line } from '../story'
+import { addedSinceResult, type TimelineLine } from '../timeline'
 import { t as caseWords } from '../words'
 import AddedSince from './AddedSince.vue'
 import { t } from './words'
 
 /** 核查: the grid worker's on-site check of a result. Works offline. */
-const props = defineProps<{ case: CaseView; lines: Line[] }>()
+const props = defineProps<{ case: CaseView; lines: TimelineLine[] }>()
 
 const form = useForm({
   draft: `check ${props.case.case_id}`,
@@ -42,7 +42,9 @@ const isQueued = computed(() =>
 const addedSince = computed(() => addedSinceResult(props.lines))
 const isOverruling = computed(() => !!values.passes && addedSince.value.length > 0)
 const whyPassLabel = computed(() => stepWords.fields['pass_check.reason']!)
-const directions = computed(() => position.value && props.case.point && wayTo(position.value, props.case.point))
+const directions = computed(
+  () => position.value && props.case.point && formatDirections(position.value, props.case.point),
+)
 const mapUrl = computed(() => props.case.point && mapLink(props.case.point))
 onMounted(async () => (position.value = await currentPosition()))
 
@@ -50,7 +52,8 @@ onMounted(async () => (position.value = await currentPosition()))
 const MAX_DISTANCE_M = 200
 
 async function isOnSite(): Promise<boolean> {
-  const isNear = () => !!position.value && Math.hypot(...offset(position.value, props.case.point!)) <= MAX_DISTANCE_M
+  const isNear = () =>
+    !!position.value && Math.hypot(...offsetInMetres(position.value, props.case.point!)) <= MAX_DISTANCE_M
   const needsPoint = props.case.actions?.some(({ step, needs }) => step === 'pass_check' && needs?.includes('point'))
   if (!needsPoint || !props.case.point || isNear()) return true
   // The page may have been opened on the way there.

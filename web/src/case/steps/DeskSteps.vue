@@ -4,10 +4,10 @@ import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
-import { primaryStep } from '../../steps/form'
-import { forStep } from '../../steps/redaction'
+import { withInitialValues } from '../../steps/redaction'
+import { primaryStep } from '../../steps/schema'
 import { t as confidentialWords } from '../confidential/words'
-import Colleague from '../queue/Colleague.vue'
+import CaseHold from '../queue/CaseHold.vue'
 import { t } from '../words'
 
 /** The actions at a desk: first those of the user's order, then those of the case. */
@@ -33,7 +33,7 @@ const awaitedRole = computed(
 </script>
 
 <template>
-  <Colleague v-if="isFormOpen && view" :id="view.case_id" />
+  <CaseHold v-if="isFormOpen && view" :id="view.case_id" />
   <template v-else-if="!isFormOpen">
     <h3>{{ t.mayNow }}</h3>
     <p v-if="awaitedRole" class="soft">{{ t.waitsFor(awaitedRole) }}</p>
@@ -44,5 +44,5 @@ const awaitedRole = computed(
     <button type="button" class="button" @click="step = 'redact'">{{ confidentialWords.write }}</button>
   </p>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
-  <Actions v-if="view && !order?.sandbox" v-model="step" :view="forStep(view, step)" :secondary="!!(order && primaryStep(order))" @done="emit('done')" />
+  <Actions v-if="view && !order?.sandbox" v-model="step" :view="withInitialValues(view, step)" :secondary="!!(order && primaryStep(order))" @done="emit('done')" />
 </template>

@@ -6,7 +6,7 @@ import type { CaseView, OrderView } from '../../api/types'
 import { entries, enqueue } from '../../outbox/outbox'
 import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
-import { forStep } from '../../steps/redaction'
+import { withInitialValues } from '../../steps/redaction'
 import { words } from '../../words/words'
 import { t } from '../handling/words'
 import { optimisticState } from '../order'
@@ -91,7 +91,7 @@ async function withdraw() {
     <Actions v-if="state === order.state" v-model="step" :view="order" :without="OFFLINE_ORDER_STEPS" class="steps" @done="emit('done')" />
   </template>
   <template v-if="view && !order?.sandbox">
-    <Actions v-model="step" :view="forStep(view, step)" :without="excludedSteps" class="steps" @done="emit('done')" />
+    <Actions v-model="step" :view="withInitialValues(view, step)" :without="excludedSteps" class="steps" @done="emit('done')" />
     <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
     <div class="wrap">
       <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>

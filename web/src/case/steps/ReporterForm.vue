@@ -15,13 +15,13 @@ import { formatDateTime } from '../../time/format'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
 import { t as handlingWords } from '../handling/words'
-import { addedSinceResult, type Line } from '../story'
+import { addedSinceResult, type TimelineLine } from '../timeline'
 import { t } from '../words'
 import Phrases from './Phrases.vue'
 import UnsentObjection from './UnsentObjection.vue'
 
 /** The reporter's form for answering a question, rating the result or reopening the case. */
-const props = defineProps<{ case: CaseView; lines: Line[] }>()
+const props = defineProps<{ case: CaseView; lines: TimelineLine[] }>()
 
 const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 

@@ -9,8 +9,6 @@ const zh = {
   lineHowConfidential: '请先听录音，里面可能有险情。这是保密件：部门听不到录音，也看不到这段话，只能看到转办稿。',
   needsLine: '请写一句话；听不清的，就写“听不清”。',
   save: '记下',
-  unheard: (n: number, hasMore: boolean): string => `${n}${hasMore ? '+' : ''}件语音上报待听，可能有险情`,
-  spoken: '语音上报',
 }
 
 const en: typeof zh = {
@@ -23,8 +21,6 @@ const en: typeof zh = {
     'Listen first: it may tell of a danger. This is confidential: the department gets neither the recording nor these words, only the version that you write for it.',
   needsLine: 'Write one sentence. If you cannot make it out, say so.',
   save: 'Write it down',
-  unheard: (n, hasMore) => `Voice reports to hear: ${n}${hasMore ? '+' : ''}. There may be a danger`,
-  spoken: 'Voice report',
 }
 
 /** The texts about recordings, for those who hear them. */

@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
 import SelectField from '../../forms/SelectField.vue'
-import Households from '../../place/Households.vue'
+import HouseholdFinder from '../../place/HouseholdFinder.vue'
 import type { Home } from '../../place/place'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
@@ -57,7 +57,7 @@ function nextHousehold() {
     </template>
     <template v-else>
       <SelectField v-model="building" :label="t.building" :options="buildings.map(each => ({ value: each.code, label: nameOf(each) }))" />
-      <Households v-if="building" :key="building" :building="building" @chosen="home = $event" />
+      <HouseholdFinder v-if="building" :key="building" :building="building" @chosen="home = $event" />
     </template>
   </section>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { percentOf } from '../result/percent'
+import { toPercent } from '../result/percent'
 import type { Recount } from './verify'
 import { t } from './words'
 
@@ -19,7 +19,7 @@ const rows = computed(() => {
 const hasArea = computed(() => !!head.totals.all.area_hundredths_m2)
 const formatArea = (hundredths = 0): string =>
   (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
-const turnout = computed(() => (head.roll.count ? `${percentOf(head.participated, head.roll.count, 1)}%` : ''))
+const turnout = computed(() => (head.roll.count ? `${toPercent(head.participated, head.roll.count, 1)}%` : ''))
 </script>
 
 <template>

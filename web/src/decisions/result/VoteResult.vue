@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
-import { countOf, resultRows, describeShares, describeNextStep, describeOutcome, type Count } from './wording'
+import { extractCount, resultRows, describeShares, describeNextStep, describeOutcome, type Count } from './wording'
 import { t } from './words'
 
 /** Shows a vote's count, and earlier counts that were corrected. A void or inquorate count has no bars. */
@@ -9,7 +9,7 @@ const props = defineProps<{ vote: VoteView; count: Count }>()
 const hasEffect = computed(() => props.count.outcome.valid && !props.vote.void_reason)
 const correctedCounts = computed(() =>
   (props.vote.corrections ?? []).flatMap(({ count, reason }) => {
-    const earlier = countOf(count)
+    const earlier = extractCount(count)
     return earlier
       ? { reason, sentence: t.before(resultRows(props.vote, earlier), describeOutcome(props.vote, earlier)) }
       : []

@@ -1,6 +1,6 @@
 /** A vote's count in words. The public site says the same in `gateway/site/results.py`. */
 import type { DecisionRule, PreliminaryResult, VoteView } from '../../api/types'
-import { percentOf } from './percent'
+import { toPercent } from './percent'
 import { t } from './words'
 
 export type Count = PreliminaryResult
@@ -17,7 +17,7 @@ export interface ResultRow {
 const INEQUALITY = /^(\d*)([pyPY])(_area|_heads)? (>=?) (\d*)\w+$/
 
 /** Extract the count from a vote or a preliminary result, if it has one. */
-export const countOf = (source?: { [Part in keyof Count]?: Count[Part] | null } | null): Count | undefined =>
+export const extractCount = (source?: { [Part in keyof Count]?: Count[Part] | null } | null): Count | undefined =>
   source?.totals && source.outcome
     ? { totals: source.totals, outcome: source.outcome, elected: source.elected ?? null }
     : undefined
@@ -84,7 +84,7 @@ export function describeShares({ roll_kind }: Vote, { outcome }: Count): string[
     const wholeFactor = Number(numerator || 1)
     const part = left / partFactor
     const amount = measure === '_area' ? t.area((part / 100).toFixed(2)) : t[voterUnit(roll_kind)](String(part))
-    const percent = percentOf(part, right / wholeFactor, wholeFactor / partFactor).toFixed(1)
+    const percent = toPercent(part, right / wholeFactor, wholeFactor / partFactor).toFixed(1)
     const threshold = describeThreshold(operator!, formatFraction(wholeFactor, partFactor), holds)
     const isTurnout = letter.toLowerCase() === 'p'
     return (isTurnout ? t.tookPart : t.agreed)(amount, percent, threshold)

@@ -12,7 +12,7 @@ import Rows from '../Rows.vue'
 import { t } from '../words'
 import AccountPage from './AccountPage.vue'
 import InviteForm from './InviteForm.vue'
-import { ACCOUNT_FILTERS, workplaceName, loadPlaces, readStaff, formatRoles, staff, type AccountFilter } from './staff'
+import { ACCOUNT_FILTERS, workplaceName, loadPlaces, loadStaff, formatRoles, staff, type AccountFilter } from './staff'
 
 const STAFF_FILE_KEY = 'file'
 const StaffFile = defineAsyncComponent(() => import('../staffing/StaffFile.vue'))
@@ -53,7 +53,7 @@ function statusLabel({ state, signed_in: hasSignedIn, mail }: StaffAccount): str
   return hasSignedIn === false ? t.neverSignedIn : ''
 }
 
-const load = () => loading.run(() => Promise.all([readStaff(), loadPlaces()]))
+const load = () => loading.run(() => Promise.all([loadStaff(), loadPlaces()]))
 void load()
 </script>
 

@@ -7,7 +7,7 @@ import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import { words } from '../../words/words'
 import { t } from '../words'
-import { isLocal, unprintedSlips } from './staff'
+import { isLocalhostLink, unprintedSlips } from './staff'
 
 /** Confirms that an invitation was mailed, or shows its slip for printing. */
 const props = defineProps<{ account: StaffAccount; invitation: InvitationIssued; email: string }>()
@@ -29,7 +29,7 @@ usePageClass('has-invitation')
     <p v-if="!invitation.link" role="status">{{ t.sent(email, formatDateTime(invitation.expires_at)) }}</p>
     <template v-else>
       <p role="status">{{ t.handOver }}</p>
-      <p v-if="isLocal(invitation.link)" class="fault">{{ t.localLink }}</p>
+      <p v-if="isLocalhostLink(invitation.link)" class="fault">{{ t.localLink }}</p>
       <section class="slip">
         <div>
           <Letterhead on-paper />

@@ -23,11 +23,11 @@ export const departments = shallowRef<DepartmentView[]>([])
 export const unprintedSlips = shallowRef<InvitationSlip[]>([])
 
 /** Return whether a link points to localhost, and so would not work on another device. */
-export const isLocal = (link: string): boolean =>
+export const isLocalhostLink = (link: string): boolean =>
   /^https?:\/\/(localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])[:/]/i.test(link)
 
 /** Load all staff accounts. A district has a few hundred. */
-export async function readStaff(): Promise<void> {
+export async function loadStaff(): Promise<void> {
   const accounts: StaffAccount[] = []
   for (let cursor: string | null = ''; cursor !== null; ) {
     const page: StaffPage = await api.get(url('/accounts', { closed: true, limit: PAGE_SIZE, cursor: cursor || null }))

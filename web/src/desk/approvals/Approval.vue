@@ -5,7 +5,7 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
-import Colleague from '../../case/queue/Colleague.vue'
+import CaseHold from '../../case/queue/CaseHold.vue'
 import { nameOfCode } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import Actions from '../../steps/Actions.vue'
@@ -17,7 +17,7 @@ import { words } from '../../words/words'
 import CaseBrief from '../queue/CaseBrief.vue'
 import DetailList from '../queue/DetailList.vue'
 import TimeLeft from '../queue/TimeLeft.vue'
-import Work from '../queue/Work.vue'
+import WorkItem from '../queue/WorkItem.vue'
 import EarlierReturns from './EarlierReturns.vue'
 import { t } from './words'
 
@@ -102,9 +102,9 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
 
 <template>
   <Listing :reading="orderQuery" :empty="false" nothing="">
-    <Work v-if="order" :number="order.number" :title="heading" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
+    <WorkItem v-if="order" :number="order.number" :title="heading" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
       <template #now>
-        <Colleague v-if="!order.sandbox" :id="order.case_id" />
+        <CaseHold v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <TimeLeft v-else :due="order.redirect_by" />
         <Designation :order="order" />
@@ -128,7 +128,7 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
       />
       <EarlierReturns v-if="allowedSteps.has('redirect')" :order="order" @loaded="earlierReturners = $event" />
       <CaseBrief v-if="!order.sandbox" :id="order.case_id" />
-    </Work>
+    </WorkItem>
   </Listing>
 </template>
 

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { inOneLanguage } from '../../district/title'
 import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
@@ -54,7 +54,7 @@ const rows = computed<QueueRow[]>(() =>
       key: order.order_id,
       title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
       note: [named(names, order.department), formatRelative(waitingSince(order))].join(' · '),
-      due: dueOf(dueAt(order)),
+      due: describeDue(dueAt(order)),
       isDanger: order.danger,
       status: statusLabel(order),
     })),

@@ -15,7 +15,7 @@ import { describeProgress } from './progress'
 
 /** Calls that match a search, or else the latest. The search text is never stored or sent in a URL. */
 const props = defineProps<{ search: string; emptyText: string }>()
-const Match = defineAsyncComponent(() => import('../cases/Match.vue'))
+const HighlightedTitle = defineAsyncComponent(() => import('../cases/HighlightedTitle.vue'))
 const LATEST_COUNT = 20
 const MAX_RESULTS = 50
 const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST_COUNT }), {
@@ -39,7 +39,7 @@ const describeCall = ({ number, reported_at: at, address, grid }: CaseSummary) =
         :state="describeProgress(call, calls.answer.value?.names)"
         :tone="isPast(call.due_at) ? 'late' : 'done'"
       >
-        <template v-if="search" #title><Match :found="call" /></template>
+        <template v-if="search" #title><HighlightedTitle :found="call" /></template>
       </ListRow>
     </ul>
     <p v-if="calls.answer.value?.items.length === MAX_RESULTS" class="soft">{{ t.onlySome(MAX_RESULTS) }}</p>

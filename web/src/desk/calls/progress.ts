@@ -1,5 +1,5 @@
 import type { CasePage, CaseSummary } from '../../api/types'
-import { awaitsRedirect, stateInList } from '../../steps/caseState'
+import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import { named, words } from '../../words/words'
@@ -11,7 +11,7 @@ export function describeProgress(
 ): string {
   const lead = summary.lead && !awaitsRedirect(summary) && named(names, summary.lead)
   return [
-    stateInList(summary),
+    caseStateLabel(summary),
     lead,
     summary.due_at && words.dueBy(formatDateTime(summary.due_at)),
     isPast(summary.due_at) && words.late,

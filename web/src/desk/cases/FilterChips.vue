@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { nameOfCode } from '../../district/names'
 import { words } from '../../words/words'
 import { t as cockpitWords } from '../cockpit/words'
-import type { GivenFilters, TableFilters } from './address'
+import type { PartialFilters, TableFilters } from './address'
 import { mergeFilters } from './filterState'
 import { t } from './words'
 
@@ -14,7 +14,7 @@ const chips = computed(() => {
   const { step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
   const figureLabel =
     figure && [group !== '*' && nameOfCode(group), t.figures[figure] ?? t.figure].filter(Boolean).join(' ')
-  const all: [label: string | false | 0 | undefined, removal: GivenFilters][] = [
+  const all: [label: string | false | 0 | undefined, removal: PartialFilters][] = [
     [step && words.stepOf(step), { step: undefined }],
     [open && t.open, { open: undefined }],
     [department && t.nowWith(nameOfCode(department)), { department: '' }],

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { communities, departments, streets } from '../../district/names'
-import { categories, isOffered, places } from '../../session/session'
 import type { Options } from '../../forms/field'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
+import { categories, isOffered, places } from '../../session/session'
 import { addDays } from '../../time/calendar'
 import { words } from '../../words/words'
-import type { GivenFilters, TableFilters } from './address'
+import type { PartialFilters, TableFilters } from './address'
 import { mergeFilters, toOptions } from './filterState'
 import { t } from './words'
 
@@ -32,7 +32,10 @@ const dropdowns = computed(() => {
 })
 
 /** Changing a place clears the smaller places within it. */
-const DEPENDENT_FILTERS: Record<string, GivenFilters> = { street: { community: '', grid: '' }, community: { grid: '' } }
+const DEPENDENT_FILTERS: Record<string, PartialFilters> = {
+  street: { community: '', grid: '' },
+  community: { grid: '' },
+}
 
 function setFilter(name: keyof TableFilters, value: unknown) {
   filters.value = mergeFilters(filters.value, { ...DEPENDENT_FILTERS[name], [name]: value })

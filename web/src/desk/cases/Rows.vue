@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import type { TableRow } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
-import { awaitsRedirect, stateInList } from '../../steps/caseState'
+import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import type { TableFilters } from './address'
 import { mergeFilters } from './filterState'
-import Match from './Match.vue'
+import HighlightedTitle from './HighlightedTitle.vue'
 import type { Selection } from './selection'
 import StatusLabel, { type Tone } from './StatusLabel.vue'
 import { t } from './words'
@@ -62,12 +62,12 @@ function subtitle({ number, confidential, counts }: TableRow): string {
         <tr v-for="row in rows" :key="row.case_id" :data-case="row.case_id" :class="{ selected: selection.ids.has(row.case_id) }">
           <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
           <td class="matter">
-            <a :href="rowUrl(row)"><Match :found="row" /></a>
+            <a :href="rowUrl(row)"><HighlightedTitle :found="row" /></a>
             <small class="soft">{{ subtitle(row) }} <StatusLabel v-if="row.danger && row.step && row.step < 4" tone="danger">{{ t.danger }}</StatusLabel></small>
             <p v-if="errors.has(row.case_id)" class="late">{{ errors.get(row.case_id) }}</p>
           </td>
-          <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? formatDateTime(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
-          <td class="state"><StatusLabel :tone="stateTone(row)">{{ stateInList(row) }}</StatusLabel></td>
+          <td :class="{ late: describeDue(row.due_at)?.isLate }" :title="row.due_at ? formatDateTime(row.due_at) : undefined">{{ describeDue(row.due_at)?.text }}</td>
+          <td class="state"><StatusLabel :tone="stateTone(row)">{{ caseStateLabel(row) }}</StatusLabel></td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ nameOfCode(row.category) }}</td>
           <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>

@@ -32,7 +32,7 @@ export interface TableFilters {
   descending?: boolean
 }
 
-export type GivenFilters = { [Name in keyof TableFilters]?: TableFilters[Name] | undefined }
+export type PartialFilters = { [Name in keyof TableFilters]?: TableFilters[Name] | undefined }
 
 export const TABLE = '/desk/cases'
 
@@ -53,7 +53,7 @@ const DRILL_DOWN_FILTERS = ['figure', 'scope', 'group', 'work', 'sort']
 const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
 
 /** Convert the non-empty filters to strings. */
-export const toParameters = (filters: GivenFilters): Record<string, string> =>
+export const toParameters = (filters: PartialFilters): Record<string, string> =>
   Object.fromEntries(
     Object.entries(filters)
       .filter(([, value]) => value !== undefined && value !== '')
@@ -61,13 +61,13 @@ export const toParameters = (filters: GivenFilters): Record<string, string> =>
   )
 
 /** Put filters into a URL's fragment, which browsers never send to a server. */
-export function urlWithFilters(page: string, filters: GivenFilters): string {
+export function urlWithFilters(page: string, filters: PartialFilters): string {
   const fragment = String(new URLSearchParams(toParameters(filters)))
   return fragment ? `${page}#${fragment}` : page
 }
 
 /** Return the address of the table with these filters. */
-export const tableAddress = (filters: GivenFilters = {}): string => urlWithFilters(TABLE, filters)
+export const caseTableUrl = (filters: PartialFilters = {}): string => urlWithFilters(TABLE, filters)
 
 /** Parse a URL fragment or a saved view, ignoring unknown filters. */
 export function parseFilters(given: string | Record<string, string>): TableFilters {

@@ -1,18 +1,18 @@
 import { Problem } from '../../api/call'
 import { api, save } from '../../api/client'
 import type { ExportedCase } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { nameOfCode, readNames } from '../../district/names'
-import { stateInList } from '../../steps/caseState'
-import { localDay } from '../../time/calendar'
 import { sleep } from '../../lib/async'
+import { caseStateLabel } from '../../steps/caseState'
+import { localDay } from '../../time/calendar'
 import { t as archiveWords } from '../archive/words'
 import type { TableFilters } from './address'
 import { toRequestBody } from './filterState'
 import { t } from './words'
 import { Workbook, type Cell } from './workbook/workbook'
 
-export const AT_ONCE = 500
+export const BATCH_SIZE = 500
 const TRIES = 4
 const RETRY_DELAY_S = 2
 const MIN_SATISFIED_SCORE = 4
@@ -23,20 +23,20 @@ const closureLabel = ({ closure, score }: ExportedCase): string | undefined =>
   closure === 'satisfied' && score && score < MIN_SATISFIED_SCORE ? t.rated : archiveWords.closures[closure ?? '']
 
 /** Exports get passed around, so they never contain confidential text. */
-export const textOf = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
+export const exportableText = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
 
 const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
   ['number', 25, row => row.number],
-  ['text', 50, textOf],
+  ['text', 50, exportableText],
   ['address', 24, row => (row.confidential ? null : row.address)],
   ['community', 16, row => nameOfCode(row.community)],
   ['grid', 18, row => nameOfCode(row.grid)],
   ['category', 16, row => nameOfCode(row.category)],
   ['department', 20, row => nameOfCode(row.lead)],
-  ['step', 14, stateInList],
+  ['step', 14, caseStateLabel],
   ['reported', 17, row => toDate(row.reported_at)],
   ['due', 17, row => toDate(row.due_at)],
-  ['overdue', 12, row => (dueOf(row.due_at)?.isLate ? t.due.late : null)],
+  ['overdue', 12, row => (describeDue(row.due_at)?.isLate ? t.due.late : null)],
   ['result', 50, row => row.result],
   ['closed', 17, row => toDate(row.closed_at)],
   ['closure', 20, closureLabel],
@@ -50,14 +50,14 @@ async function fetchCaseIds(filters: TableFilters): Promise<string[]> {
 }
 
 /** Fetch a batch of rows, with retries so that one failure does not end a long export. */
-export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
+export async function fetchExportRows(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
   try {
     return (await api.post('/cases/table/rows', { case_ids: ids })).items
   } catch (error) {
     const problem = error instanceof Problem ? error : null
     if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error
     await sleep(1000 * (problem?.retryAfterS ?? RETRY_DELAY_S))
-    return rowsOf(ids, triesLeft - 1)
+    return fetchExportRows(ids, triesLeft - 1)
   }
 }
 
@@ -73,9 +73,9 @@ export async function exportCases(
   const [ids] = await Promise.all([Array.isArray(source) ? source : fetchCaseIds(source), readNames(true)])
   const workbook = new Workbook(COLUMNS.map(([name, width]) => ({ name: t.columns[name], width })))
   let written = 0
-  for (let done = 0; done < ids.length && !signal.aborted; done += AT_ONCE) {
+  for (let done = 0; done < ids.length && !signal.aborted; done += BATCH_SIZE) {
     onProgress(done, ids.length)
-    const rows = await rowsOf(ids.slice(done, done + AT_ONCE))
+    const rows = await fetchExportRows(ids.slice(done, done + BATCH_SIZE))
     workbook.add(rows.map(row => COLUMNS.map(([, , cell]) => cell(row))))
     written += rows.length
   }

@@ -4,7 +4,7 @@ import type { Body } from '../../api/routes'
 import { communities } from '../../district/names'
 import { isOffered } from '../../session/session'
 import { nameOf } from '../../words/words'
-import { urlWithFilters, parseFilters, toParameters, type GivenFilters, type TableFilters } from './address'
+import { urlWithFilters, parseFilters, toParameters, type PartialFilters, type TableFilters } from './address'
 
 /** The page's filters, kept in sync with the URL fragment. */
 export function useFilters(): ShallowRef<TableFilters> {
@@ -22,11 +22,12 @@ export function useFilters(): ShallowRef<TableFilters> {
   return filters
 }
 
-const serialize = (filters: GivenFilters): string => String(Object.entries(toParameters(filters)).sort())
-export const areFiltersEqual = (one: GivenFilters, other: GivenFilters): boolean => serialize(one) === serialize(other)
+const serialize = (filters: PartialFilters): string => String(Object.entries(toParameters(filters)).sort())
+export const areFiltersEqual = (one: PartialFilters, other: PartialFilters): boolean =>
+  serialize(one) === serialize(other)
 
 /** Return filters with some of them changed; an empty value removes one. */
-export const mergeFilters = (filters: TableFilters, changes: GivenFilters): TableFilters =>
+export const mergeFilters = (filters: TableFilters, changes: PartialFilters): TableFilters =>
   parseFilters(toParameters({ ...filters, ...changes }))
 
 /** Convert filters for the API. A dissolved community's cases are matched wherever they have moved. */

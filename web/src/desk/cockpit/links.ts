@@ -1,11 +1,11 @@
 import type { InjectionKey } from 'vue'
-import { tableAddress, type GivenFilters } from '../cases/address'
+import { caseTableUrl, type PartialFilters } from '../cases/address'
 
 /** True inside the wall display, which has no links or controls. */
 export const IS_WALL: InjectionKey<boolean> = Symbol('wall')
 
 /** Return the case table's URL for a live count. Without a `step` or `due` filter, it lists open cases. */
-export const currentCasesUrl = (filters: GivenFilters): string =>
-  tableAddress({ ...filters, open: (!filters.step && !filters.due) || undefined, sort: 'due' })
+export const currentCasesUrl = (filters: PartialFilters): string =>
+  caseTableUrl({ ...filters, open: (!filters.step && !filters.due) || undefined, sort: 'due' })
 
-export const figureCasesUrl = (filters: GivenFilters & { figure: string }): string => tableAddress(filters)
+export const figureCasesUrl = (filters: PartialFilters & { figure: string }): string => caseTableUrl(filters)

@@ -4,10 +4,10 @@ import type { MeetingView, ProblemSummary } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { account, hasRole, places } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
-import type { Answers } from '../../steps/form'
+import type { StepValues } from '../../steps/schema'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import { Referred } from '../cockpit/recurring/lazyReferred'
-import Work from '../queue/Work.vue'
+import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { hasReplied, meetingStatus, wasHeld } from './state'
 import { t } from './words'
@@ -50,10 +50,10 @@ function onDone() {
 </script>
 
 <template>
-  <Work :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')" :title="meeting.title" :about="attendanceSummary">
+  <WorkItem :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')" :title="meeting.title" :about="attendanceSummary">
     <template #now>
       <p v-if="hasAttendance && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
-      <ActionForm v-if="openForm.step && !openForm.item" :key="openForm.step" :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as Answers }" :step="openForm.step" @done="onDone" @cancel="openForm.step = ''" />
+      <ActionForm v-if="openForm.step && !openForm.item" :key="openForm.step" :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }" :step="openForm.step" @done="onDone" @cancel="openForm.step = ''" />
       <template v-else-if="meeting.closed_at">
         <p><strong>{{ meetingStatus(meeting) }}</strong> <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span></p>
         <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
@@ -100,7 +100,7 @@ function onDone() {
         </li>
       </ul>
     </section>
-  </Work>
+  </WorkItem>
 </template>
 
 <style scoped>

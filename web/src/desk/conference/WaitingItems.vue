@@ -4,7 +4,7 @@ import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types
 import { hasRole } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
-import Work from '../queue/Work.vue'
+import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { t } from './words'
 
@@ -16,7 +16,7 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
 </script>
 
 <template>
-  <Work :number="t.items(items.length + problems.length)" :title="t.waiting">
+  <WorkItem :number="t.items(items.length + problems.length)" :title="t.waiting">
     <template #now>
       <ActionForm v-if="isConvening" :view="{}" step="convene_meeting" @done="onConvened" @cancel="isConvening = false" />
       <template v-else-if="hasRole('dispatcher')">
@@ -27,5 +27,5 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
     <p v-if="!items.length && !problems.length" class="soft" data-empty>{{ t.none }}</p>
     <Agenda v-else :items="items" />
     <Referred v-if="problems.length" :problems="problems" />
-  </Work>
+  </WorkItem>
 </template>

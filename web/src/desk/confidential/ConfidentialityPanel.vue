@@ -6,10 +6,10 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseReceipt, CaseView } from '../../api/types'
-import Notice from '../../case/confidential/Notice.vue'
+import ConfidentialNotice from '../../case/confidential/ConfidentialNotice.vue'
 import { t } from '../../case/confidential/words'
 import { ActionForm } from '../../steps/lazyForm'
-import { forStep } from '../../steps/redaction'
+import { withInitialValues } from '../../steps/redaction'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
@@ -54,11 +54,11 @@ defineExpose({ openRedaction, markConfidential })
 </script>
 
 <template>
-      <Notice v-if="view?.confidential" :view="view">
+      <ConfidentialNotice v-if="view?.confidential" :view="view">
       <button type="button" class="button" @click="openRedaction()">{{ view.redaction ? t.correct : t.write }} <KeyCap of="w" /></button>
       <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
-    </Notice>
+    </ConfidentialNotice>
     <ErrorMessage :error="sending.error" />
-    <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="forStep(view, 'name_accused')" step="name_accused" @done="finishExclusion" @cancel="isExcluding = false" /></Sheet>
+    <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="withInitialValues(view, 'name_accused')" step="name_accused" @done="finishExclusion" @cancel="isExcluding = false" /></Sheet>
     <Sheet v-model="isWriting" :title="t.dialogTitle"><RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" /></Sheet>
 </template>

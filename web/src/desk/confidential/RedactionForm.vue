@@ -5,14 +5,14 @@ import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
 import { t } from '../../case/confidential/words'
 import { ActionForm } from '../../steps/lazyForm'
-import { forStep } from '../../steps/redaction'
+import { withInitialValues } from '../../steps/redaction'
 import { t as stepWords } from '../../steps/words'
 import Listing from '../../ui/Listing.vue'
 
 /** Shows a confidential report above the form for its redacted version. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
-const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
+const Recordings = defineAsyncComponent(() => import('../../case/voice/Recordings.vue'))
 const reading = read(() => url('/cases/{case_id}', { case_id: props.id }))
 const view = reading.answer
 </script>
@@ -24,9 +24,9 @@ const view = reading.answer
         <p v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)" :key="each!">{{ each }}</p>
         <p v-if="view.address" class="soft">{{ view.address }}</p>
       </blockquote>
-      <Listen v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
+      <Recordings v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
       <p class="soft">{{ stepWords.outcomes.redact }}</p>
-      <ActionForm :key="view.redaction?.text ?? ''" :view="forStep(view, 'redact')" step="redact" is-fixed :submit-label="t.save" @done="emit('done', $event as CaseReceipt)" />
+      <ActionForm :key="view.redaction?.text ?? ''" :view="withInitialValues(view, 'redact')" step="redact" is-fixed :submit-label="t.save" @done="emit('done', $event as CaseReceipt)" />
     </div>
   </Listing>
 </template>

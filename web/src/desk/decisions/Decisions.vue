@@ -21,7 +21,7 @@ import Rows from '../Rows.vue'
 import './decisions.css'
 import RowLink from './RowLink.vue'
 import type { Procedure } from './start/matter'
-import { kindOf, voteStateLabel, t } from './words'
+import { voteKindLabel, voteStateLabel, t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('./assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('./assembly/Representatives.vue'))
@@ -98,7 +98,7 @@ const entries = computed<Entry[]>(() => [
   ...itemsIn(votes).map(vote => ({
     ...vote,
     key: vote.vote_id,
-    kind: kindOf(vote),
+    kind: voteKindLabel(vote),
     at: vote.drafted_at,
     stateLabel: voteStateLabel(vote),
     task: t.voteTasks[vote.state],

@@ -6,18 +6,18 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
 import Actions from '../../steps/Actions.vue'
-import type { Answers, View } from '../../steps/form'
+import type { StepValues, StepSubject } from '../../steps/schema'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Attendance from './hearing/Attendance.vue'
 import Floor from './hearing/Floor.vue'
-import { readParticipants } from './hearing/participants'
+import { useParticipants } from './hearing/participants'
 import Prints from './hearing/Prints.vue'
-import { dayAndTime, t as hearingWords } from './hearing/words'
+import { formatMeetingTime, t as hearingWords } from './hearing/words'
 import TopicHistory from './TopicHistory.vue'
 import './decisions.css'
-import { givenForHearing } from './defaults'
+import { hearingStepDefaults } from './defaults'
 import NextStep from './NextStep.vue'
 import Opinions from './Opinions.vue'
 import { hearingStages } from './stages'
@@ -35,7 +35,7 @@ const workflow = actionsQuery.answer
 const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = hearingQuery.answer
 /** Only those who run a hearing see who takes part. */
-const { people, reveal, refresh: readPeople } = readParticipants(props.hearingId, () => hearing.value?.state)
+const { people, reveal, refresh: readPeople } = useParticipants(props.hearingId, () => hearing.value?.state)
 const selectedStep = ref('')
 
 const course = shallowRef<TopicCourse | null>(null)
@@ -65,19 +65,19 @@ const waitingMessage = computed(() => {
   const { registered, seats, registration_until: until, held_at: held } = hearing.value
   const { step, not_before: notBefore, lacks } = nextAction.value
   if (step === 'begin_check_in')
-    return { title: hearingWords.waitsForItsDay, lines: [hearingWords.meets(dayAndTime(held!))] }
+    return { title: hearingWords.waitsForItsDay, lines: [hearingWords.meets(formatMeetingTime(held!))] }
   if (step !== 'lock_seats' || (!notBefore && !lacks?.length && registered > seats)) return null
   return {
     title: notBefore ? hearingWords.waitsForRegistrations : hearingWords.registrationEnded,
     lines: [
-      hearingWords.closes(dayAndTime(until!)),
+      hearingWords.closes(formatMeetingTime(until!)),
       lacks?.length ? hearingWords.tooFew : '',
       hearingWords.seating(seats),
     ].filter(Boolean),
   }
 })
 /** Return the saved values that prefill a correction, or the notice of another sitting. */
-function savedValues(step: string): Answers {
+function savedValues(step: string): StepValues {
   if (step === 'hearing.edit') return { title: workflow.value!.title, ...workflow.value!.draft }
   if (step === 'hearing.correct_title') return { title: workflow.value!.title }
   if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
@@ -85,14 +85,14 @@ function savedValues(step: string): Answers {
   if (step === 'hearing.correct_venue') return { venue }
   return step === 'hearing.notice' ? { venue, draw_source } : {}
 }
-const nextStepView = computed<View>(() => ({
+const nextStepView = computed<StepSubject>(() => ({
   hearing_id: props.hearingId,
   given: nextAction.value && {
     ...savedValues(`hearing.${nextAction.value.step}`),
-    ...givenForHearing(nextAction.value),
+    ...hearingStepDefaults(nextAction.value),
   },
 }))
-const otherStepsView = computed<View>(() => ({
+const otherStepsView = computed<StepSubject>(() => ({
   hearing_id: props.hearingId,
   given: savedValues(selectedStep.value),
   actions: workflow.value?.actions

@@ -2,14 +2,14 @@
 import { computed } from 'vue'
 import type { DecisionAction } from '../../api/types'
 import ActionForm from '../../steps/ActionForm.vue'
-import type { View } from '../../steps/form'
+import type { StepSubject } from '../../steps/schema'
 import { t as stepWords } from '../../steps/words'
 import { formatDateTime } from '../../time/format'
 import UnmetRequirements from './UnmetRequirements.vue'
 import { t } from './words'
 
 /** Shows the next step: its earliest legal date, its unmet requirements, or else the form named by `form`. */
-const props = defineProps<{ action: DecisionAction; form: string; view: View }>()
+const props = defineProps<{ action: DecisionAction; form: string; view: StepSubject }>()
 const emit = defineEmits<{ done: [] }>()
 
 /** For a notice, `not_before` limits the announced event; the notice itself can be given now. */

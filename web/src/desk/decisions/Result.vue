@@ -4,8 +4,8 @@ import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
-import Concerns from '../../decisions/result/Concerns.vue'
 import VoteResult from '../../decisions/result/VoteResult.vue'
+import VoteScope from '../../decisions/result/VoteScope.vue'
 import type { Count } from '../../decisions/result/wording'
 import Letterhead from '../../district/Letterhead.vue'
 import { sleep } from '../../lib/async'
@@ -44,7 +44,7 @@ async function loadDigest(tries = 15): Promise<void> {
           <Letterhead />
           <h1>{{ t.resultOf(vote.title) }}</h1>
           <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
-          <Concerns :vote="vote" />
+          <VoteScope :vote="vote" />
           <p>{{ t.votedOn(formatFullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>

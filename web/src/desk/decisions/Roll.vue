@@ -12,15 +12,15 @@ import { hasRole, places } from '../../session/session'
 import { formatDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf, words } from '../../words/words'
-import { buildingOf } from '../people/found'
-import { find, loadBuildingRoll, isWithin, loadWholeRoll, type OnRoll } from './onRoll'
+import { findBuilding } from '../people/register'
+import { searchRoll, loadBuildingRoll, isWithin, loadWholeRoll, type RollRow } from './rollSearch'
 import { t } from './words'
 
 /** Browses the electoral roll by building, address or name, and lists candidates and proxies. */
 const props = defineProps<{ vote: VoteView }>()
 const building = ref('')
 const form = useForm({ draft: false, initial: { query: '' }, keepValues: true })
-const rows = ref<OnRoll[] | null>(null)
+const rows = ref<RollRow[] | null>(null)
 const hasMore = ref(false)
 const loading = useAction({ concurrent: true })
 
@@ -33,7 +33,7 @@ if (isShort) void loading.run(async () => void (rows.value = await loadWholeRoll
 function isInVotingArea(buildingCode: string): boolean {
   if (!props.vote.places?.length) return isWithin(buildingCode, props.vote.place)
   return props.vote.places.some(place => {
-    const enclosing = buildingOf(place)
+    const enclosing = findBuilding(place)
     return enclosing ? enclosing.code === buildingCode : isWithin(buildingCode, place)
   })
 }
@@ -41,7 +41,7 @@ const buildings = computed(() => places.value.filter(({ tier, code }) => tier ==
 
 /** Runs on submit, not while typing: one search takes many requests and can reveal names. */
 async function search() {
-  const matches = await find(props.vote, form.values.query.trim())
+  const matches = await searchRoll(props.vote, form.values.query.trim())
   building.value = ''
   rows.value = matches.items
   hasMore.value = matches.hasMore

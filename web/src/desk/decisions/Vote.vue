@@ -3,17 +3,18 @@ import { computed, defineAsyncComponent, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
-import Concerns from '../../decisions/result/Concerns.vue'
-import Turnout from '../../decisions/result/Turnout.vue'
-import { countOf } from '../../decisions/result/wording'
+import VoteScope from '../../decisions/result/VoteScope.vue'
+import VoteThresholds from '../../decisions/result/VoteThresholds.vue'
+import { extractCount } from '../../decisions/result/wording'
 import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
-import { formOf, type View } from '../../steps/form'
+import { findFormSchema, type StepSubject } from '../../steps/schema'
 import { formatFullDate, formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import './decisions.css'
 import { voteStepDefaults, correctionDefaults } from './defaults'
 import NextStep from './NextStep.vue'
+import ObjectionForm from './ObjectionForm.vue'
 import Objections from './Objections.vue'
 import PaperBallotCounts from './PaperBallotCounts.vue'
 import Result from './Result.vue'
@@ -21,8 +22,7 @@ import Roll from './Roll.vue'
 import RowLink from './RowLink.vue'
 import { voteStages } from './stages'
 import StageTimeline from './StageTimeline.vue'
-import TakeObjection from './TakeObjection.vue'
-import { isElection, kindOf, voteStateLabel, t } from './words'
+import { isElection, voteKindLabel, voteStateLabel, t } from './words'
 
 /** A vote's page: its progress, next step, roll, objections and result. */
 const props = defineProps<{ voteId: string }>()
@@ -41,7 +41,7 @@ const workflow = actionsQuery.answer
 const selectedStep = ref('')
 const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
-const count = computed(() => countOf(vote.value) ?? countOf(workflow.value?.preliminary))
+const count = computed(() => extractCount(vote.value) ?? extractCount(workflow.value?.preliminary))
 const nextAction = computed(() => workflow.value?.actions.find(({ step }) => step === workflow.value!.next))
 /** The edit form only handles plain questions; it would drop the extra fields of an election or a repeat. */
 const isAvailable = ({ step, lacks, not_before }: DecisionAction) =>
@@ -49,7 +49,7 @@ const isAvailable = ({ step, lacks, not_before }: DecisionAction) =>
   (!not_before || step === 'correct_notice') &&
   (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
 const availableActions = computed(() => workflow.value?.actions.filter(isAvailable))
-const nextStepView = computed<View>(() => ({
+const nextStepView = computed<StepSubject>(() => ({
   vote_id: props.voteId,
   version: workflow.value?.version,
   rules: nextAction.value?.rules,
@@ -57,7 +57,7 @@ const nextStepView = computed<View>(() => ({
 }))
 /** An edit replaces the whole draft, so fields that its form lacks must be sent again. */
 const preservedFields = computed(() => ({ places: vote.value!.places ?? [], automatic: !!vote.value!.automatic }))
-const otherStepsView = computed<View>(() => ({
+const otherStepsView = computed<StepSubject>(() => ({
   ...nextStepView.value,
   given: correctionDefaults(selectedStep.value, vote.value!),
   ...(selectedStep.value === 'edit' && { fixed: preservedFields.value }),
@@ -78,7 +78,7 @@ const stepsShownElsewhere = computed(() => [
   'answer_objection',
 ])
 const hasOtherSteps = computed(() =>
-  availableActions.value?.some(({ step }) => formOf(step) && !stepsShownElsewhere.value.includes(step)),
+  availableActions.value?.some(({ step }) => findFormSchema(step) && !stepsShownElsewhere.value.includes(step)),
 )
 const isRollOpen = ref(false)
 const scheduleText = computed(() => {
@@ -108,11 +108,11 @@ async function refresh() {
   <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ kindOf(vote) }} · {{ voteStateLabel(vote) }}</p>
+      <p class="soft">{{ voteKindLabel(vote) }} · {{ voteStateLabel(vote) }}</p>
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
-      <Concerns :vote="vote" />
-      <Turnout :vote="vote" />
+      <VoteScope :vote="vote" />
+      <VoteThresholds :vote="vote" />
       <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
       <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
@@ -128,7 +128,7 @@ async function refresh() {
         <NextStep :action="newRollAction" form="request_roll" :view="{ ...nextStepView, given: voteStepDefaults(newRollAction, vote) }" @done="refresh" />
       </template>
       <NextStep v-else-if="recountAction" :action="recountAction" form="recount" :view="nextStepView" @done="refresh" />
-      <NextStep v-else-if="nextAction && formOf(nextAction.step)" :action="nextAction" :form="nextAction.step" :view="nextStepView" @done="refresh" />
+      <NextStep v-else-if="nextAction && findFormSchema(nextAction.step)" :action="nextAction" :form="nextAction.step" :view="nextStepView" @done="refresh" />
       <section v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? voteStateLabel(vote) }}</h3>
         <p v-if="scheduleText" class="day">{{ scheduleText }}</p>
@@ -145,7 +145,7 @@ async function refresh() {
       <Objections v-if="vote.objections.length" :vote="vote" :version="workflow?.version" @answered="refresh" />
       <details v-if="findAction('object')">
         <summary>{{ t.takeInPerson }}</summary>
-        <TakeObjection :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />
+        <ObjectionForm :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />
       </details>
       <details v-if="vote.roll?.count" @toggle="isRollOpen = ($event.target as HTMLDetailsElement).open">
         <summary>{{ t.roll(vote.roll.count) }}</summary>

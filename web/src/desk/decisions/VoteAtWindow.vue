@@ -5,8 +5,8 @@ import { url } from '../../api/routes'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
+import ObjectionForm from './ObjectionForm.vue'
 import Objections from './Objections.vue'
-import TakeObjection from './TakeObjection.vue'
 import { publicationEnd } from './vote/publication'
 
 /** A clerk's view of a vote: the objection form, and the objections that this clerk has recorded. */
@@ -23,7 +23,7 @@ const objectionDeadline = computed(() =>
   <article v-else class="stack">
     <h2>{{ vote.title }}</h2>
     <p v-if="objectionDeadline">{{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
-    <TakeObjection :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
+    <ObjectionForm :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
     <Objections :vote="vote" />
   </article>
 </template>

@@ -1,5 +1,5 @@
 import type { DecisionAction, VoteView } from '../../api/types'
-import { type Answers } from '../../steps/form'
+import { type StepValues } from '../../steps/schema'
 import { toLocalMinute, localDay, addDays } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { DEFAULT_DAYS_AHEAD } from './election/commands'
@@ -8,7 +8,7 @@ import { isElection } from './words'
 const DAYS_OPEN = 2
 
 /** Return the defaults of a vote step's form: today, the only applicable rule, or the earliest legal dates. */
-export function voteStepDefaults({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): Answers {
+export function voteStepDefaults({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): StepValues {
   const today = localDay()
   if (step === 'record_study') return { studied_on: today }
   if (step === 'request_roll' && vote && isElection(vote))
@@ -24,7 +24,7 @@ export function voteStepDefaults({ step, not_before, rules = [] }: DecisionActio
 }
 
 /** Return the vote's current values, to prefill a correction. */
-export function correctionDefaults(step: string, vote: VoteView): Answers {
+export function correctionDefaults(step: string, vote: VoteView): StepValues {
   if (step === 'edit') {
     const { place, title, text, important, mode, roll_kind } = vote
     const topic = { topic_id: vote.topic_id ?? '', topic_subject: vote.topic_subject ?? '' }
@@ -40,7 +40,7 @@ export function correctionDefaults(step: string, vote: VoteView): Answers {
 const REGISTRATION_LEAD_DAYS = 3
 
 /** Return the defaults of a hearing's notice: the earliest legal day, with registration closing shortly before. */
-export function givenForHearing({ step, not_before }: DecisionAction): Answers {
+export function hearingStepDefaults({ step, not_before }: DecisionAction): StepValues {
   if (step !== 'notice' || !not_before) return {}
   const day = addDays(not_before, 1)
   return { held_at: `${day}T14:00`, registration_until: `${addDays(day, -REGISTRATION_LEAD_DAYS)}T18:00` }

@@ -426,6 +426,6 @@ const en: typeof zh = {
 export const t = bilingual(zh, en)
 
 export const isElection = ({ subject }: { subject: string }): boolean => ['election', 'run_off'].includes(subject)
-export const kindOf = (vote: { subject: string }): string => (isElection(vote) ? t.election : t.vote)
+export const voteKindLabel = (vote: { subject: string }): string => (isElection(vote) ? t.election : t.vote)
 export const voteStateLabel = (vote: { subject: string; state: string }): string | undefined =>
   (isElection(vote) && t.electionStates[vote.state]) || t.states[vote.state]

@@ -13,7 +13,7 @@ import { canDownload } from '../../lib/capabilities'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
-import { loadPlaces, readStaff, staff } from '../accounts/staff'
+import { loadPlaces, loadStaff, staff } from '../accounts/staff'
 import RemoveDepartment from './RemoveDepartment.vue'
 import Rename from './Rename.vue'
 import { t } from './words'
@@ -60,7 +60,7 @@ const load = () =>
     const [usagePage, categoryPage] = await Promise.all([
       api.get('/departments'),
       api.get('/reference/categories'),
-      readStaff(),
+      loadStaff(),
     ])
     categories.value = new Map(categoryPage.items.map(each => [each.code, each]))
     usages.value = usagePage.items

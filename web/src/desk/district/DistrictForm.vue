@@ -2,7 +2,7 @@
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
-import { district, emblemOf, readDistrict } from '../../district/district'
+import { district, emblemUrl, readDistrict } from '../../district/district'
 import AppForm from '../../forms/AppForm.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
@@ -27,7 +27,9 @@ const isSaved = ref(false)
 
 const normalizedCode = computed(() => values.code.normalize('NFKC').replace(/\s/g, ''))
 const formerCode = computed(() => (district.value?.code === normalizedCode.value ? null : district.value?.code))
-const emblemUrl = computed(() => (newEmblem.value === undefined ? emblemOf(district.value) : newEmblem.value?.preview))
+const emblemPreview = computed(() =>
+  newEmblem.value === undefined ? emblemUrl(district.value) : newEmblem.value?.preview,
+)
 
 function currentSettings() {
   const { name_zh = '', name_en = '', code, phones = [] } = district.value ?? {}
@@ -101,8 +103,8 @@ async function save() {
     </fieldset>
     <FormField v-slot="{ control }" :label="t.emblem" :hint="t.emblemHow">
       <input v-bind="control" class="input" type="file" accept="image/png,image/jpeg,image/webp" @change="onPictureSelected">
-      <div v-if="emblemUrl" class="emblem">
-        <img :src="emblemUrl" :alt="t.chosenEmblem" width="72" height="72">
+      <div v-if="emblemPreview" class="emblem">
+        <img :src="emblemPreview" :alt="t.chosenEmblem" width="72" height="72">
         <button type="button" class="button plain" @click="setNewEmblem(null)">{{ t.removeEmblem }}</button>
       </div>
     </FormField>

@@ -2,21 +2,21 @@
 import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { unread } from '../../notifications/unread'
+import { unreadCount } from '../../notifications/unread'
 import { t } from './words'
 
 /** A link to the user's messages, with the unread count. */
 const MAX_COUNT = 99
 const { answer } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
 watch(answer, page => {
-  if (page) unread.value = page.unread
+  if (page) unreadCount.value = page.unread
 })
 </script>
 
 <template>
-  <a href="/messages" :aria-label="t.bell(unread)" :title="t.bell(unread)">
+  <a href="/messages" :aria-label="t.bell(unreadCount)" :title="t.bell(unreadCount)">
     <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true"><path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" /></svg>
-    <span v-if="unread" aria-hidden="true">{{ unread > MAX_COUNT ? t.over(MAX_COUNT) : unread }}</span>
+    <span v-if="unreadCount" aria-hidden="true">{{ unreadCount > MAX_COUNT ? t.over(MAX_COUNT) : unreadCount }}</span>
   </a>
 </template>
 

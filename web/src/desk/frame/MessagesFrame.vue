@@ -4,7 +4,7 @@ import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { MessagePage } from '../../api/types'
-import { unread } from '../../notifications/unread'
+import { unreadCount } from '../../notifications/unread'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -32,7 +32,7 @@ async function markAllRead() {
 <template>
   <Frame :title="words.messages">
     <div class="messages">
-      <button v-if="unread" type="button" class="button" :disabled="marking.busy" @click="markAllRead">{{ t.markAll }}</button>
+      <button v-if="unreadCount" type="button" class="button" :disabled="marking.busy" @click="markAllRead">{{ t.markAll }}</button>
       <ErrorMessage :error="marking.error" />
       <slot />
     </div>

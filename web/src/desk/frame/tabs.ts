@@ -9,7 +9,7 @@ function tabRank({ name }: { name: string }): number {
 }
 
 /** Split desks into at most six tabs and the "more" menu, keeping their order and dropping duplicates. */
-export function tabsOf<Desk extends { name: string; to: string }>(desks: Desk[]): { tabs: Desk[]; more: Desk[] } {
+export function splitTabs<Desk extends { name: string; to: string }>(desks: Desk[]): { tabs: Desk[]; more: Desk[] } {
   const unique = desks.filter((desk, index) => desks.findIndex(({ to }) => to === desk.to) === index)
   const [first, ...others] = unique
   const shown = [first, ...others.sort((a, b) => tabRank(a) - tabRank(b))].slice(0, MAX_TABS)

@@ -3,8 +3,8 @@ import { ref, useId } from 'vue'
 import { useAction } from '../../api/action'
 import { PersonSearchLimits as limits } from '../../api/lengths'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import { splitNameAndAddress } from './query'
 import { findResidents, type Resident } from './residents'
-import { nameAndAddress } from './typed'
 import { t } from './words'
 
 /** Searches residents by name and address, and calls `pick` with the selected one. It can be used inside a form. */
@@ -27,7 +27,7 @@ const request = useAction()
 
 const search = () =>
   request.run(async () => {
-    const { name, address } = nameAndAddress(query.value)
+    const { name, address } = splitNameAndAddress(query.value)
     results.value = null
     if (name.length < limits.name.minlength) throw new Error(t.typeName)
     const { items, hasMore } = await findResidents(query.value)

@@ -1,8 +1,8 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { nameOf } from '../../words/words'
-import { buildingOf } from '../people/found'
-import { nameAndAddress } from './typed'
+import { findBuilding } from '../people/register'
+import { splitNameAndAddress } from './query'
 
 /** A search result. The name is masked until it has been revealed for publication. */
 export interface Resident {
@@ -19,9 +19,9 @@ const MAX_RESULTS = 50
 
 /** Find residents by name, optionally followed by a building or flat. */
 export async function findResidents(query: string): Promise<{ items: Resident[]; hasMore: boolean }> {
-  const { items } = await api.post('/people/search', nameAndAddress(query))
+  const { items } = await api.post('/people/search', splitNameAndAddress(query))
   const people = items.filter(({ household }) => household)
-  const places = new Set(people.map(({ household }) => buildingOf(household!)?.code ?? household!))
+  const places = new Set(people.map(({ household }) => findBuilding(household!)?.code ?? household!))
   const homes = (await Promise.all([...places].map(place => api.get(url('/homes', { place }))))).flatMap(
     page => page.items,
   )
@@ -30,7 +30,7 @@ export async function findResidents(query: string): Promise<{ items: Resident[];
     name,
     household: household!,
     home: nameOf(homes.find(({ code }) => code === household)),
-    building: nameOf(buildingOf(household!)),
+    building: nameOf(findBuilding(household!)),
     bornIn: born_in,
   }))
   const collator = new Intl.Collator('zh', { numeric: true })

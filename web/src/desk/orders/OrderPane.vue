@@ -4,7 +4,7 @@ import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { OrderReceipt } from '../../api/types'
-import Colleague from '../../case/queue/Colleague.vue'
+import CaseHold from '../../case/queue/CaseHold.vue'
 import { nameOfCode } from '../../district/names'
 import { preloadComponent } from '../../lib/preload'
 import PrintButton from '../../print/PrintButton.vue'
@@ -43,7 +43,7 @@ async function onStepDone(receipt: unknown) {
   <Listing :reading="orderQuery" :empty="false" nothing="">
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
-        <Colleague v-if="isActive" :id="order.case_id" />
+        <CaseHold v-if="isActive" :id="order.case_id" />
         <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <KeyCap of="s" /></button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="onStepDone" />
         <Actions v-if="order.case && !order.sandbox" v-model="step" :view="order.case" @done="refreshAll" />

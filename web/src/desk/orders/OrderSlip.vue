@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { DepartmentOrder } from '../../api/types'
-import type { Line } from '../../case/story'
+import type { TimelineLine } from '../../case/timeline'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { nameOfCode } from '../../district/names'
 import { now } from '../../time/clock'
@@ -14,7 +14,7 @@ import { additionNotes, truncate, reworkNotes } from './slipNotes'
 import { t } from './words'
 
 /** 派遣单: an order on one printed sheet, for crews without a phone and for the paper file. Hidden on screen. */
-const props = defineProps<{ order: DepartmentOrder; place: string; lines: Line[] }>()
+const props = defineProps<{ order: DepartmentOrder; place: string; lines: TimelineLine[] }>()
 
 /** How many characters fit on the sheet, including the notes. */
 const MAX_TEXT_LENGTH = 700

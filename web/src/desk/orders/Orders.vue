@@ -5,9 +5,9 @@ import { read, readList } from '../../api/answers'
 import { callerId } from '../../api/call'
 import { api } from '../../api/client'
 import { filteredUrl, url, type Filter } from '../../api/routes'
-import { dueOf } from '../../case/queue/due'
-import { marksOf } from '../../case/steering/marks'
-import Tools from '../../case/steering/Tools.vue'
+import { describeDue } from '../../case/queue/due'
+import DepartmentTools from '../../case/steering/DepartmentTools.vue'
+import { orderBadges } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
 import { runConcurrently } from '../../lib/async'
 import { printPage } from '../../print/print'
@@ -63,9 +63,9 @@ const rows = computed<QueueRow[]>(() =>
     ]
       .filter(Boolean)
       .join(' · '),
-    due: dueOf(order.due_at),
+    due: describeDue(order.due_at),
     isDanger: order.danger,
-    status: [...marksOf(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
+    status: [...orderBadges(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
   })),
 )
 
@@ -120,7 +120,7 @@ function onDone(message: string) {
     <template #tools>
       <SearchField ref="searchField" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
-      <Tools />
+      <DepartmentTools />
       <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
       <p v-if="lastCompletedId" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompletedId}`">{{ t.openIt }}</a></p>
     </template>

@@ -1,4 +1,4 @@
-import { addedOf, decisiveOf, type Line } from '../../case/story'
+import { extractAdditions, findExplainingEvent, type TimelineLine } from '../../case/timeline'
 import { t } from './words'
 
 /** Leaves room for the answer. */
@@ -8,8 +8,8 @@ export const truncate = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
 /** Return the additions and answers for a slip, the latest first, each answer after its question. */
-export const additionNotes = (lines: Line[]): { text: string }[] =>
-  addedOf(lines)
+export const additionNotes = (lines: TimelineLine[]): { text: string }[] =>
+  extractAdditions(lines)
     .reverse()
     .map(({ question, text }) => ({
       text: question ? t.answered(truncate(question, MAX_QUESTION_LENGTH), text) : text,
@@ -21,8 +21,8 @@ const AUTHOR_BY_STEP: Record<string, keyof typeof t.sentBackBy> = {
 }
 
 /** Return the reasons why the work was sent back, each prefixed with its label or author. */
-export function reworkNotes(lines: Line[]): { text: string }[] {
-  const line = decisiveOf(lines, 'in_progress')
+export function reworkNotes(lines: TimelineLine[]): { text: string }[] {
+  const line = findExplainingEvent(lines, 'in_progress')
   if (!line) return []
   const author = t.sentBackBy[AUTHOR_BY_STEP[line.step] ?? 'reporter']
   return line.quotes.map(({ label, text }) => ({ text: (label || author) + text }))

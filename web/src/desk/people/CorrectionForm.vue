@@ -6,8 +6,8 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import { omitBlank } from './found'
 import HomeField from './HomeField.vue'
+import { omitBlank } from './register'
 import { t } from './words'
 
 /** Corrects a resident's record. Empty fields stay unchanged. */
@@ -26,6 +26,7 @@ const REMOVABLE_FIELDS = ['phone', 'id_number', 'address', 'died_on'] as const
 
 const form = useForm({
   draft: `correct-person ${props.person.person_id}`,
+  tabOnly: true,
   unsaved: ['id_number'],
   initial: {
     name: '',

@@ -14,7 +14,7 @@ import { t } from './words'
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 
-const form = useForm({ draft: `export-person ${props.person.person_id}`, initial: { reason: '' } })
+const form = useForm({ draft: `export-person ${props.person.person_id}`, tabOnly: true, initial: { reason: '' } })
 const { values } = form
 
 async function downloadData() {

@@ -14,7 +14,11 @@ import { t } from './words'
 const props = defineProps<{ request: DataRequestItem }>()
 const emit = defineEmits<{ answered: [message: string, deleted: boolean] }>()
 
-const form = useForm({ draft: `answer-data-request ${props.request.request_id}`, initial: { answer: '' } })
+const form = useForm({
+  draft: `answer-data-request ${props.request.request_id}`,
+  tabOnly: true,
+  initial: { answer: '' },
+})
 const { values } = form
 const isDeletion = computed(() => props.request.kind === 'deletion')
 const isCheckedByMe = computed(() => props.request.checked_by === account.value?.account_id)

@@ -14,6 +14,7 @@ const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 
 const form = useForm({
   draft: `data-request ${props.person.person_id}`,
+  tabOnly: true,
   initial: { kind: 'deletion' as DataWish, text: '' },
 })
 const { values } = form

@@ -7,9 +7,9 @@ import { url } from '../../api/routes'
 import type { HomeView, PersonView, UnitView } from '../../api/types'
 import { nameOf, words } from '../../words/words'
 import Building from './Building.vue'
-import { buildingOf, canEditRegister } from './found'
 import NewResidentForm from './NewResidentForm.vue'
 import PropertyUnits from './PropertyUnits.vue'
+import { findBuilding, canEditRegister } from './register'
 import ResidentList from './ResidentList.vue'
 import { t } from './words'
 
@@ -26,7 +26,7 @@ const isAdding = ref(false)
 
 const home = computed(() => homes.value[0])
 const isHousehold = computed(() => home.value?.tier === 'household')
-const parentBuilding = computed(() => (home.value?.tier === 'building' ? undefined : buildingOf(props.code)))
+const parentBuilding = computed(() => (home.value?.tier === 'building' ? undefined : findBuilding(props.code)))
 const summary = computed(() => {
   const households = homes.value.filter(({ tier }) => tier === 'household')
   const residents = households.reduce((sum, household) => sum + (household.residents ?? 0), 0)

@@ -15,6 +15,7 @@ const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 
 const form = useForm({
   draft: `move-person ${props.person.person_id}`,
+  tabOnly: true,
   initial: { leavesDistrict: false, household: '', relation: 'other' as RegisterPerson['relation'], on: '' },
 })
 const { values } = form

@@ -5,7 +5,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import { omitBlank } from './found'
+import { omitBlank } from './register'
 import { t } from './words'
 
 /** Registers a new resident in a household. */
@@ -15,6 +15,7 @@ const emit = defineEmits<{ added: []; cancel: [] }>()
 const OPTIONAL_INPUT_TYPES = { id_number: 'text', phone: 'tel', address: 'text' } as const
 const form = useForm({
   draft: `new-resident ${props.household}`,
+  tabOnly: true,
   unsaved: ['id_number'],
   initial: {
     name: '',

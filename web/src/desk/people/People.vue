@@ -16,9 +16,9 @@ import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import { buildingOf, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './found'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
+import { findBuilding, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './register'
 import { t } from './words'
 
 /** 居民: the homes of a community, who lives in them, and who owns them. */
@@ -75,7 +75,7 @@ const buildingRows = computed<Row[]>(() => {
   const grids = new Map(
     places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]),
   )
-  const inhabited = new Set(homeCodes.value.map(code => buildingOf(code)?.code))
+  const inhabited = new Set(homeCodes.value.map(code => findBuilding(code)?.code))
   return places.value
     .filter(each => each.tier === 'building' && grids.has(each.parent ?? '') && isOffered(each))
     .sort((a, b) => Number(inhabited.has(b.code)) - Number(inhabited.has(a.code)))
@@ -94,7 +94,9 @@ const rows = computed(() => groups.value.flatMap(group => group.rows))
 /** The row of the selected item, or else of its household or building. */
 const highlightedKey = computed(() => {
   const home = isPersonSelected.value ? person.value?.household : chosen.value
-  return [chosen.value, home, home && buildingOf(home)?.code].find(key => rows.value.some(row => row.key === key)) ?? ''
+  return (
+    [chosen.value, home, home && findBuilding(home)?.code].find(key => rows.value.some(row => row.key === key)) ?? ''
+  )
 })
 
 const placeholderText = computed(() => {

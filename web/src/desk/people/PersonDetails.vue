@@ -8,7 +8,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { formatFullDate } from '../../time/format'
-import { canEditRegister } from './found'
+import { canEditRegister } from './register'
 import { t } from './words'
 
 /** A resident's record. Personal values are masked until the user gives a reason, which is logged. */
@@ -21,7 +21,12 @@ type MaskedField = (typeof MASKED_FIELDS)[number]
 const revealed = ref<Partial<PersonRevealed>>({})
 const fieldToReveal = ref<MaskedField>()
 /** The reason is kept, since it often applies to several values. Each reveal is logged separately. */
-const form = useForm({ draft: `reveal ${props.person.person_id}`, initial: { reason: '' }, keepValues: true })
+const form = useForm({
+  draft: `reveal ${props.person.person_id}`,
+  tabOnly: true,
+  initial: { reason: '' },
+  keepValues: true,
+})
 const { values } = form
 
 const masked = computed<Record<MaskedField, string | null>>(() => {

@@ -11,9 +11,9 @@ import CorrectionForm from './CorrectionForm.vue'
 import DataExportForm from './DataExportForm.vue'
 import DataRequestAnswer from './DataRequestAnswer.vue'
 import DataRequestForm from './DataRequestForm.vue'
-import { canEditRegister, buildingOf } from './found'
 import MoveForm from './MoveForm.vue'
 import PersonDetails from './PersonDetails.vue'
+import { canEditRegister, findBuilding } from './register'
 import SignOutForm from './SignOutForm.vue'
 import WindowCodeForm from './WindowCodeForm.vue'
 import { t } from './words'
@@ -60,7 +60,7 @@ async function loadReveals() {
 watch(
   () => props.person,
   async ({ person_id: id, household }) => {
-    homeName.value = household ? nameOf(buildingOf(household)) || t.fields.household! : ''
+    homeName.value = household ? nameOf(findBuilding(household)) || t.fields.household! : ''
     void loadReveals()
     const [correctionPage, signOutPage, homePage] = await Promise.all([
       api.get(url('/people/{person_id}/corrections', { person_id: id })).catch(() => null),

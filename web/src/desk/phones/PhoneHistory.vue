@@ -19,6 +19,7 @@ const items = computed(() => changes.answer.value?.items ?? [])
 const canConfirm = computed(() => items.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
 const form = useForm({
   draft: `confirm-phone ${person.person_id}`,
+  tabOnly: true,
   initial: { phone: '', checked: 'at_centre' as keyof typeof t.checks },
 })
 const { values } = form

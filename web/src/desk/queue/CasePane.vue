@@ -3,7 +3,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import Case from '../../case/Case.vue'
-import Colleague from '../../case/queue/Colleague.vue'
+import CaseHold from '../../case/queue/CaseHold.vue'
 import Listing from '../../ui/Listing.vue'
 import { t } from './words'
 
@@ -26,7 +26,7 @@ defineExpose({ view })
     <slot v-if="view" name="top" />
     <Case v-if="view" :view="view" layout="pane">
       <template #now>
-        <Colleague :id="id" />
+        <CaseHold :id="id" />
         <slot name="now" :view="view" />
         <a :href="`/cases/${id}`">{{ t.openCase }}</a>
       </template>

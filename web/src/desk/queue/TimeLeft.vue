@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { categories } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
@@ -11,7 +11,7 @@ const props = defineProps<{
   category?: string | null
   provisional?: boolean | undefined
 }>()
-const remaining = computed(() => dueOf(props.due))
+const remaining = computed(() => describeDue(props.due))
 const limitText = computed(() => {
   const limit = categories.value.find(({ code }) => code === props.category)?.limit ?? ''
   const [, amount, unit] = /^(\d+)(\D+)$/.exec(limit) ?? []

@@ -1,5 +1,5 @@
 import type { CasePage } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { caseTitle } from '../../district/title'
 import { formatRelative } from '../../time/format'
 import { named } from '../../words/words'
@@ -12,7 +12,7 @@ export function toQueueRows(page: CasePage | null, statusLabel: (item: Case) => 
     key: item.case_id,
     title: caseTitle(item.excerpt, item.category),
     note: [named(page?.names, item.grid), formatRelative(Date.parse(item.reported_at))].join(' · '),
-    due: dueOf(item.due_at),
+    due: describeDue(item.due_at),
     isDanger: item.danger,
     status: statusLabel(item),
   }))

@@ -1,6 +1,6 @@
 import { computed, nextTick, onMounted, ref, watch, type Ref } from 'vue'
 import { useChoice } from '../../router/choice'
-import { useKeys, type Key } from '../../ui/keys'
+import { useKeys, type Shortcut } from '../../ui/keys'
 import { t } from './words'
 
 export interface QueueRow {
@@ -34,7 +34,7 @@ const NOTICE_MS = 8000
 const wideScreen = matchMedia('(min-width: 60rem)')
 
 /** A queue's selection and shortcuts: `J` and `K` move, and `X` ticks a row if `canPick`. */
-export function useQueue(rows: () => QueueRow[], pageShortcuts: Key[] = [], { canPick = false } = {}): QueueState {
+export function useQueue(rows: () => QueueRow[], pageShortcuts: Shortcut[] = [], { canPick = false } = {}): QueueState {
   const { chosen: selectedKey, choose } = useChoice()
   const keys = computed(() => rows().map(({ key }) => key))
   const checkedKeys = ref<string[]>([])
@@ -100,6 +100,6 @@ export function useQueue(rows: () => QueueRow[], pageShortcuts: Key[] = [], { ca
     ...(canPick
       ? [{ keys: ['x'], name: () => t.pickIt, does: () => selectedKey.value && toggleChecked(selectedKey.value) }]
       : []),
-  ] as Key[])
+  ] as Shortcut[])
   return { selectedKey, checkedKeys, notice, step, choose, toggleChecked, advance, resetOnChange }
 }

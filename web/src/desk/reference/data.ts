@@ -14,7 +14,7 @@ import type { Option } from '../../forms/field'
 import { isOffered } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
-import { readStaff, staff } from '../accounts/staff'
+import { loadStaff, staff } from '../accounts/staff'
 import { t } from './words'
 
 export type Kind = 'category' | 'department' | 'place'
@@ -48,7 +48,7 @@ export async function loadReference(): Promise<void> {
     api.get('/reference/changes'),
     api.get('/reference/open-cases'),
     loadYears(),
-    readStaff(),
+    loadStaff(),
   ])
   items.value = [
     ...toItems('category', categories.items),

@@ -17,7 +17,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
-import { tableAddress, type TableFilters } from '../cases/address'
+import { caseTableUrl, type TableFilters } from '../cases/address'
 import CockpitTabs from '../cockpit/CockpitTabs.vue'
 import Frame from '../Frame.vue'
 import DepartmentSheets from './DepartmentSheets.vue'
@@ -65,7 +65,7 @@ const overdueOrders = read(() => url('/orders', { overdue: true, order: 'due', l
 void readNames()
 
 const workload = workloadReading.answer
-const caseTableUrl = (count: TableFilters['work']): string => tableAddress({ ...period.value, work: count })
+const casesUrl = (count: TableFilters['work']): string => caseTableUrl({ ...period.value, work: count })
 /** Sum the communities of the whole district, or of one street office. */
 const sumWorkload = (source: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
   const sum = { reported: 0, closed: 0, open: 0, late: 0 }
@@ -154,10 +154,10 @@ usePageClass('has-report')
       <Listing :reading="workloadReading" :empty="false" nothing="">
         <template v-if="workload">
           <dl class="numbers">
-            <div><dt>{{ t.reported }}</dt><dd><a class="figure-link" :href="caseTableUrl('reported')">{{ districtTotals.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
-            <div><dt>{{ t.closed }}</dt><dd><a class="figure-link" :href="caseTableUrl('closed')">{{ districtTotals.closed }}</a></dd><dd v-if="previousWorkload" class="soft">{{ t.before(sumWorkload(previousWorkload).closed) }}</dd></div>
-            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a class="figure-link" :href="caseTableUrl('open')">{{ districtTotals.open }}</a></dd></div>
-            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: districtTotals.late }"><a class="figure-link" :href="caseTableUrl('late')">{{ districtTotals.late }}</a></dd></div>
+            <div><dt>{{ t.reported }}</dt><dd><a class="figure-link" :href="casesUrl('reported')">{{ districtTotals.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
+            <div><dt>{{ t.closed }}</dt><dd><a class="figure-link" :href="casesUrl('closed')">{{ districtTotals.closed }}</a></dd><dd v-if="previousWorkload" class="soft">{{ t.before(sumWorkload(previousWorkload).closed) }}</dd></div>
+            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a class="figure-link" :href="casesUrl('open')">{{ districtTotals.open }}</a></dd></div>
+            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: districtTotals.late }"><a class="figure-link" :href="casesUrl('late')">{{ districtTotals.late }}</a></dd></div>
           </dl>
           <div class="groups">
             <WorkloadTable :title="t.communities" :groups="workload.communities" by="community" :period="period" />
@@ -179,14 +179,14 @@ usePageClass('has-report')
                 </tr>
               </tbody>
             </table>
-            <p v-if="overdueOutsideDepartments > 0"><a :href="caseTableUrl('late')">{{ t.lateElsewhere(overdueOutsideDepartments) }}</a></p>
+            <p v-if="overdueOutsideDepartments > 0"><a :href="casesUrl('late')">{{ t.lateElsewhere(overdueOutsideDepartments) }}</a></p>
           </section>
           <PeriodComparison v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, addDays(figures.until, -1))) }}</p>
             <dl class="numbers small">
-              <div v-for="rate in rates" :key="rate.figure"><dt>{{ t.figures[rate.figure] }}</dt><dd><a class="figure-link" :href="tableAddress({ figure: rate.figure, since: figures.since, until: figures.until })">{{ rate.percent }}</a></dd><dd class="soft">{{ rate.numerator }}/{{ rate.denominator }}</dd></div>
+              <div v-for="rate in rates" :key="rate.figure"><dt>{{ t.figures[rate.figure] }}</dt><dd><a class="figure-link" :href="caseTableUrl({ figure: rate.figure, since: figures.since, until: figures.until })">{{ rate.percent }}</a></dd><dd class="soft">{{ rate.numerator }}/{{ rate.denominator }}</dd></div>
             </dl>
           </section>
           <p class="soft">{{ t.asOf(formatDateTime(workload.at)) }}</p>

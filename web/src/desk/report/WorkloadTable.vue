@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { GroupWork } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { tableAddress, type TableFilters } from '../cases/address'
+import { caseTableUrl, type TableFilters } from '../cases/address'
 import { t } from './words'
 
 /** The workload of communities, departments or streets, sorted by overdue cases. */
@@ -12,8 +12,8 @@ const props = defineProps<{
   by: 'community' | 'lead' | 'street'
   period: TableFilters
 }>()
-const caseTableUrl = ({ group }: GroupWork, work: TableFilters['work']): string =>
-  tableAddress({ ...props.period, [props.by]: group, work })
+const casesUrl = ({ group }: GroupWork, work: TableFilters['work']): string =>
+  caseTableUrl({ ...props.period, [props.by]: group, work })
 const sorted = computed(() => [...props.groups].sort((a, b) => b.late - a.late || b.open - a.open))
 const maxOpen = computed(() => Math.max(1, ...props.groups.map(({ open }) => open)))
 const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
@@ -26,10 +26,10 @@ const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
     <tbody>
       <tr v-for="row in sorted" :key="row.group">
         <th scope="row">{{ nameOfCode(row.group) }}</th>
-        <td><a class="figure-link" :href="caseTableUrl(row, 'reported')">{{ row.reported }}</a></td>
-        <td><a class="figure-link" :href="caseTableUrl(row, 'closed')">{{ row.closed }}</a></td>
+        <td><a class="figure-link" :href="casesUrl(row, 'reported')">{{ row.reported }}</a></td>
+        <td><a class="figure-link" :href="casesUrl(row, 'closed')">{{ row.closed }}</a></td>
         <td class="wide">
-          <div><span class="length" aria-hidden="true"><i :style="{ width: barWidth(row.open) }" /><i class="late" :style="{ width: barWidth(row.late) }" /></span><span class="ratio" :class="{ some: row.late }"><a class="figure-link" :href="caseTableUrl(row, 'late')">{{ row.late }}</a>/<a class="figure-link" :href="caseTableUrl(row, 'open')">{{ row.open }}</a></span></div>
+          <div><span class="length" aria-hidden="true"><i :style="{ width: barWidth(row.open) }" /><i class="late" :style="{ width: barWidth(row.late) }" /></span><span class="ratio" :class="{ some: row.late }"><a class="figure-link" :href="casesUrl(row, 'late')">{{ row.late }}</a>/<a class="figure-link" :href="casesUrl(row, 'open')">{{ row.open }}</a></span></div>
         </td>
       </tr>
     </tbody>

@@ -5,7 +5,7 @@ import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
 import { addDays } from '../../time/calendar'
 import { formatFullDate, formatDateRange } from '../../time/format'
 import { percent } from '../../words/rate'
-import { tableAddress } from '../cases/address'
+import { caseTableUrl } from '../cases/address'
 import { type DateRange } from './period'
 
 /** A period and the two that it is compared with, which are null while loading. */
@@ -46,4 +46,4 @@ export const formatFraction = (share: Share | null | undefined): string =>
 
 /** Return the case table's URL for a figure. The table cannot filter by returns, which are not published. */
 export const figureCasesUrl = ({ since, until }: DateRange, { scope, group }: ReviewedGroup, figure: string) =>
-  figure === 'returns' ? undefined : tableAddress({ figure, scope, group, since, until })
+  figure === 'returns' ? undefined : caseTableUrl({ figure, scope, group, since, until })

@@ -7,7 +7,7 @@ import { parseCaseNumber } from '../calls/caseNumber'
 import CaseProgress from '../calls/CaseProgress.vue'
 import QuestionResults from '../calls/QuestionResults.vue'
 import Frame from '../Frame.vue'
-import Historical from '../tickets/Historical.vue'
+import HistoricalResults from '../tickets/HistoricalResults.vue'
 import CentreContacts from './CentreContacts.vue'
 import { useLastSearch } from './lastSearch'
 import { t } from './words'
@@ -15,7 +15,7 @@ import { t } from './words'
 /** Finds a report when its caller asks about progress. */
 const search = useLastSearch()
 const questions = ref<InstanceType<typeof QuestionResults>>()
-const historical = ref<InstanceType<typeof Historical>>()
+const historical = ref<InstanceType<typeof HistoricalResults>>()
 const caseNumber = computed(() => (hasRole('hotline') ? parseCaseNumber(search.value) : ''))
 const emptyText = computed(() => {
   if (caseNumber.value || questions.value?.hasResults || historical.value?.hasFound) return ''
@@ -38,7 +38,7 @@ const emptyText = computed(() => {
         </CallResults>
       </section>
       <QuestionResults ref="questions" :search="search" />
-      <div><Historical ref="historical" :search="search" /></div>
+      <div><HistoricalResults ref="historical" :search="search" /></div>
       <div v-if="search && !caseNumber && hasRole('hotline')"><CentreContacts /></div>
     </article>
   </Frame>

@@ -1,6 +1,6 @@
 import type { Setup } from '../../api/types'
 import { formatDateTime } from '../../time/format'
-import { isLocal } from '../accounts/staff'
+import { isLocalhostLink } from '../accounts/staff'
 import { t } from './words'
 
 export const STEPS = [
@@ -88,7 +88,7 @@ export function nextOpenStep(step: Step | null, progress: Progress[]): Step | nu
 
 /** Return the overview's texts. It warns if invitations link to an address that only works on the server itself. */
 export function overviewTexts({ ready, invited, site = '' }: Setup, hasCases: boolean) {
-  const warning = invited && isLocal(site) ? t.localSlips(site) : ''
+  const warning = invited && isLocalhostLink(site) ? t.localSlips(site) : ''
   if (!ready) return { title: t.welcome, advice: t.welcomeHow, warning }
   return hasCases ? { title: t.live, advice: t.liveHow, warning } : { title: t.ready, advice: t.readyHow, warning }
 }

@@ -9,7 +9,7 @@ import FormField from '../../forms/FormField.vue'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { isLocal, loadPlaces, readStaff, unprintedSlips, staff } from '../accounts/staff'
+import { isLocalhostLink, loadPlaces, loadStaff, unprintedSlips, staff } from '../accounts/staff'
 import { t as frameWords } from '../frame/words'
 import { t as accounts } from '../words'
 import InvitationSlips from './InvitationSlips.vue'
@@ -88,14 +88,14 @@ function upload({ dryRun }: { dryRun: boolean }): Promise<ListedStaff> {
 let isOutcomeUnknown = false
 
 async function previewFile() {
-  const [response] = await Promise.all([upload({ dryRun: true }), loadPlaces({ reload: true }), loading.run(readStaff)])
+  const [response] = await Promise.all([upload({ dryRun: true }), loadPlaces({ reload: true }), loading.run(loadStaff)])
   result.value = response
   isImported.value = isOutcomeUnknown = false
 }
 
 async function importFile() {
   const response = await upload({ dryRun: false })
-  if (isOutcomeUnknown) await readStaff()
+  if (isOutcomeUnknown) await loadStaff()
   result.value = isOutcomeUnknown ? restoreOutcomes(response, result.value!) : response
   const created = result.value.people.filter(
     each => each.outcome === 'new' && !each.mailed && (!isOutcomeUnknown || needsSlip(each)),
@@ -120,7 +120,7 @@ async function reissueSlips() {
 
 // Slips that are added have not been printed.
 watch(unprintedSlips, () => (wasPrinted.value = false))
-void loading.run(() => Promise.all([readStaff(), loadPlaces({ reload: true })]))
+void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
 </script>
 
 <template>
@@ -154,7 +154,7 @@ void loading.run(() => Promise.all([readStaff(), loadPlaces({ reload: true })]))
       <template v-else>
         <template v-if="unprintedSlips.length">
           <p>{{ t.slipsHow }}</p>
-          <p v-if="unprintedSlips.some(each => isLocal(each.link))" class="fault">{{ accounts.localLink }}</p>
+          <p v-if="unprintedSlips.some(each => isLocalhostLink(each.link))" class="fault">{{ accounts.localLink }}</p>
           <div><PrintButton class="main" @click="wasPrinted = true">{{ t.print(unprintedSlips.length) }}</PrintButton></div>
           <button v-if="wasPrinted" type="button" class="button" @click="discardSlips">{{ t.printed }}</button>
           <InvitationSlips :slips="unprintedSlips" />

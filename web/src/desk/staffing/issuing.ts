@@ -3,7 +3,7 @@ import { useAction } from '../../api/action'
 import { callerId, signedOut } from '../../api/call'
 import { api } from '../../api/client'
 import { account } from '../../session/session'
-import { readStaff, unprintedSlips } from '../accounts/staff'
+import { loadStaff, unprintedSlips } from '../accounts/staff'
 import { toBatches } from './slips'
 import { t } from './words'
 
@@ -28,7 +28,7 @@ export async function issueSlips(ids: string[]): Promise<void> {
   })
   progressText.value = ''
   // Reload, so that accounts that got no slip after a failure are offered one again.
-  await readStaff().catch(() => null)
+  await loadStaff().catch(() => null)
 }
 
 export function discardSlips(): void {

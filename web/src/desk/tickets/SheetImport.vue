@@ -5,7 +5,7 @@ import { isFinal } from '../../api/call'
 import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
-import { offeredPlaces, placeOf } from '../../place/place'
+import { offeredPlaces, findPlace } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
 import { formatFullDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -22,7 +22,7 @@ const { file, report, isImported, mapping, unfinished, openFile, mapColumn, impo
 const importing = useAction()
 
 const placeOptions = computed(() =>
-  offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
+  offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(findPlace(each.parent)) })),
 )
 const unplacedRows = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
 const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
@@ -49,7 +49,7 @@ const summary = computed(() => {
 })
 
 function setGrid(rows: { row: number }[], [code]: string[]) {
-  const place = placeOf(code)
+  const place = findPlace(code)
   for (const { row } of rows) mapping.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
 }
 

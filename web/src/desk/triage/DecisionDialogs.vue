@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import type { CaseSummary, CaseView, RefuseCase } from '../../api/types'
 import { ActionForm } from '../../steps/lazyForm'
-import { kindsWithDepartments, offeredKinds } from '../../steps/work'
+import { categoryPickerItems, selectableCategories } from '../../steps/work'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { likelyCategories } from '../../words/likely'
@@ -27,7 +27,7 @@ const { queue, decisions, merge } = useTriage()
 
 const departments = read(() => '/reference/departments').answer
 const firstTarget = computed(() => decisions.targets[0])
-const categories = computed(() => kindsWithDepartments(departments.value?.items ?? []))
+const categories = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))
 
 const close = () => (dialog.value = null)
@@ -66,7 +66,7 @@ function finishSplit() {
 </script>
 
 <template>
-  <Sheet v-bind="sheetProps('category')" :title="t.choose"><Finder :items="categories" :label="t.category" :likely="query => likelyCategories(query, offeredKinds)" @chosen="classify($event.key)" /></Sheet>
+  <Sheet v-bind="sheetProps('category')" :title="t.choose"><Finder :items="categories" :label="t.category" :likely="query => likelyCategories(query, selectableCategories)" @chosen="classify($event.key)" /></Sheet>
   <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead"><Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" /></Sheet>
   <Sheet v-bind="sheetProps('refusal')" :title="t.refuse"><RefusalForm @refuse="refuse" /></Sheet>
   <Sheet v-bind="sheetProps('question')" :title="t.ask"><QuestionForm :case-id="firstTarget?.case_id ?? ''" @ask="askReporter" /></Sheet>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { refusals, undeliveredKeys, waiting } from '../../case/centre/triageDecisions'
+import { refusals, undeliveredKeys, pendingDecisions } from '../../case/centre/triageDecisions'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import { useTriage } from './state'
@@ -13,9 +13,9 @@ useKeys([{ keys: ['z'], name: () => t.undo, does: decisions.undoLast }])
   <p class="told" role="status">
     <template v-if="undeliveredKeys.size">{{ t.sendingLater(undeliveredKeys.size) }}</template>
     <template v-else-if="decisions.notice">
-      {{ decisions.notice.text }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }}
+      {{ decisions.notice.text }} {{ pendingDecisions.size > 1 ? t.stillSending(pendingDecisions.size) : '' }}
       <a v-if="decisions.notice.mainCaseId" :href="`/cases/${decisions.notice.mainCaseId}`">{{ t.openMain }}</a>
-      <button v-if="waiting.size" type="button" @click="decisions.undoLast">{{ t.undo }} <KeyCap of="z" /></button>
+      <button v-if="pendingDecisions.size" type="button" @click="decisions.undoLast">{{ t.undo }} <KeyCap of="z" /></button>
     </template>
     <button v-else-if="refusals.size" type="button" @click="queue.open(queue.nextReportId())">{{ t.cameBack(refusals.size) }}</button>
   </p>

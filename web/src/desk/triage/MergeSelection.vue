@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { TriageItem } from '../../api/types'
 import { caseTitle } from '../../district/title'
-import { dangersLeftOut, differences, likeliestMain } from '../../steps/merging'
+import { unmergeableDangers, differences, suggestMainCase } from '../../steps/merging'
 import { formatDateTime } from '../../time/format'
 import MergeWarnings from './MergeWarnings.vue'
 import { t } from './words'
@@ -18,7 +18,7 @@ for (const category of props.reports.map(suggestedCategory))
 const sameCategoryCount = (report: TriageItem): number => categoryCounts.get(suggestedCategory(report)) ?? 0
 const largestCount = Math.max(0, ...categoryCounts.values())
 const main = shallowRef(
-  likeliestMain(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!,
+  suggestMainCase(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!,
 )
 const checkedIds = ref(props.reports.map(each => each.case_id))
 function isOutlier(report: TriageItem): boolean {
@@ -36,7 +36,7 @@ const others = computed(() =>
     ),
 )
 const checkedReports = computed(() => others.value.filter(each => checkedIds.value.includes(each.case_id)))
-const leftOut = computed(() => dangersLeftOut(main.value, checkedReports.value))
+const leftOut = computed(() => unmergeableDangers(main.value, checkedReports.value))
 const reportsToMerge = computed(() => checkedReports.value.filter(each => !leftOut.value.includes(each)))
 const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): string =>
   [props.nameOf(grid), address, formatDateTime(at)].filter(Boolean).join(' · ')

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { adviceFor, isReached } from '../../notifications/advice'
+import { channelAdvice, isReachable } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 
 /** Warns a dispatcher who has no notification channel. Loaded once, since case updates do not affect it. */
 const ONCE = { canWait: true, isPushed: true }
 const contacts = read(() => '/me/contacts', ONCE).answer
 const settings = read(() => '/me/notifications', ONCE).answer
-const advice = computed(() => contacts.value && adviceFor(false, contacts.value))
+const advice = computed(() => contacts.value && channelAdvice(false, contacts.value))
 </script>
 
 <template>
-  <details v-if="contacts && settings && !isReached(contacts, settings.channels)">
+  <details v-if="contacts && settings && !isReachable(contacts, settings.channels)">
     <summary>{{ t.noAlerts }}</summary>
     <p>{{ advice ? t.advice[advice] : t.allOff }}</p>
     <a v-if="!advice || contacts.linkable.length" class="button plain" href="/notifications">{{ t.setUp }}</a>

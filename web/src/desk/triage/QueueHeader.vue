@@ -5,7 +5,7 @@ import { navigate } from '../../router/router'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import { words } from '../../words/words'
-import { tableAddress } from '../cases/address'
+import { caseTableUrl } from '../cases/address'
 import CaseSearch from '../cases/CaseSearch.vue'
 import ClusterHint from './ClusterHint.vue'
 import { useTriage } from './state'
@@ -31,7 +31,7 @@ watch(areFiltersShown, () => void readNames())
 const searchField = ref<InstanceType<typeof CaseSearch>>()
 useKeys([
   { keys: ['q'], name: () => t.filter, does: () => searchField.value?.focus() },
-  { keys: ['t'], name: () => t.inTable, does: () => navigate(tableAddress(filters.value)) },
+  { keys: ['t'], name: () => t.inTable, does: () => navigate(caseTableUrl(filters.value)) },
 ])
 </script>
 
@@ -48,7 +48,7 @@ useKeys([
       <Filters v-if="areFiltersShown" v-model="filters" at-triage />
       <button v-if="filterCount || selection.ids.size" type="button" class="button plain" @click="selection.toggleAll">{{ t.selectAll }} <KeyCap of="*" /></button>
       <template v-if="filterCount">
-        <a class="button plain" :href="tableAddress(filters)">{{ t.inTable }} <KeyCap of="t" /></a>
+        <a class="button plain" :href="caseTableUrl(filters)">{{ t.inTable }} <KeyCap of="t" /></a>
         <button type="button" class="button plain" @click="filters = {}">{{ t.showAll }}</button>
       </template>
       <ClusterHint v-else />

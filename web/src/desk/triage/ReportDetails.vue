@@ -12,7 +12,7 @@ const props = defineProps<{ item: TriageItem; names: TriagePage['names']; detail
 
 const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))
 const PlaceSuggestions = defineAsyncComponent(() => import('./PlaceSuggestions.vue'))
-const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
+const Recordings = defineAsyncComponent(() => import('../../case/voice/Recordings.vue'))
 
 const hasRecording = computed(() => props.details?.view.evidence.some(({ kind }) => kind === 'sound'))
 const text = computed(() => props.item.text || props.details?.view.text || props.item.excerpt)
@@ -48,7 +48,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
     </template>
     <p class="place wrap"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
     <PlaceSuggestions v-if="details && allows(details.view, 'correct_place')" :key="`place ${item.case_id}`" :view="details.view" :text="text ?? ''" @done="refreshAll()" />
-    <Listen v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
+    <Recordings v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures wrap">
       <li v-for="(file, index) in files" :key="file.media_id">
         <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" controls preload="none" />

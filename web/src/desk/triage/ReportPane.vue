@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref, watch, watchEffect } from 'vue'
 import { errorMessage } from '../../api/action'
 import type { TriageItem } from '../../api/types'
 import { refusals } from '../../case/centre/triageDecisions'
-import Colleague from '../../case/queue/Colleague.vue'
+import CaseHold from '../../case/queue/CaseHold.vue'
 import { PlaceMap } from '../../map/placeMap'
 import { categories } from '../../session/session'
 import { WRONGDOING } from '../../steps/redaction'
@@ -17,7 +17,7 @@ import SimilarCases from './SimilarCases.vue'
 import { useTriage } from './state'
 import { t } from './words'
 
-const Earlier = defineAsyncComponent(() => import('../../case/Earlier.vue'))
+const EarlierCases = defineAsyncComponent(() => import('../../case/EarlierCases.vue'))
 
 const { report } = defineProps<{ report: TriageItem }>()
 const { queue, selection, decisions, merge } = useTriage()
@@ -68,7 +68,7 @@ function classify(code: string) {
     <div class="stack">
       <p v-if="refusal" class="fault" role="alert"><strong>{{ t.kinds.failed }}</strong> {{ errorMessage(refusal.problem) }}</p>
       <p v-if="queue.isCurrentGone" class="notice" role="status">{{ t.gone(report.number) }}</p>
-      <Colleague v-else :id="report.case_id" :key="report.case_id" />
+      <CaseHold v-else :id="report.case_id" :key="report.case_id" />
       <ReportDetails :item="report" :names="queue.names" :details="caseDetails.get(report.case_id)" />
       <p v-if="supervision"><StatusLabel tone="waiting">{{ t.kinds.supervised }}</StatusLabel> <a :href="`/cases/${report.case_id}`">{{ supervision.detail }}</a></p>
       <ConfidentialityPanel :id="report.case_id" ref="confidentiality" :key="`confidentiality ${report.case_id}`" :view="view" />
@@ -77,7 +77,7 @@ function classify(code: string) {
     <div class="stack">
       <SimilarCases v-if="merge.similarCases.length" />
       <p v-else class="soft">{{ t.noSimilar }}</p>
-      <Earlier v-if="isContextShown" :of="report.case_id" />
+      <EarlierCases v-if="isContextShown" :case-id="report.case_id" />
     </div>
   </div>
   <DecisionBar :view="view" @classify="classify" @mark-confidential="confidentiality?.markConfidential()" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { caseTitle } from '../../district/title'
-import { stateInList } from '../../steps/caseState'
+import { caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import { words } from '../../words/words'
@@ -31,7 +31,7 @@ const cards = computed(() =>
           <span class="soft">{{ item.number }}</span>
           <span class="soft">
             {{ item.distance_m === null ? '' : t.away(words.metres(item.distance_m)) }}
-            <template v-if="view">{{ formatDateTime(view.reported_at) }} · {{ stateInList(view) }}</template>
+            <template v-if="view">{{ formatDateTime(view.reported_at) }} · {{ caseStateLabel(view) }}</template>
           </span>
         </button>
         <button v-if="index === merge.similarIndex" type="button" class="button" :title="t.similarHow" @click="merge.intoSimilar">{{ selection.ids.size > 1 ? t.mergeAllInto(selection.ids.size) : t.mergeInto }} <KeyCap v-if="selection.ids.size < 2" of="m" /></button>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Recordings from '../../case/voice/Recordings.vue'
 import { readNames } from '../../district/names'
 import { useKeys } from '../../ui/keys'
 import RedactionForm from '../confidential/RedactionForm.vue'
-import CaseWork from '../queue/CaseWork.vue'
+import CasePane from '../queue/CasePane.vue'
 import Visit from '../visits/Visit.vue'
-import Listen from '../../case/voice/Listen.vue'
 import OpenQuestion from './OpenQuestion.vue'
 import type { Task } from './rows'
 import { t } from './words'
@@ -33,15 +33,15 @@ if (isVisit)
       <OpenQuestion v-else-if="task.kind === 'question'" :id="task.caseId" @done="emit('done')" />
       <template v-else>
         <p>{{ task.title }}</p>
-        <Listen :id="task.caseId" @done="emit('done')" />
+        <Recordings :id="task.caseId" @done="emit('done')" />
       </template>
     </div>
-    <CaseWork v-else :id="task.caseId">
+    <CasePane v-else :id="task.caseId">
       <template #now>
         <a v-if="task.kind === 'overdue'" href="/desk/urging">{{ t.allOverdue }}</a>
         <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">{{ t.decideOnCasePage }}</a>
       </template>
-    </CaseWork>
+    </CasePane>
   </div>
 </template>
 

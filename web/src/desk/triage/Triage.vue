@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, watchEffect } from 'vue'
 import { refreshAll } from '../../api/answers'
-import Dangers from '../../case/alarms/Dangers.vue'
-import { resume } from '../../case/centre/triageDecisions'
+import DangerAlarm from '../../case/alarms/DangerAlarm.vue'
+import { resumeDecisions } from '../../case/centre/triageDecisions'
 import { navigate } from '../../router/router'
 import { useKeys } from '../../ui/keys'
 import Frame from '../Frame.vue'
@@ -16,7 +16,7 @@ import { t } from './words'
 const TaskPane = defineAsyncComponent(() => import('./TaskPane.vue'))
 
 const { queue, decisions } = provideTriage()
-onMounted(resume)
+onMounted(resumeDecisions)
 
 const frame = ref<InstanceType<typeof Frame>>()
 /** The number of reports to classify, including those beyond the loaded page. */
@@ -55,7 +55,7 @@ useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
 <template>
   <Frame ref="frame" :title="t.title" :waiting="total">
     <div class="triage">
-      <Dangers class="alarm" :selected-ids="activeCaseIds" @answered="lastAnsweredDangerId = $event" @asks="isAlarmShown = $event" />
+      <DangerAlarm class="alarm" :selected-ids="activeCaseIds" @answered="lastAnsweredDangerId = $event" @asks="isAlarmShown = $event" />
       <section class="list" :aria-label="t.title">
         <QueueHeader :total="total" />
         <QueueList :keeps-page-scroll="isAlarmShown" />

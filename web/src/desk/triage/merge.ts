@@ -3,13 +3,13 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseSummary, TriageItem } from '../../api/types'
 import { hasEndedSince } from '../../case/centre/triageDecisions'
-import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../../steps/merging'
+import { unmergeableDangers, differences, similarToAll, type MergeFields, type Difference } from '../../steps/merging'
 import type { Decisions } from './decisions'
 import { caseDetails } from './details'
 import type { Queue } from './queue'
 import { t } from './words'
 
-type MainCase = Compared & Pick<CaseSummary, 'case_id' | 'number'>
+type MainCase = MergeFields & Pick<CaseSummary, 'case_id' | 'number'>
 
 /** Merges reports into a main case. */
 export function useMerge(queue: Queue, decisions: Decisions) {
@@ -39,7 +39,7 @@ export function useMerge(queue: Queue, decisions: Decisions) {
 
   function into(main: MainCase, mainStatus?: Pick<CaseSummary, 'danger' | 'step'>, targets = decisions.targets): void {
     const others = targets.filter(report => report.case_id !== main.case_id)
-    const leftOut = dangersLeftOut(mainStatus, others)
+    const leftOut = unmergeableDangers(mainStatus, others)
     const reports = others.filter(report => !leftOut.includes(report))
     const proposal = { main, reports, leftOut, differences: differences(main, reports) }
     if (proposal.differences.length || leftOut.length) unconfirmed.value = proposal

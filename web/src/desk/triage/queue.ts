@@ -1,9 +1,9 @@
 import { computed, onScopeDispose, proxyRefs, shallowRef, watch, type Ref } from 'vue'
-import { readAddress, REST_MS } from '../../api/answers'
+import { readAddress, REST_OF_LIST_DELAY_MS } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TriagePage } from '../../api/types'
-import { decidedVersions, refusals, waiting } from '../../case/centre/triageDecisions'
+import { decidedVersions, refusals, pendingDecisions } from '../../case/centre/triageDecisions'
 import { toParameters, type TableFilters } from '../cases/address'
 import { prefetchDetails } from './details'
 import { buildRows, type QueueRow } from './rows'
@@ -44,7 +44,7 @@ function useReports(filters: Ref<TableFilters>) {
     return result && queryKeyByPage.get(result) === queryKey.value ? result : null
   })
   const undecided = computed(() => {
-    const pendingIds = new Set([...waiting.values()].map(({ caseId }) => caseId))
+    const pendingIds = new Set([...pendingDecisions.values()].map(({ caseId }) => caseId))
     return (page.value?.items ?? []).filter(
       ({ case_id: id, version }) => !pendingIds.has(id) && version > (decidedVersions.get(id) ?? 0),
     )
@@ -53,7 +53,10 @@ function useReports(filters: Ref<TableFilters>) {
   let refillTimer: ReturnType<typeof setTimeout> | undefined
   watch([undecided, reading.answer], () => {
     if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reading.answer.value?.next_cursor) return
-    refillTimer = setTimeout(() => void reading.refresh().finally(() => (refillTimer = undefined)), REST_MS)
+    refillTimer = setTimeout(
+      () => void reading.refresh().finally(() => (refillTimer = undefined)),
+      REST_OF_LIST_DELAY_MS,
+    )
   })
   onScopeDispose(() => clearTimeout(refillTimer))
   return { reading, page, undecided, queryKey }

@@ -2,11 +2,11 @@ import { computed, type ComputedRef } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
+import { describeDue } from '../../case/queue/due'
 import { caseTitle, inOneLanguage } from '../../district/title'
 import { endOfDay } from '../../time/calendar'
 import { named } from '../../words/words'
-import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from '../urging/behind'
+import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from '../urging/overdue'
 import type { Task } from './rows'
 import { t } from './words'
 
@@ -21,7 +21,7 @@ function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
     kind: kind === 'visit' && item.state !== 'checked' ? 'check' : kind,
     caseId: item.case_id,
     title: caseTitle(item.excerpt, item.category),
-    detail: joinDetails(item.address || named(page?.names, item.grid), dueOf(item.due_at)?.text),
+    detail: joinDetails(item.address || named(page?.names, item.grid), describeDue(item.due_at)?.text),
   }))
 }
 
@@ -30,15 +30,15 @@ function useOverdueTasks(): ComputedRef<Task[]> {
   const dutyPhones = read(() => '/duty-phones', DEFERRED).answer
   return computed(() => {
     const names = Object.assign({}, ...pages.map(page => page.value?.names))
-    return joined(pages.map(page => page.value))
+    return mergeOrderPages(pages.map(page => page.value))
       .filter((order, index) => order.danger || index < MAX_OVERDUE_ROWS)
       .map(order => ({
         kind: 'overdue',
         caseId: order.case_id,
         title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
         detail: joinDetails(
-          whomToRing(order, names, dutyPhones.value?.phones),
-          order.state === 'offered' ? t.unsigned : dueOf(firstDue(order)?.due_at)?.text,
+          dutyContact(order, names, dutyPhones.value?.phones),
+          order.state === 'offered' ? t.unsigned : describeDue(earliestDuePart(order)?.due_at)?.text,
         ),
         isDanger: !!order.danger,
       }))
@@ -66,7 +66,7 @@ export function useTasks(): ComputedRef<Task[]> {
       kind: 'supervised',
       caseId: item.case_id,
       title: inOneLanguage(item.excerpt ?? '') || item.number,
-      detail: joinDetails(dueOf(endOfDay(item.due_on))?.text, item.text),
+      detail: joinDetails(describeDue(endOfDay(item.due_on))?.text, item.text),
     })),
     ...(erasures.value?.items ?? []).map<Task>(item => ({
       kind: 'erasure',

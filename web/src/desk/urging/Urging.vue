@@ -4,16 +4,16 @@ import { useAction } from '../../api/action'
 import { read, readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { dueOf } from '../../case/queue/due'
-import { endOf } from '../../case/steering/marks'
+import { describeDue } from '../../case/queue/due'
 import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
 import { hasRole } from '../../session/session'
+import { endOfDay } from '../../time/calendar'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { named, words } from '../../words/words'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
+import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from './overdue'
 import UrgedCase from './UrgedCase.vue'
 import { t } from './words'
 
@@ -45,12 +45,12 @@ function statusLabel({ state, parts = [] }: OrderView): string {
 }
 
 function dueAt(order: OrderView): string | null | undefined {
-  if (view.value !== 'supervised' || !order.supervision) return firstDue(order)?.due_at
-  return order.state === 'completed' ? null : endOf(order.supervision.due_on)
+  if (view.value !== 'supervised' || !order.supervision) return earliestDuePart(order)?.due_at
+  return order.state === 'completed' ? null : endOfDay(order.supervision.due_on)
 }
 
 function deadlineLabel(order: OrderView) {
-  const due = dueOf(dueAt(order))
+  const due = describeDue(dueAt(order))
   if (due && view.value === 'supervised' && order.supervision) return { ...due, text: t.ofSupervision(due.text) }
   if (!due || due.isLate || order.state !== 'offered') return due
   return isLateToSign(order) ? { text: t.lateToSign, isLate: true } : { ...due, text: t.ofCompletion(due.text) }
@@ -59,7 +59,7 @@ function deadlineLabel(order: OrderView) {
 /** Supervised cases without a department. They are listed before the orders. */
 const centreRows = computed<QueueRow[]>(() =>
   (view.value === 'supervised' ? (centreCases.value?.items ?? []) : []).map(each => {
-    const due = dueOf(endOf(each.due_on))!
+    const due = describeDue(endOfDay(each.due_on))!
     return {
       key: each.case_id,
       title: inOneLanguage(each.excerpt ?? '') || each.number,
@@ -72,13 +72,13 @@ const centreRows = computed<QueueRow[]>(() =>
 
 const orderRows = computed<QueueRow[]>(() => {
   const pages = activeLists.value.map(({ answer }) => answer.value)
-  const orders = joined(pages)
+  const orders = mergeOrderPages(pages)
   const names = Object.assign({}, ...pages.map(page => page?.names))
   if (view.value === 'supervised') orders.sort((a, b) => (dueAt(a) ?? '').localeCompare(dueAt(b) ?? ''))
   return orders.map(order => ({
     key: order.case_id,
     title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
-    note: whomToRing(order, names, phones.value?.phones),
+    note: dutyContact(order, names, phones.value?.phones),
     due: deadlineLabel(order),
     isDanger: order.danger,
     status: [view.value !== 'supervised' && order.supervision && t.views.supervised, statusLabel(order)]

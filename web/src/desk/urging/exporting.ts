@@ -2,10 +2,10 @@ import { readPages } from '../../api/answers'
 import { api, save } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CentreSupervision, OrderPage } from '../../api/types'
-import { endOf, unitOf } from '../../case/steering/marks'
-import { localDay } from '../../time/calendar'
+import { dutyUnitCode } from '../../case/steering/marks'
+import { endOfDay, localDay } from '../../time/calendar'
 import { named, words } from '../../words/words'
-import { AT_ONCE, rowsOf, textOf } from '../cases/exporting'
+import { BATCH_SIZE, fetchExportRows, exportableText } from '../cases/exporting'
 import { Workbook } from '../cases/workbook/workbook'
 import { t } from './words'
 
@@ -26,7 +26,7 @@ function listSupervisedCases({ items, names }: OrderPage, atCentre: CentreSuperv
           ...supervision,
           case_id: order.case_id,
           number: order.number,
-          unit: named(names, unitOf(order.department, order.community)),
+          unit: named(names, dutyUnitCode(order.department, order.community)),
           state: words.orderStates[order.state],
           progress: order.parts?.flatMap(each => each.progress ?? []).join('\n'),
         }
@@ -44,8 +44,10 @@ export async function exportSupervised(): Promise<void> {
   const remaining = listSupervisedCases(orders, atCentre.items)
   const workbook = new Workbook(t.columns.map((name, index) => ({ name, width: COLUMN_WIDTHS[index]! })))
   while (remaining.length) {
-    const batch = remaining.splice(0, AT_ONCE)
-    const texts = new Map((await rowsOf(batch.map(each => each.case_id))).map(row => [row.case_id, textOf(row)]))
+    const batch = remaining.splice(0, BATCH_SIZE)
+    const texts = new Map(
+      (await fetchExportRows(batch.map(each => each.case_id))).map(row => [row.case_id, exportableText(row)]),
+    )
     workbook.add(
       batch.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
         number,
@@ -53,7 +55,7 @@ export async function exportSupervised(): Promise<void> {
         unit,
         state,
         text,
-        new Date(endOf(day)),
+        new Date(endOfDay(day)),
         progress,
       ]),
     )

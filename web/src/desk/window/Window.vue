@@ -14,8 +14,8 @@ import { toOptionList } from '../../forms/field'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
-import { storedHomes } from '../../place/offlineLedger'
-import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
+import { redactHomes } from '../../place/offlineLedger'
+import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
@@ -33,7 +33,7 @@ const SimilarReports = defineAsyncComponent(() => import('../../case/SimilarRepo
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
 const CallResults = defineAsyncComponent(() => import('../calls/CallResults.vue'))
-const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
+const PlaceSuggestions = defineAsyncComponent(() => import('../../place/PlaceSuggestions.vue'))
 const QuestionResults = defineAsyncComponent(() => import('../calls/QuestionResults.vue'))
 const SuggestedAnswers = defineAsyncComponent(() => import('./SuggestedAnswers.vue'))
 const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
@@ -42,7 +42,7 @@ const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 const isClerk = hasRole('clerk')
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter() })
 const { values } = form
-const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
+const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: redactHomes }).answer : null
 const codeDelivery = read(() => '/sessions/code-delivery', { canWait: true })
 const phoneOwner = ref<PhoneOwner>(null)
 const questions = ref<InstanceType<typeof QuestionResults>>()
@@ -75,11 +75,13 @@ const callersGrid = computed(() => {
 /** The caller's home grid, used unless a place is selected or the text mentions another grid. */
 const fallbackGrid = computed(() => {
   const isElsewhere = mentionedPlaces.value.length > 0 && !mentionedGrids.value.includes(callersGrid.value)
-  return gridIn(values.place) || isElsewhere ? null : callersGrid.value
+  return resolveGrid(values.place) || isElsewhere ? null : callersGrid.value
 })
 const grid = computed(
   () =>
-    gridIn(values.place) ?? fallbackGrid.value ?? (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
+    resolveGrid(values.place) ??
+    fallbackGrid.value ??
+    (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
 )
 const activeCategories = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const categoryOptions = computed(() =>
@@ -99,7 +101,7 @@ function chooseHome(code: string | null) {
   const homePlace = chosen?.building
     ? { grid: chosen.building, home: { code: chosen.code, name_zh: chosen.name_zh, name_en: chosen.name_en } }
     : {}
-  values.place = { ...nowhere(), address: place.address, ...homePlace }
+  values.place = { ...emptyPlace(), address: place.address, ...homePlace }
 }
 
 /** The phone whose earlier calls are shown. */
@@ -140,9 +142,9 @@ async function getCallerId(): Promise<string | null> {
 
 /** A fast clerk may submit before `PlaceFromWords` has searched the text. */
 async function findMentionedPlaces() {
-  const { placesNamed } = await import('../../place/named')
+  const { findPlacesInText } = await import('../../place/placesInText')
   const { text, place } = values
-  mentionedPlaces.value = await placesNamed({ text, address: place.address, near: callersGrid.value })
+  mentionedPlaces.value = await findPlacesInText({ text, address: place.address, near: callersGrid.value })
 }
 
 function findInputError(): string {
@@ -222,8 +224,8 @@ async function submit() {
           </div>
           <div class="pair">
             <PlaceField v-model="values.place">
-              <p v-if="fallbackGrid" class="home" aria-live="polite"><strong>{{ callWords.homeUsed(nameOf(placeOf(fallbackGrid))) }}</strong> {{ callWords.homeUsedHow }}</p>
-              <PlaceFromWords v-model="values.place" :text="values.text" :near="callersGrid" @named="mentionedPlaces = $event" />
+              <p v-if="fallbackGrid" class="home" aria-live="polite"><strong>{{ callWords.homeUsed(nameOf(findPlace(fallbackGrid))) }}</strong> {{ callWords.homeUsedHow }}</p>
+              <PlaceSuggestions v-model="values.place" :text="values.text" :near="callersGrid" @named="mentionedPlaces = $event" />
             </PlaceField>
             <FormField v-if="isReport" id="category" :label="callWords.category" optional :hint="callWords.categoryHow">
               <PickField id="category" v-model="values.category" :label="callWords.category" :items="categoryOptions" :likely="typed => likelyCategories(typed, activeCategories)" />
@@ -236,7 +238,7 @@ async function submit() {
       <aside class="beside">
         <SuggestedAnswers v-if="values.text" :text="values.text" @chosen="applyAnswer" />
         <template v-if="isReport">
-          <SimilarReports :category="values.category[0] ?? null" :point="pointOf(values.place)" :grid="grid" :text="values.text" />
+          <SimilarReports :category="values.category[0] ?? null" :point="resolvePoint(values.place)" :grid="grid" :text="values.text" />
           <p class="soft how">{{ callWords.nearbyHow }}</p>
         </template>
         <template v-if="lookedUpPhone && showsPhoneField">

@@ -1,7 +1,7 @@
 import { shallowRef, watch } from 'vue'
 import type { CaseReceipt, ReportCase } from '../../api/types'
 import type { Form } from '../../forms/form'
-import { fieldsOf, nowhere, placeOf } from '../../place/place'
+import { toRequestFields, emptyPlace, findPlace } from '../../place/place'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
@@ -21,7 +21,7 @@ export const emptyMatter = () => ({
   accused: null as ReportCase['accused_role'],
   confidential: false,
   anonymous: false,
-  place: nowhere(),
+  place: emptyPlace(),
   category: [] as string[],
 })
 export type Matter = ReturnType<typeof emptyMatter>
@@ -65,7 +65,7 @@ export async function submitMatter(
   if (createsCase(matter)) {
     const body = buildReport(matter, grid!, matter.anonymous ? null : await getCallerId(), at)
     receipt.case = await form.post('/cases', body)
-    receipt.where = [nameOf(placeOf(grid)), body.address].filter(Boolean).join(' ')
+    receipt.where = [nameOf(findPlace(grid)), body.address].filter(Boolean).join(' ')
     receipt.isSecret = !!body.confidential
   } else if (kind === 'help' && !settled)
     await form.post('/volunteers/tasks', { place: household, about: text, on: localDay(3) })
@@ -85,7 +85,7 @@ export async function submitMatter(
 function buildReport(matter: Matter, grid: string, caller: string | null, at: string): ReportCase {
   return {
     grid,
-    ...fieldsOf(matter.place),
+    ...toRequestFields(matter.place),
     // Without a caller the report would be the clerk's own.
     ...(caller ? { caller } : { anonymous: true }),
     channel: matter.channel,

@@ -3,7 +3,7 @@ import { nextTick, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
-import Turnout from '../../decisions/result/Turnout.vue'
+import VoteThresholds from '../../decisions/result/VoteThresholds.vue'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
 import AppForm from '../../forms/AppForm.vue'
@@ -88,7 +88,7 @@ function onSendError(error: unknown) {
       </label>
     </FormField>
     <button class="button main">{{ t.goOn }}</button>
-    <Turnout class="soft" :vote="vote" />
+    <VoteThresholds class="soft" :vote="vote" />
   </AppForm>
 </template>
 

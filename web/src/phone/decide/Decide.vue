@@ -13,7 +13,7 @@ import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
-import Kept from '../Kept.vue'
+import OutboxEntries from '../OutboxEntries.vue'
 import Assemblies from './Assemblies.vue'
 import { formatDeadline, isOpen, useMyVotes } from './myVotes'
 
@@ -79,7 +79,7 @@ function formatSchedule(vote: VoteSummary): string {
       </section>
       <section v-if="topics.answer.value?.items.length || unsentTopics.length">
         <h2>{{ topicWords.topics }}</h2>
-        <Kept :entries="unsentTopics" />
+        <OutboxEntries :entries="unsentTopics" />
         <ul>
           <LinkCard
             v-for="topic in topics.answer.value?.items"

@@ -3,15 +3,15 @@ import { computed, onScopeDispose, shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { EntitlementView } from '../../api/types'
-import Concerns from '../../decisions/result/Concerns.vue'
-import Turnout from '../../decisions/result/Turnout.vue'
 import VoteResult from '../../decisions/result/VoteResult.vue'
-import { countOf } from '../../decisions/result/wording'
+import VoteScope from '../../decisions/result/VoteScope.vue'
+import VoteThresholds from '../../decisions/result/VoteThresholds.vue'
+import { extractCount } from '../../decisions/result/wording'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
 import { id } from '../../router/router'
 import { account, hasRole, renewing } from '../../session/session'
-import Unconfirmed from '../../signin/window/Unconfirmed.vue'
+import UnconfirmedPhone from '../../signin/window/UnconfirmedPhone.vue'
 import WindowLimits from '../../signin/window/WindowLimits.vue'
 import { isPast } from '../../time/clock'
 import { formatFullDate, formatDateTime } from '../../time/format'
@@ -35,7 +35,7 @@ const hasCast = shallowRef(false)
 const vote = voteQuery.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ?? ''))
 const isPublished = computed(() => !!vote.value?.totals)
-const count = computed(() => countOf(vote.value))
+const count = computed(() => extractCount(vote.value))
 const entitlements = computed(() => entitlementQuery.answer.value?.items ?? [])
 const hasUnsentBallot = computed(() => storedBallots.value?.some(({ state }) => state === 'sending'))
 const notOnRollHint = computed(() => (vote.value?.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow))
@@ -111,7 +111,7 @@ onScopeDispose(() => clearInterval(retryTimer))
             <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
           </header>
           <WindowLimits v-if="account?.by_window_code" class="card" />
-          <Unconfirmed v-if="isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || vote.state === 'noticed')" in-vote />
+          <UnconfirmedPhone v-if="isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || vote.state === 'noticed')" in-vote />
           <section v-else-if="isOpen && unusedEntitlement && needsIdentityProof" class="card">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
@@ -146,8 +146,8 @@ onScopeDispose(() => clearInterval(retryTimer))
           <VoteResult v-if="count" class="card" :vote="vote" :count="count" />
           <p v-else-if="vote.void_reason" class="fault">{{ vote.void_reason }}</p>
           <p class="text">{{ vote.text }}</p>
-          <Concerns :vote="vote" />
-          <Turnout :vote="vote" />
+          <VoteScope :vote="vote" />
+          <VoteThresholds :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="hasRole('resident')" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${voteId}`">{{ t.seeAll }}</a>

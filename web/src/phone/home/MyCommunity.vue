@@ -2,17 +2,17 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
-import { neighbourhood } from '../../place/chosen'
+import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, categories, isOffered, places } from '../../session/session'
 import { words } from '../../words/words'
-import Announced from '../Announced.vue'
+import ActiveAnnouncements from '../ActiveAnnouncements.vue'
 import Frame from '../Frame.vue'
 import { ERRAND_CATEGORY } from './errand'
 import PendingReplies from './PendingReplies.vue'
 
 /** The home page of residents and guests. */
-const Waiting = defineAsyncComponent(() => import('../decide/Waiting.vue'))
+const PendingVotes = defineAsyncComponent(() => import('../decide/PendingVotes.vue'))
 const Watches = defineAsyncComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
@@ -35,10 +35,10 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
       <section class="numbers" :aria-label="t.emergency">
         <a v-for="(name, number) in words.emergency" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ name }}</small></a>
       </section>
-      <Announced v-if="isRegistered" />
-      <Announced v-else-if="areaCode" :place="areaCode" />
+      <ActiveAnnouncements v-if="isRegistered" />
+      <ActiveAnnouncements v-else-if="areaCode" :place="areaCode" />
       <PendingReplies />
-      <template v-if="isRegistered"><Waiting /><Watches /></template>
+      <template v-if="isRegistered"><PendingVotes /><Watches /></template>
       <section class="wrap services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>

@@ -2,14 +2,14 @@
 import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { unread } from '../../notifications/unread'
+import { unreadCount } from '../../notifications/unread'
 import { words } from '../../words/words'
 
 const MAX_COUNT = 99
 const { answer } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
-watch(answer, page => (unread.value = page?.unread ?? unread.value))
+watch(answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 </script>
 
 <template>
-  <span v-if="unread"><span class="unseen">{{ words.unread }} </span>{{ Math.min(unread, MAX_COUNT) }}</span>
+  <span v-if="unreadCount"><span class="unseen">{{ words.unread }} </span>{{ Math.min(unreadCount, MAX_COUNT) }}</span>
 </template>

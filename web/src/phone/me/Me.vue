@@ -13,7 +13,7 @@ import { t } from './words'
 const WindowLimits = defineAsyncComponent(() => import('../../signin/window/WindowLimits.vue'))
 
 const GuestDeletion = defineAsyncComponent(() => import('../../signin/guest/Deletion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/Standing.vue'))
+const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/GuestInfo.vue'))
 
 const isStoragePersistent = ref(false)
 const isStaff = !hasRole('resident')

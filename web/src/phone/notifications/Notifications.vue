@@ -5,7 +5,7 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
-import { adviceFor } from '../../notifications/advice'
+import { channelAdvice } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 import { id } from '../../router/router'
 import { hasRole } from '../../session/session'
@@ -45,7 +45,7 @@ const linkableChannels = computed(
   () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
-const advice = computed(() => contacts.answer.value && adviceFor(hasRole('resident'), contacts.answer.value))
+const advice = computed(() => contacts.answer.value && channelAdvice(hasRole('resident'), contacts.answer.value))
 const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
 const runUpdate = (action: () => Promise<void>) =>

@@ -10,23 +10,23 @@ import DiaryEntries from '../../care/round/DiaryEntries.vue'
 import { t } from '../../care/round/words'
 import { canDownload } from '../../lib/capabilities'
 import { entries } from '../../outbox/outbox'
-import { storedDiary, storedEntries } from '../../place/offlineLedger'
+import { redactDiary, loadCachedDiary } from '../../place/offlineLedger'
 import { localDay } from '../../time/calendar'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import Kept from '../Kept.vue'
+import OutboxEntries from '../OutboxEntries.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import WithdrawalForm from './WithdrawalForm.vue'
 
-const diary = readList('/diary', undefined, { stored: storedDiary })
+const diary = readList('/diary', undefined, { stored: redactDiary })
 const downloading = useAction()
 /** Shown if the server has been unreachable since the page opened. */
 const cachedEntries = shallowRef<DiaryEntryView[] | null>(null)
 const openedAt = Date.now()
 const isUnreachable = () => diary.problem.value instanceof Unreachable && diary.at.value < openedAt
 watch(diary.problem, async () => {
-  const stored = isUnreachable() && (await storedEntries())
+  const stored = isUnreachable() && (await loadCachedDiary())
   cachedEntries.value = stored && isUnreachable() ? stored : null
 })
 const exportDiary = () => downloading.run(() => download(url('/diary/file', { since: localDay(-90) })))
@@ -37,7 +37,7 @@ const exportDiary = () => downloading.run(() => download(url('/diary/file', { si
     <h1>{{ t.diary }}</h1>
     <button v-if="canDownload" type="button" class="button plain" @click="exportDiary">{{ t.export }}</button>
     <ErrorMessage :error="downloading.error" />
-    <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
+    <OutboxEntries :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
     <template v-if="cachedEntries">
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>
       <DiaryEntries :items="cachedEntries" show-addresses />

@@ -10,7 +10,7 @@ import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
-import { prefilled } from '../../place/prefill'
+import { consumePrefill } from '../../place/prefill'
 import { navigate, id } from '../../router/router'
 import { account } from '../../session/session'
 import { localDay } from '../../time/calendar'
@@ -34,7 +34,7 @@ const form = useForm({
   },
 })
 const { values } = form
-const prefill = prefilled()
+const prefill = consumePrefill()
 // An unfinished draft for someone else must not leak into this authorisation.
 if ('person' in prefill) form.reset()
 Object.assign(values, prefill)

@@ -9,7 +9,7 @@ import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { localized } from '../../words/words'
 import Frame from '../Frame.vue'
-import Kept from '../Kept.vue'
+import OutboxEntries from '../OutboxEntries.vue'
 import { describeErrandState } from './errand'
 
 /** The last year's errands, including finished ones. They are not cached. */
@@ -20,7 +20,7 @@ const errands = readList(() => url('/round/errands', { household: household.valu
 <template>
   <Frame back="/today">
     <h1>{{ t.allErrands }}</h1>
-    <Kept :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
+    <OutboxEntries :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
     <p v-if="errands.problem.value" class="soft"><a href="/today">{{ t.errandsAtHand }}</a></p>
     <HouseholdPicker v-model="household" :none-label="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">

@@ -23,9 +23,9 @@ import ListRow from '../../ui/ListRow.vue'
 import { localized, nameOf, words } from '../../words/words'
 import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
-import { keepCases, keepHouseholds } from '../day'
 import Frame from '../Frame.vue'
-import Kept from '../Kept.vue'
+import OutboxEntries from '../OutboxEntries.vue'
+import { prefetchCases, prefetchHouseholds } from '../prefetch'
 import { describeErrandState, lastUnsentStep } from './errand'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
@@ -42,10 +42,10 @@ const openRequestCount = computed(
 if (checks && dangers) {
   for (const list of [dangers, checks])
     watch(list.answer, page => {
-      if (page && !list.problem.value) void keepCases(page.items)
+      if (page && !list.problem.value) void prefetchCases(page.items)
     })
   watch(round.answer, today => {
-    if (today && !round.problem.value) void keepHouseholds(today)
+    if (today && !round.problem.value) void prefetchHouseholds(today)
   })
 }
 
@@ -126,10 +126,10 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <a class="button main" href="/diary/new">{{ t.write }}</a>
       <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
     </div>
-    <Kept :entries="unsentEntries.filter(each => !collapsedEntries.includes(each))" />
+    <OutboxEntries :entries="unsentEntries.filter(each => !collapsedEntries.includes(each))" />
     <details v-if="collapsedEntries.length" class="fold">
       <summary>{{ t.manyWait(collapsedEntries.length) }}</summary>
-      <Kept :entries="collapsedEntries" />
+      <OutboxEntries :entries="collapsedEntries" />
     </details>
     <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
       <h2><a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a><template v-else>{{ words.checks }}</template></h2>

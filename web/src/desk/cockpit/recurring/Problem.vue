@@ -14,7 +14,7 @@ import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
 import { localized, words } from '../../../words/words'
-import Work from '../../queue/Work.vue'
+import WorkItem from '../../queue/WorkItem.vue'
 import DecisionDeadline from './DecisionDeadline.vue'
 import { countByMonth } from './months'
 import RaiseTopic from './RaiseTopic.vue'
@@ -68,7 +68,7 @@ const rejoin = () =>
 
 <template>
   <Listing :reading="reading" :empty="false" nothing="">
-    <Work v-if="problem" :number="formatCounts(problem.summary)" :title="problemTitle(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
+    <WorkItem v-if="problem" :number="formatCounts(problem.summary)" :title="problemTitle(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
       <template #now>
         <h3 v-if="status">{{ t.steps[status] }}</h3>
         <DecisionDeadline v-if="problem.summary.due_at" :at="problem.summary.due_at" />
@@ -129,7 +129,7 @@ const rejoin = () =>
         </ol>
         <button v-if="problem.cases.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">{{ words.showMore }}</button>
       </section>
-    </Work>
+    </WorkItem>
   </Listing>
 </template>
 

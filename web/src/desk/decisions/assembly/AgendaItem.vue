@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import type { AssemblyView, PointView } from '../../../api/types'
 import { t } from '../../../decisions/assembly/words'
 import ActionForm from '../../../steps/ActionForm.vue'
-import type { View } from '../../../steps/form'
+import type { StepSubject } from '../../../steps/schema'
 import { t as stepWords } from '../../../steps/words'
-import { useProposal } from '../../../steps/work'
+import { useTaskSuggestion } from '../../../steps/work'
 import { formatFullDate } from '../../../time/format'
 import RowLink from '../RowLink.vue'
 import WorkLine from '../WorkLine.vue'
@@ -16,7 +16,7 @@ import { workOrderText } from './sentences'
 const props = defineProps<{ assembly: AssemblyView; point: PointView; upheldObjectionId: string | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const isFormOpen = ref(false)
-const propose = useProposal()
+const propose = useTaskSuggestion()
 
 const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
 const step = computed(() => {
@@ -29,7 +29,7 @@ const step = computed(() => {
     : ''
 })
 const needsDispatch = computed(() => step.value === 'assembly.dispatch' && !work.value.length)
-const formView = computed<View>(() => {
+const formView = computed<StepSubject>(() => {
   const { assembly_id, present } = props.assembly
   const { point_id, yes, no, abstain, resolution, question, owner } = props.point
   const hasWork = work.value.length > 0

@@ -18,12 +18,12 @@ import ActionForm from '../../../steps/ActionForm.vue'
 import { t as stepWords } from '../../../steps/words'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
-import TakeObjection from '../TakeObjection.vue'
+import ObjectionForm from '../ObjectionForm.vue'
+import AgendaItem from './AgendaItem.vue'
+import AssemblyPrints from './AssemblyPrints.vue'
 import CorrectEntitled from './CorrectEntitled.vue'
 import Minutes from './Minutes.vue'
 import { useNames } from './names'
-import AgendaItem from './AgendaItem.vue'
-import AssemblyPrints from './AssemblyPrints.vue'
 import { eligibleCount, quorum } from './quorum'
 import { describeAttendance, describeCountSource } from './sentences'
 import SignIn from './SignIn.vue'
@@ -148,7 +148,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
         <button v-if="!upheldObjectionId" type="button" class="button main" :disabled="sending.busy || isObjectionPeriod" @click="certify">{{ t.certify }}</button>
         <details v-if="isObjectionPeriod">
           <summary>{{ t.inPerson }}</summary>
-          <TakeObjection :id="assemblyId" to="assembly" @taken="reload" />
+          <ObjectionForm :id="assemblyId" to="assembly" @taken="reload" />
         </details>
       </section>
       <ErrorMessage :error="sending.error" />

@@ -1,5 +1,5 @@
 import type { Counts } from '../../../api/types'
-import { percentOf } from '../../../decisions/result/percent'
+import { toPercent } from '../../../decisions/result/percent'
 
 /** The codes of the rules in force for new assemblies. */
 const REPRESENTATIVES_RULE = 'CN-2026.assembly'
@@ -21,4 +21,4 @@ export const hasEnoughRepresentatives = (representatives: number, members: numbe
   5 * representatives >= 4 * members
 
 /** Return a percentage of those present, without rounding across the 50% pass mark. */
-export const percentOfPresent = (part: number, whole: number): number => percentOf(part, whole, 1 / 2)
+export const percentOfPresent = (part: number, whole: number): number => toPercent(part, whole, 1 / 2)

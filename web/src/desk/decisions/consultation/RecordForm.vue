@@ -7,7 +7,7 @@ import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
-import { lackOfWork } from '../../../steps/form'
+import { findIncompleteTask } from '../../../steps/schema'
 import { t as stepWords } from '../../../steps/words'
 import WorkField from '../../../steps/WorkField.vue'
 import NumberWarning from './NumberWarning.vue'
@@ -22,7 +22,7 @@ const form = useForm({ draft: `small-hearing ${id} ${state}`, initial })
 const { values } = form
 
 async function publish() {
-  const missing = lackOfWork(values.actions)
+  const missing = findIncompleteTask(values.actions)
   if (missing) throw new Error(stepWords.workLacks(...missing))
   const body = { ...values, attended: values.attended! }
   await form.post(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)

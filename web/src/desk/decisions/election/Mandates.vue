@@ -11,11 +11,11 @@ import { useForm } from '../../../forms/form'
 import FormField from '../../../forms/FormField.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
-import { hashOf } from '../papers/scans'
+import { hashFile } from '../papers/scans'
 import '../decisions.css'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
-import { takesMandates } from './mandates'
+import { acceptsMandates } from './mandates'
 import { t } from './words'
 
 /** Lists, records and revokes written proxy mandates (委托投票). */
@@ -24,7 +24,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const SIDES = ['giver', 'holder'] as const
 const mandatesQuery = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
-const canRecord = computed(() => takesMandates(props.vote))
+const canRecord = computed(() => acceptsMandates(props.vote))
 // No draft: the electors' names were revealed for this form only.
 const form = useForm({ draft: false, initial: { giver: null as Elector | null, holder: null as Elector | null } })
 const picked = form.values
@@ -45,7 +45,7 @@ async function recordMandate() {
     holder: holder.account,
     giver_name: giver.name,
     holder_name: holder.name,
-    ...(file && { sha256: await hashOf(file) }),
+    ...(file && { sha256: await hashFile(file) }),
   })
   form.reset()
   scanInput.value!.value = ''

@@ -30,7 +30,11 @@ interface Nominee extends Elector {
 }
 
 const MIN_NOMINATORS = 10
-const form = useForm({ draft: `candidates ${props.vote.vote_id}`, initial: { nominees: [] as Nominee[] } })
+const form = useForm({
+  draft: `candidates ${props.vote.vote_id}`,
+  tabOnly: true,
+  initial: { nominees: [] as Nominee[] },
+})
 const nominees = computed(() => form.values.nominees)
 const isRunOff = props.vote.subject === 'run_off'
 const duplicateMessage = ref('')

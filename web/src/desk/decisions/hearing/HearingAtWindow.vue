@@ -4,15 +4,15 @@ import { url } from '../../../api/routes'
 import Listing from '../../../ui/Listing.vue'
 import { t as decisionWords } from '../words'
 import Attendance from './Attendance.vue'
-import { readParticipants } from './participants'
+import { useParticipants } from './participants'
 import Prints from './Prints.vue'
-import { dayAndTime, t } from './words'
+import { formatMeetingTime, t } from './words'
 
 /** The service centre's view of a hearing: participants and print-outs. */
 const props = defineProps<{ hearingId: string }>()
 const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = hearingQuery.answer
-const { people, refresh, reveal } = readParticipants(props.hearingId, () => hearing.value?.state)
+const { people, refresh, reveal } = useParticipants(props.hearingId, () => hearing.value?.state)
 const reload = () => Promise.all([hearingQuery.refresh(), refresh()])
 </script>
 
@@ -22,8 +22,8 @@ const reload = () => Promise.all([hearingQuery.refresh(), refresh()])
     <header>
       <p class="soft">{{ decisionWords.hearingStates[hearing.state] }}</p>
       <h2>{{ hearing.title }}</h2>
-      <p>{{ t.whenAndWhere(dayAndTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>
-      <p v-if="hearing.state === 'registration'">{{ t.closes(dayAndTime(hearing.registration_until!)) }}</p>
+      <p>{{ t.whenAndWhere(formatMeetingTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>
+      <p v-if="hearing.state === 'registration'">{{ t.closes(formatMeetingTime(hearing.registration_until!)) }}</p>
     </header>
     <Prints :hearing="hearing" :people="people" :reveal="reveal" />
     <Attendance :hearing="hearing" :people="people" @changed="reload" />

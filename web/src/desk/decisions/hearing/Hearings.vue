@@ -8,10 +8,10 @@ import { account } from '../../../session/session'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
-import TakeObjection from '../TakeObjection.vue'
-import { kindOf, t as decisionWords } from '../words'
+import ObjectionForm from '../ObjectionForm.vue'
+import { voteKindLabel, t as decisionWords } from '../words'
 import HearingAtWindow from './HearingAtWindow.vue'
-import { dayAndTime, t } from './words'
+import { formatMeetingTime, t } from './words'
 
 /** Lists the community's hearings, published rolls and results, for serving visitors at the window. */
 const { chosen, choose } = useChoice()
@@ -32,19 +32,19 @@ const rows = computed(() => [
   ...publishedVotes.value.map(each => ({
     key: each.vote_id,
     name: each.title,
-    hint: kindOf(each),
+    hint: voteKindLabel(each),
     state: decisionWords.states[each.state] ?? '',
   })),
   ...publishedAssemblies.value.map(each => ({
     key: each.assembly_id,
     name: each.title,
-    hint: dayAndTime(each.held_at),
+    hint: formatMeetingTime(each.held_at),
     state: assemblyWords.states.published,
   })),
   ...(hearings.answer.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
-    hint: dayAndTime(each.opened_at ?? each.held_at!),
+    hint: formatMeetingTime(each.opened_at ?? each.held_at!),
     state: decisionWords.hearingStates[each.state] ?? '',
   })),
 ])
@@ -57,8 +57,8 @@ const rows = computed(() => [
     </template>
     <article v-if="selectedAssembly" :key="selectedAssembly.assembly_id" class="stack">
       <h2>{{ selectedAssembly.title }}</h2>
-      <p>{{ assemblyWords.objectUntil(dayAndTime(selectedAssembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
-      <TakeObjection :id="chosen" to="assembly" />
+      <p>{{ assemblyWords.objectUntil(formatMeetingTime(selectedAssembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
+      <ObjectionForm :id="chosen" to="assembly" />
     </article>
     <VoteAtWindow v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />
     <HearingAtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />

@@ -5,11 +5,11 @@ import type { HearingReceipt, TopicView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
-import { formOf } from '../../../steps/form'
+import { findFormSchema } from '../../../steps/schema'
 import { toLocalMinute, toTimestamp } from '../../../time/calendar'
 import { now, DAY_MS } from '../../../time/clock'
-import { givenForHearing } from '../defaults'
-import { dayAndTime, t } from './words'
+import { hearingStepDefaults } from '../defaults'
+import { formatMeetingTime, t } from './words'
 
 /** Creates and announces a hearing in one step, with a preview of its dates. */
 const props = defineProps<{ topic: TopicView }>()
@@ -17,7 +17,7 @@ const emit = defineEmits<{ done: [receipt: HearingReceipt] }>()
 
 const NOTICE_PERIOD_MS = 10 * DAY_MS
 const earliestStart = now() + NOTICE_PERIOD_MS
-const defaultTimes = givenForHearing({ step: 'notice', not_before: new Date(earliestStart).toISOString() })
+const defaultTimes = hearingStepDefaults({ step: 'notice', not_before: new Date(earliestStart).toISOString() })
 const form = useForm({
   draft: `hearing ${props.topic.topic_id}`,
   initial: {
@@ -33,7 +33,7 @@ const form = useForm({
 const { values } = form
 
 function numberLimits(name: string) {
-  const { least: min, most: max } = formOf('hearing.edit')!.fields.find(each => each.name === name)!
+  const { least: min, most: max } = findFormSchema('hearing.edit')!.fields.find(each => each.name === name)!
   return { min, max }
 }
 const dates = computed(() => {
@@ -58,8 +58,8 @@ async function announce() {
     <TextField v-model="values.draw_source" name="draw_source" :label="t.source" required v-bind="limits.draw_source" />
     <section v-if="dates" class="card" :aria-label="t.preview" aria-live="polite">
       <p>{{ t.today }}</p>
-      <p>{{ t.closes(dayAndTime(dates.registration_until)) }} {{ t.seating(values.seats) }}</p>
-      <p>{{ t.meets(dayAndTime(dates.held_at)) }}</p>
+      <p>{{ t.closes(formatMeetingTime(dates.registration_until)) }} {{ t.seating(values.seats) }}</p>
+      <p>{{ t.meets(formatMeetingTime(dates.held_at)) }}</p>
     </section>
   </AppForm>
 </template>

@@ -9,7 +9,7 @@ import Closing from '../../../print/Closing.vue'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import type { Participants } from './participants'
-import { dayAndTime, signatureLabel, t } from './words'
+import { formatMeetingTime, signatureLabel, t } from './words'
 
 /** A hearing's print buttons. The notice and the report are posted publicly, so they contain no names. */
 const props = defineProps<{ hearing: HearingView; people: Participants; reveal: () => Promise<void> }>()
@@ -19,7 +19,7 @@ async function loadTopicText() {
 }
 const isUpcoming = computed(() => ['noticed', 'registration', 'seats_locked', 'check_in'].includes(props.hearing.state))
 const timeAndVenue = computed(() =>
-  t.whenAndWhere(dayAndTime(props.hearing.opened_at ?? props.hearing.held_at!, true), props.hearing.venue),
+  t.whenAndWhere(formatMeetingTime(props.hearing.opened_at ?? props.hearing.held_at!, true), props.hearing.venue),
 )
 const attendees = computed(() => props.people.panel.filter(each => each.present))
 </script>
@@ -32,10 +32,10 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
         <h1>{{ t.noticeOf(hearing.title) }}</h1>
         <p v-if="!hearing.title.includes(topicText)">{{ topicText }}</p>
         <p><strong>{{ timeAndVenue }}</strong></p>
-        <p>{{ t.closes(dayAndTime(hearing.registration_until!, true)) }} {{ t.howToRegister }}</p>
+        <p>{{ t.closes(formatMeetingTime(hearing.registration_until!, true)) }} {{ t.howToRegister }}</p>
         <p>{{ hearing.automatic ? t.seating(hearing.seats) : t.drawing(hearing.seats) }} {{ t.drawnBy(hearing.draw_source) }}</p>
         <p>{{ t.speechLimit(hearing.speech_minutes) }}</p>
-        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.noticedOn(dayAndTime(hearing.noticed_at!, true)) }}</Closing>
+        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.noticedOn(formatMeetingTime(hearing.noticed_at!, true)) }}</Closing>
       </section>
     </PrintOut>
     <PrintOut v-if="hearing.panel && (isUpcoming || hearing.state === 'open')" :label="t.printSheet" :prepare="reveal" numbered>

@@ -9,7 +9,6 @@ const zh = {
   seat: (n: number): string => `${n}号代表`,
   sides: { for: '赞成', against: '反对', neutral: '中立' } as Record<string, string>,
   speaking: '正在发言',
-  left: '剩余时间',
   timeUp: '时间到',
   paused: '暂停',
   free: '等待发言',
@@ -118,7 +117,6 @@ const en: typeof zh = {
   seat: n => `Seat ${n}`,
   sides: { for: 'For', against: 'Against', neutral: 'Neutral' },
   speaking: 'Speaking',
-  left: 'Time left',
   timeUp: 'Time is up',
   paused: 'Paused',
   free: 'Nobody speaks now',
@@ -235,7 +233,7 @@ const DAY_AND_TIME = {
 } as const
 
 /** Format a date and time with its weekday. Print-outs add the year. */
-export const dayAndTime = (at: string, withYear = false): string =>
+export const formatMeetingTime = (at: string, withYear = false): string =>
   formatAs(at, { ...DAY_AND_TIME, ...(withYear && { year: 'numeric' }) })
 
 /** Describe whether a participant signed the minutes, refused or left. Empty while undecided. */

@@ -11,7 +11,7 @@ import ChoiceField from '../../../forms/ChoiceField.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
-import { find, type Matches, type OnRoll } from '../onRoll'
+import { searchRoll, type RollMatches, type RollRow } from '../rollSearch'
 import { t } from './words'
 
 /** Register the envelopes that come in: type the address, Enter finds the flat on the roll, Enter registers it. */
@@ -21,26 +21,26 @@ const searchForm = useForm({ draft: false, initial: { address: '' }, keepValues:
 const undoForm = useForm({ draft: `hand-in-correction ${props.vote.vote_id}`, initial: { reason: '' } })
 const registering = useAction()
 const channel = ref<'paper' | 'counter'>('paper')
-const matches = ref<Matches | null>(null)
+const matches = ref<RollMatches | null>(null)
 const notice = ref('')
 const addressField = ref<{ focus(): void }>()
 const matchList = ref<HTMLElement>()
 /** The entry just registered, or found to be registered already. It can be undone if the envelope was someone else's. */
-const undoableEntry = ref<OnRoll | null>(null)
+const undoableEntry = ref<RollRow | null>(null)
 
 /** If every adult votes, a flat has several entries, so the label names the voter too. */
-const entryLabel = ({ name, electors }: OnRoll): string =>
+const entryLabel = ({ name, electors }: RollRow): string =>
   props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name
 
 async function search() {
   notice.value = registering.error = ''
   matches.value = null
-  matches.value = await find(props.vote, searchForm.values.address.trim())
+  matches.value = await searchRoll(props.vote, searchForm.values.address.trim())
   await nextTick()
   matchList.value?.querySelector('button')?.focus()
 }
 
-async function register(entry: OnRoll) {
+async function register(entry: RollRow) {
   const { address } = searchForm.values
   notice.value = ''
   try {

@@ -5,13 +5,13 @@ import { read } from '../../../api/answers'
 import { url } from '../../../api/routes'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
-import { takesMandates } from '../election/mandates'
+import { acceptsMandates } from '../election/mandates'
 import Mandates from '../election/Mandates.vue'
 import { t as electionWords } from '../election/words'
 import Counts from './Counts.vue'
-import SlipForm from './SlipForm.vue'
 import { loadEnvelopes, type Envelope } from './envelopes'
 import HandIn from './HandIn.vue'
+import SlipForm from './SlipForm.vue'
 import { eraseUnsent } from './unsent'
 import { t } from './words'
 
@@ -48,7 +48,7 @@ onScopeDispose(() => clearInterval(pollTimer))
 
 <template>
   <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : voteQuery" :empty="false" nothing="" />
-  <article v-else-if="takesMandates(vote)" class="paper">
+  <article v-else-if="acceptsMandates(vote)" class="paper">
     <header>
       <p class="soft">{{ electionWords.mandates }}</p>
       <h2>{{ vote.title }}</h2>

@@ -8,7 +8,7 @@ import { formatDate } from '../../../time/format'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
-import { takesMandates } from '../election/mandates'
+import { acceptsMandates } from '../election/mandates'
 import { t as electionWords } from '../election/words'
 import PaperBallots from './PaperBallots.vue'
 import { t } from './words'
@@ -18,7 +18,7 @@ const { chosen, choose } = useChoice()
 const votes = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
-    .filter(vote => vote.state in t.states || takesMandates(vote))
+    .filter(vote => vote.state in t.states || acceptsMandates(vote))
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
       name: title,

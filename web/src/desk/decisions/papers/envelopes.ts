@@ -2,7 +2,7 @@ import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { RollEntryPage, RollEntryView } from '../../../api/types'
 import { nameOf } from '../../../words/words'
-import { buildingOf } from '../../people/found'
+import { findBuilding } from '../../people/register'
 
 /** A slip of a non-secret vote: its entitlement id, and a label with its flats and voters. */
 export interface Envelope {
@@ -24,7 +24,7 @@ export async function loadEnvelopes(rollId: string, ids: readonly string[]): Pro
     entries.push(...page.items.filter(({ entitlement_id }) => wantedIds.has(entitlement_id)))
     cursor = page.next_cursor
   }
-  const buildings = new Set(entries.flatMap(({ places }) => places.map(code => buildingOf(code)?.code ?? code)))
+  const buildings = new Set(entries.flatMap(({ places }) => places.map(code => findBuilding(code)?.code ?? code)))
   const homeNames = new Map<string, string>()
   for (const place of buildings)
     for (const home of (await api.get(url('/homes', { place }))).items) homeNames.set(home.code, nameOf(home))

@@ -20,5 +20,5 @@ export function indexScans(files: Iterable<File>): Scans {
 }
 
 /** Return a file's SHA-256. It avoids `crypto.subtle`, which requires HTTPS. */
-export const hashOf = async (scan: File): Promise<string> =>
+export const hashFile = async (scan: File): Promise<string> =>
   bytesToHex(sha256(new Uint8Array(await scan.arrayBuffer())))

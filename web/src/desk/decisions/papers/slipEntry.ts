@@ -7,7 +7,7 @@ import { url } from '../../../api/routes'
 import type { Entered, Slips, VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
 import type { Envelope } from './envelopes'
-import { hashOf } from './scans'
+import { hashFile } from './scans'
 import { unsentSlips, type UnsentSlip } from './unsent'
 
 /** A clerk's entry for one slip. */
@@ -104,7 +104,7 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
 
   async function requestBody({ number, choice, scan = '' }: SlipLine): Promise<UnsentSlip['body']> {
     const slip = envelopes ? { entitlement_id: envelopes[number - 1]!.id } : { number }
-    return { ...slip, choice, scan_sha256: typeof scan === 'string' ? scan : await hashOf(scan) }
+    return { ...slip, choice, scan_sha256: typeof scan === 'string' ? scan : await hashFile(scan) }
   }
 
   async function save(line: SlipLine): Promise<void> {

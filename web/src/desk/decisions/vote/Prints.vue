@@ -1,22 +1,22 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
 import type { VoteView } from '../../../api/types'
-import Concerns from '../../../decisions/result/Concerns.vue'
-import Turnout from '../../../decisions/result/Turnout.vue'
+import VoteScope from '../../../decisions/result/VoteScope.vue'
+import VoteThresholds from '../../../decisions/result/VoteThresholds.vue'
 import Letterhead from '../../../district/Letterhead.vue'
 import { canPrint } from '../../../lib/capabilities'
 import Issuer from '../../../print/Issuer.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import { formatDate, formatDateTime } from '../../../time/format'
-import { loadWholeRoll, type OnRoll } from '../onRoll'
 import { optionName } from '../papers/choices'
+import { loadWholeRoll, type RollRow } from '../rollSearch'
 import SheetFooter from './SheetFooter.vue'
 import { t } from './words'
 
 /** Prints a vote's notice, roll and ballots. An open vote gets a named ballot for each roll entry. */
 const props = defineProps<{ vote: VoteView }>()
 const MAX_SINGLE_COLUMN_OPTIONS = 10
-const roll = shallowRef<OnRoll[]>([])
+const roll = shallowRef<RollRow[]>([])
 const loadRoll = async () => void (roll.value = await loadWholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
 const ballots = computed(() => (isNamed.value ? roll.value : [null]))
@@ -30,12 +30,12 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <Letterhead />
         <h1>{{ t.noticeOf(vote.title) }}</h1>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
-        <Concerns :vote="vote" />
+        <VoteScope :vote="vote" />
         <p v-if="vote.candidates.length && vote.subject !== 'recall'">{{ t.seats(vote.seats) }}</p>
         <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
-        <Turnout :vote="vote" />
+        <VoteThresholds :vote="vote" />
         <SheetFooter :vote="vote">{{ t.howToVote }}</SheetFooter>
       </section>
     </PrintOut>

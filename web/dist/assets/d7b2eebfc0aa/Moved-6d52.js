@@ -1,1 +1,0 @@
-import{dt as e,gn as t,on as n,tn as r}from"./index-0eb5.js";var i=n({__name:`Moved`,setup(n){return e(`/desk/window`,`replaceState`),(e,n)=>(t(),r(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{dt as e,gn as t,ht as n,on as r,tn as i}from"./index-0eb5.js";import{i as a}from"./address-a000.js";var o=r({__name:`Moved`,setup(r){return e(a(n.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,n)=>(t(),i(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{In as e,Qt as t,gn as n,in as r,on as i,tn as a,zn as o}from"./index-0eb5.js";import{t as s}from"./Register-7144.js";import{t as c}from"./words-c97a.js";var l={class:`stack`},u={class:`soft`},d=i({__name:`Representatives`,setup(i){return(i,d)=>(n(),a(`article`,l,[t(`h2`,null,o(e(c).register),1),t(`p`,u,o(e(c).registerHow),1),r(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Jt as e,gn as t,on as n,tn as r,yn as i}from"./index-0eb5.js";var a=[`href`],o=n({__name:`RowLink`,props:{to:{}},setup(n){let o=n,s=()=>location.hash=o.to;return(o,c)=>(t(),r(`a`,{href:`#${n.to}`,onClick:e(s,[`prevent`,`stop`])},[i(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{In as e,Qt as t,gn as n,on as r,tn as i,zn as a}from"./index-0eb5.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(n(),i(`p`,s,[t(`strong`,null,a(r.code?e(o).code(r.code):e(o).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{In as t,gn as n,on as r,tn as i,zn as a}from"./index-0eb5.js";import{t as o}from"./words-472b.js";var s={class:`card`},c=r({__name:`Unconfirmed`,props:{inVote:{type:Boolean}},setup(e){return(r,c)=>(n(),i(`p`,s,a(e.inVote?t(o).paperOnly:t(o).unconfirmed),1))}}),l=e({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,1 +1,0 @@
-import{Pn as e,Zt as t,i as n}from"./index-0eb5.js";var r=e(localStorage.neighbourhood??``),i=t(()=>{var e,t;return((e=n.value)==null?void 0:e.grid)??((t=n.value)==null?void 0:t.community)??r.value});function a(e){r.value=localStorage.neighbourhood=e}export{i as n,a as t};

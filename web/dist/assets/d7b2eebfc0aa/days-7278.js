@@ -1,1 +1,0 @@
-import{jt as e}from"./index-0eb5.js";import{t}from"./words-25b4.js";var n=(t,n)=>new Intl.DateTimeFormat(e()?`zh-CN`:`en`,{timeZone:`UTC`,...n}).format(new Date(t)),r=e=>n(e,{dateStyle:`long`}),i=4,a=7;function o(o,s){let c=t=>e()&&o.slice(0,t)===s.slice(0,t),l=c(a)?n(s,{day:`numeric`}):c(i)?n(s,{month:`long`,day:`numeric`}):r(s);return t.days(r(o),l)}export{o as n,r as t};

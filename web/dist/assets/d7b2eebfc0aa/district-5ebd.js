@@ -1,1 +1,0 @@
-import{B as e,Pn as t,R as n}from"./index-0eb5.js";var r=t(null),i;function a(){return i??=e.get(`/district`).then(e=>r.value=e).finally(()=>i=void 0)}var o=e=>e!=null&&e.emblem?`${n(`/district/emblem`)}?v=${e.emblem}`:``;export{o as n,a as r,r as t};

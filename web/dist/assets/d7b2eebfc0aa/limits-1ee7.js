@@ -1,1 +1,0 @@
-var e=(e,{minlength:t})=>e.trim().length<t;export{e as t};

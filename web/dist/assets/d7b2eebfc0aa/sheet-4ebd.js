@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-0eb5.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{t as e}from"./attempt-54c2.js";import{F as t,St as n,bt as r}from"./index-0eb5.js";function i(i){let a=e({concurrent:!0});async function o(e,o){let s;return await a.run(()=>n(e,{body:o,key:t()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

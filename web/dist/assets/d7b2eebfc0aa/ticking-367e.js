@@ -1,1 +1,0 @@
-import{An as e,Pn as t,kt as n}from"./index-0eb5.js";function r(r=1e3){let i=t(n()),a=setInterval(()=>i.value=n(),r);return e(()=>clearInterval(a)),i}export{r as t};

@@ -1,1 +1,0 @@
-import{Pn as e,i as t,wn as n}from"./index-0eb5.js";var r=e(0);n(()=>{var e;return(e=t.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};

@@ -1,5 +1,0 @@
-import { defineAsyncComponent } from 'vue'
-
-// Loaded lazily, to keep the case page small.
-export const Origin = defineAsyncComponent(() => import('./CaseOrigin.vue'))
-export const WatchContacts = defineAsyncComponent(() => import('./WatchContacts.vue'))

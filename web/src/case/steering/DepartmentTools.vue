@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
+import { account, hasRole } from '../../session/session'
+import Sheet from '../../ui/Sheet.vue'
+import DutyPhone from './DutyPhone.vue'
+import { ownDepartment, dutyUnitCode } from './marks'
+import { t } from './words'
+
+/** The toolbar of a department's order list: map, figures and duty phone. */
+const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
+const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
+const showsMap = ref(false)
+const showsFigures = ref(false)
+const showsPhone = ref(false)
+</script>
+
+<template>
+  <div class="department-tools">
+    <button type="button" class="button plain" @click="showsMap = true">{{ t.map }}</button>
+    <button v-if="hasRole('department')" type="button" class="button plain" @click="showsFigures = true">{{ t.figures }}</button>
+    <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
+    <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
+    <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>
+    <Sheet v-model="showsPhone" :title="t.dutyPhone"><DutyPhone :unit="dutyUnitCode(ownDepartment(), account?.community)" name="" editable /></Sheet>
+  </div>
+</template>
+
+<style scoped>
+.department-tools {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--gap-4);
+}
+.department-tools > .button {
+  padding-inline: 0;
+}
+</style>

@@ -1,0 +1,191 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { errorMessage } from '../../api/action'
+import { read } from '../../api/answers'
+import { isFinal } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { t } from '../../case/alarms/words'
+import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import { useForm } from '../../forms/form'
+import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
+import { useChoice } from '../../router/choice'
+import { categories, isOffered, hasRole } from '../../session/session'
+import PickField from '../../steps/PickField.vue'
+import { formatDateTime } from '../../time/format'
+import { nameOf, words } from '../../words/words'
+import Panes from '../Panes.vue'
+import Rows, { type Row } from '../Rows.vue'
+import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from './rules'
+
+/** The editor for the rules that recognise dangers. */
+const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
+
+const { chosen, choose } = useChoice()
+const saved = read(() => '/danger-rules', { isPrivate: true })
+/** The draft holds the edited rules, if they differ from the saved ones, and the version they are based on. */
+const form = useForm({ draft: 'danger-rules', initial: { typed: null as RulesForm | null, version: 0 } })
+const { values } = form
+const savedRules = computed(() => saved.answer.value && toRulesForm(saved.answer.value.rules))
+const edited = ref<RulesForm | null>(null)
+const isChanged = computed(() => JSON.stringify(edited.value) !== JSON.stringify(savedRules.value))
+const canSave = hasRole('dispatcher') || hasRole('operator')
+
+watch(
+  [() => saved.answer.value?.version, () => values.typed],
+  () => (edited.value = values.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
+)
+watch(
+  edited,
+  () => {
+    if (!savedRules.value || isChanged.value === !!values.typed) return
+    values.typed = isChanged.value ? edited.value : null
+    values.version = isChanged.value ? saved.answer.value!.version : 0
+  },
+  { deep: true },
+)
+
+const categoryOptions = computed(() =>
+  categories.value
+    .filter(each => each.parent && isOffered(each))
+    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+)
+const rows = computed<Row[]>(() => [
+  ...(edited.value?.rules ?? []).map((each, at) => ({
+    key: `${at + 1}`,
+    name: each.name || t.newRule,
+    hint: categoryOptions.value.find(({ key }) => key === each.category[0])?.name ?? '',
+  })),
+  ...SECTIONS.map(key => ({ key, name: t.sections[key], hint: '' })),
+])
+const currentKey = computed(() => chosen.value || '1')
+const rule = computed(() => edited.value?.rules[Number(currentKey.value) - 1])
+
+function addRule() {
+  edited.value!.rules.unshift({ name: t.newRule, category: [], lines: '' })
+  choose('1')
+}
+
+function validatedRules() {
+  const broken = findIncompleteLine(edited.value!)
+  if (broken) throw new Error(t.brokenLine(broken))
+  if (edited.value!.rules.some(({ name }) => !name.trim())) throw new Error(t.needsName)
+  const empty = edited.value!.rules.find(({ lines }) => !lines.trim())
+  if (empty) throw new Error(t.needsLines(empty.name))
+  return parseRulesForm(edited.value!)
+}
+
+const trialForm = useForm({ draft: false, initial: { sentence: '' }, keepValues: true })
+const trialResult = ref('')
+
+async function trySentence() {
+  const trial = await api.post('/danger-rules/trial', { text: trialForm.values.sentence, rules: validatedRules() })
+  const reason = trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!)
+  const caveat = trial.certain ? '' : t.asksReporter
+  trialResult.value = trial.danger ? `${reason} ${caveat}` : t.noDanger
+}
+watch([trialForm.values, edited], () => (trialResult.value = trialForm.error = form.error = ''), { deep: true })
+
+const isSaved = ref(false)
+async function save() {
+  try {
+    await form.post('/danger-rules', { rules: validatedRules() }, { version: values.version })
+  } catch (error) {
+    // The usual advice, to submit again, would not help: the draft is still based on the old version.
+    throw isFinal(error) && error.code === 'stale_version' ? new Error(t.changedByColleague) : error
+  } finally {
+    await saved.refresh()
+  }
+  isSaved.value = true
+}
+
+const statusText = computed(() => {
+  if (isChanged.value || !saved.answer.value) return t.notSaved
+  const { version, saved_at: savedAt } = saved.answer.value
+  return `${isSaved.value ? t.saved : ''} ${t.inForce(t.version(version), savedAt ? formatDateTime(savedAt) : '')}`
+})
+
+const versionToLoad = ref(1)
+async function loadVersion() {
+  const { rules } = await api.get(url('/danger-rules', { number: versionToLoad.value }))
+  Object.assign(values, { typed: toRulesForm(rules), version: saved.answer.value!.version })
+  return false
+}
+</script>
+
+<template>
+  <Panes :title="t.rules" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <div class="tools">
+        <h2>{{ t.rules }}</h2>
+        <p class="soft">{{ t.rulesHow }}</p>
+        <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
+      </div>
+      <p v-if="!edited" class="aside" role="status">{{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}</p>
+      <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
+    </template>
+
+    <article v-if="edited" class="rules stack">
+      <div class="trial card">
+        <AppForm :form="trialForm" :action="trySentence" :submit-label="t.tryIt" secondary class="inline">
+          <TextField id="sentence" v-model="trialForm.values.sentence" :label="t.trial" :placeholder="t.trialHow" required />
+        </AppForm>
+        <strong role="status">{{ trialResult }}</strong>
+      </div>
+
+      <AppForm :form="form" :action="save" class="editor">
+        <fieldset class="stack" :disabled="!canSave">
+          <template v-if="rule">
+            <TextField id="name" v-model="rule.name" :label="t.name" />
+            <FormField id="category" :label="t.category"><PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" /></FormField>
+            <TextField id="lines" v-model="rule.lines" :label="t.lines" rows="12" aria-describedby="lines-how">
+              <ul id="lines-how" class="soft"><li v-for="tip in t.linesHow" :key="tip">{{ tip }}</li><li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li></ul>
+            </TextField>
+            <div><button type="button" class="button" @click="edited.rules.splice(Number(currentKey) - 1, 1)">{{ t.remove }}</button></div>
+          </template>
+          <TextField v-else-if="currentKey === 'lists' || currentKey === 'misspellings'" id="words" v-model="edited[currentKey]" :label="t.sections[currentKey]" :hint="t.sectionsHow[currentKey]" rows="18" />
+          <template v-else-if="currentKey === 'context'">
+            <TextField v-for="(label, name) in t.context" :id="name" :key="name" v-model="edited.context[name]" :label="label" rows="3" />
+          </template>
+          <template v-else>
+            <CheckboxField v-model="edited.examples" :label="t.examples" :hint="t.examplesHow" />
+            <FormField id="other" :label="t.otherCategory"><PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" /></FormField>
+            <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier"><option v-for="version in saved.answer.value?.latest" :key="version" :value="version">{{ t.version(version) }}</option></SelectField>
+            <div><button type="button" class="button" @click="form.submit(loadVersion)">{{ t.load }}</button></div>
+          </template>
+        </fieldset>
+        <template #buttons>
+          <template v-if="canSave && isChanged">
+            <button class="button main" :disabled="form.busy">{{ t.save }}</button>
+            <button type="button" class="button" @click="form.reset()">{{ t.discard }}</button>
+          </template>
+          <p class="soft" role="status">{{ statusText }}</p>
+        </template>
+      </AppForm>
+    </article>
+  </Panes>
+</template>
+
+<style scoped>
+.rules {
+  max-width: 60rem;
+  padding: var(--gap-6) var(--gap-4);
+}
+.trial {
+  gap: var(--gap-1);
+  background: var(--sunk);
+}
+.editor :deep(.form-buttons),
+.editor :deep(.form-error) {
+  position: sticky;
+  bottom: 0;
+  padding-block: var(--gap-2);
+  background: var(--paper);
+}
+.editor :deep(.form-error) {
+  bottom: calc(var(--touch) + var(--gap-4));
+}
+</style>

@@ -1,0 +1,70 @@
+import { api } from '../../api/client'
+import type { HomeView, PersonView, PlaceView } from '../../api/types'
+import { hasRole, places } from '../../session/session'
+import { nameOf } from '../../words/words'
+import type { Row } from '../Rows.vue'
+import { t } from './words'
+
+const NUMERIC_QUERY = /^[+\d\s-]+[xX]?$/
+/** A passport or permit number. All-digit ones are shorter than a mobile number or a landline with its area code. */
+const DOCUMENT_NUMBER = /^(?=(\D*\d){4})(?=.*[a-z])[a-z\d]{5,14}$|^\d{7,9}$|^[1-9]\d{9}$/i
+
+/** Community staff can search and edit their own register. Other roles browse any community, masked. */
+export const canEditRegister = (): boolean => hasRole('clerk') || hasRole('committee')
+
+export interface SearchResults {
+  homes: Row[]
+  people: Row[]
+  /** More homes match than were returned. */
+  hasMore: boolean
+}
+
+/** Guess what kind of value a query is. A few digits, such as `1-2-101`, are an address. */
+function classifyQuery(text: string): 'phone' | 'id_number' | 'address' | 'words' {
+  if (DOCUMENT_NUMBER.test(text)) return 'id_number'
+  if (!NUMERIC_QUERY.test(text)) return 'words'
+  const digits = text.replace(/\D/g, '').length
+  if (digits < 7 || digits > 18) return 'address'
+  return digits < 15 ? 'phone' : 'id_number'
+}
+
+function toHomeRow(home: HomeView): Row {
+  const occupancy = home.residents ? t.count(home.residents) : t.nobodyHome
+  return { key: home.code, name: nameOf(home), hint: home.residents === null ? t.tiers[home.tier]! : occupancy }
+}
+
+function toPersonRow({ person_id, name, born_in, relation, phone, household, died_on }: PersonView): Row {
+  const hint = [t.born(born_in), relation && t.relations[relation], phone].filter(Boolean).join(' · ')
+  const residence = household ? '' : t.away
+  return { key: person_id, name, hint, state: died_on ? t.died : residence }
+}
+
+/** Trim a form's values and drop the empty ones. */
+export function omitBlank(fields: Record<string, string>): Record<string, string> {
+  const trimmed = Object.entries(fields).map(([name, value]) => [name, value.trim()])
+  return Object.fromEntries(trimmed.filter(([, value]) => value))
+}
+
+/** Search homes and people. The query is personal data, so it goes in the body, never in the URL. */
+export async function searchRegister(text: string): Promise<SearchResults> {
+  const kind = classifyQuery(text)
+  const mayBeAddress = kind === 'address' || kind === 'words'
+  const isName = kind === 'words' && text.length > 1
+  const [homes, people] = await Promise.all([
+    mayBeAddress ? api.post('/homes/search', { address: text }) : null,
+    isName || !mayBeAddress ? api.post('/people/search', { [isName ? 'name' : kind]: text }) : null,
+  ])
+  return {
+    homes: homes?.items.map(toHomeRow) ?? [],
+    people: people?.items.map(toPersonRow) ?? [],
+    hasMore: !!homes?.more,
+  }
+}
+
+/** Return the community that a home is in today; its code does not say so once its grid has moved. */
+export const findCommunityCode = (home: string): string | undefined =>
+  places.value.find(({ code }) => code === findBuilding(home)?.parent)?.parent ?? undefined
+
+/** Return the building that contains a home. A home's code starts with its building's. */
+export const findBuilding = (home: string): PlaceView | undefined =>
+  places.value.find(({ tier, code }) => tier === 'building' && `${home}-`.startsWith(`${code}-`))

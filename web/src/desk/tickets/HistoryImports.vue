@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '../../api/action'
+import { read } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { HistoryImport } from '../../api/types'
+import { t } from '../../case/tickets/words'
+import { formatFullDateTime } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
+import SearchField from '../../ui/SearchField.vue'
+import Frame from '../Frame.vue'
+import HistoricalResults from './HistoricalResults.vue'
+import SheetImport from './SheetImport.vue'
+
+/** Lets an operator import a previous system's closed cases, and undo a faulty import. */
+const imports = read(() => '/history/imports')
+const search = ref('')
+const removing = useAction()
+const removeImport = ({ import_id: id, cases }: HistoryImport) =>
+  removing.run(async () => {
+    if (!confirm(t.removeSure(cases))) return
+    await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), {})
+    await imports.refresh()
+  })
+</script>
+
+<template>
+  <Frame :title="t.history">
+    <article class="page">
+      <header>
+        <h2>{{ t.history }}</h2>
+        <p class="soft">{{ t.historyHow }}</p>
+      </header>
+      <SheetImport kind="history" @imported="imports.refresh" />
+      <section v-if="imports.answer.value?.items.length" class="wide">
+        <h3>{{ t.imports }}</h3>
+        <ul>
+          <li v-for="batch in imports.answer.value.items" :key="batch.import_id">
+            {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
+            <span v-if="batch.removed_at" class="soft">{{ t.removed(formatFullDateTime(batch.removed_at)) }}</span>
+            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">{{ t.remove }}</button>
+          </li>
+        </ul>
+        <ErrorMessage :error="removing.error" />
+        <SearchField v-model="search" :label="t.findHistory" />
+        <HistoricalResults :search="search" :empty-text="t.notFound" />
+      </section>
+    </article>
+  </Frame>
+</template>
+
+<style scoped>
+header {
+  padding-top: var(--gap-4);
+}
+.wide {
+  grid-column: 1 / -1;
+}
+</style>

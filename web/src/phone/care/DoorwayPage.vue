@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { t } from '../../care/words'
+import Offices from '../../district/offices/Offices.vue'
+import { chooseNeighbourhood, neighbourhood } from '../../place/neighbourhood'
+import { navigateWithPrefill } from '../../place/prefill'
+import { id } from '../../router/router'
+import { account } from '../../session/session'
+import Listing from '../../ui/Listing.vue'
+import { localized, words } from '../../words/words'
+import ActiveAnnouncements from '../ActiveAnnouncements.vue'
+import Frame from '../Frame.vue'
+
+/** The public page that a doorway's QR code opens. */
+const code = id.value
+const reading = read(() => url('/cards/{code}', { code }))
+const card = reading.answer
+// An unregistered visitor most likely lives at the first doorway they scan.
+watch(card, () => {
+  if (card.value && !neighbourhood.value) chooseNeighbourhood(card.value.building)
+})
+sessionStorage.doorway = location.pathname
+const reportAt = (scanned: { grid: string; address: string }) => navigateWithPrefill('/report', { ...scanned, scanned })
+</script>
+
+<template>
+  <Frame>
+    <Listing :reading="reading" :empty="false" nothing="">
+      <div v-if="card" class="stack">
+        <h1>{{ localized(card.doorway) }}</h1>
+        <ActiveAnnouncements :place="card.building" />
+        <button type="button" class="button main" @click="reportAt({ grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <a class="button" :href="account ? '/records' : '/follow'">{{ account ? t.ownReports : words.byLookupCode }}</a>
+        <a class="button" :href="`/nearby?place=${card.building}`">{{ t.repairs }}</a>
+        <a class="button" href="/near">{{ t.near }}</a>
+        <Offices :place="card.building" />
+      </div>
+    </Listing>
+  </Frame>
+</template>

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read } from '../../api/answers'
+import type { Listing as Entry, Point } from '../../api/types'
+import { listingDetails } from '../../care/listings'
+import { t } from '../../care/words'
+import OnMap from '../../map/OnMap.vue'
+import { offsetInMetres, formatDirections, currentPosition } from '../../place/geolocation'
+import { navigateWithPrefill } from '../../place/prefill'
+import Listing from '../../ui/Listing.vue'
+import Frame from '../Frame.vue'
+
+/** The public directory of local services (便民服务), nearest first. The phone's position is never sent. */
+const HOUSEHOLD_SERVICES_CATEGORY = '1106'
+const reading = read(() => '/directory')
+const selectedKind = ref('shop')
+const position = ref<Point | null>(null)
+void currentPosition({ roughly: true }).then(point => (position.value = point))
+
+const kindLabels = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
+const listingKind = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
+const distanceTo = ({ facility }: Entry) =>
+  position.value && facility ? Math.hypot(...offsetInMetres(position.value, facility.point)) : 0
+const listings = computed(() =>
+  (reading.answer.value?.items ?? [])
+    .filter(each => listingKind(each) === selectedKind.value)
+    .sort((one, other) => distanceTo(one) - distanceTo(other)),
+)
+</script>
+
+<template>
+  <Frame back="/">
+    <div class="stack">
+      <h1>{{ t.near }}</h1>
+      <div class="wrap" role="radiogroup" :aria-label="t.near">
+        <label v-for="(name, code) in kindLabels" :key="code"><input v-model="selectedKind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
+      </div>
+      <p v-if="selectedKind === 'provider'" class="soft">{{ t.providersHow }}</p>
+      <Listing :reading="reading" :empty="!listings.length" :nothing="t.nothingListed">
+        <ul class="stack">
+          <li v-for="listing in listings" :key="listing.listing_id" class="card">
+            <div>
+              <h2>{{ listing.name }}</h2>
+              <p v-if="position && listing.facility">{{ formatDirections(position, listing.facility.point) }}</p>
+              <p class="soft">{{ listingDetails(listing) }}</p>
+              <OnMap v-if="listing.facility" :point="listing.facility.point" />
+            </div>
+            <div v-if="listing.provider" class="wrap">
+              <a class="button" :href="`tel:${listing.provider.phone}`">{{ listing.provider.phone }}</a>
+              <button type="button" class="button plain" @click="navigateWithPrefill('/report', { category: HOUSEHOLD_SERVICES_CATEGORY, text: t.complaint(listing.name) })">{{ t.complain }}</button>
+            </div>
+          </li>
+        </ul>
+      </Listing>
+    </div>
+  </Frame>
+</template>

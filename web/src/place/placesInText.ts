@@ -1,0 +1,28 @@
+/** Finds the buildings and grids that a report's text mentions. */
+import { computed } from 'vue'
+import { api } from '../api/client'
+import { useSearch } from '../api/search'
+import type { PlaceView } from '../api/types'
+
+const DEBOUNCE_MS = 500
+
+interface PlaceQuery {
+  text: string
+  address: string
+  /** A building number without an estate is looked up in this grid's estates. */
+  near: string | null
+}
+
+/** Return the matching places, or none if the request fails. */
+export async function findPlacesInText(body: PlaceQuery): Promise<readonly PlaceView[]> {
+  if (!body.text && !body.address) return []
+  const found = await api.post('/reference/places/search', body).catch(() => null)
+  return found?.items ?? []
+}
+
+/** Search for the places in a report's text whenever typing pauses. */
+export function useNamedPlaces(query: () => PlaceQuery) {
+  const serializeQuery = () => JSON.stringify(query())
+  const { answer } = useSearch(serializeQuery, () => findPlacesInText(query()), DEBOUNCE_MS)
+  return computed(() => answer.value ?? [])
+}
