@@ -45,7 +45,7 @@ async function addNote() {
     <ul>
       <li v-for="note in items" :key="note.note_id">
         <p class="soft">{{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}<strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong></p>
-        <p class="text">{{ note.text }}</p>
+        <p class="user-text">{{ note.text }}</p>
       </li>
     </ul>
     <AppForm :form="form" :action="addNote">
@@ -78,9 +78,5 @@ li {
 li strong {
   margin-left: var(--gap-3);
   color: var(--lantern);
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -49,7 +49,7 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
 </script>
 
 <template>
-  <ul>
+  <ul class="card-list">
     <li v-for="entry in items" :key="entry.entry_id" class="card">
       <p class="soft">{{ formatDateTime(entry.at) }} · {{ entry.by }}<strong v-if="entry.withdrawn_at"> · {{ t.withdrawn }}</strong></p>
       <component :is="entry.confidential ? 'details' : 'div'" class="fold">
@@ -81,11 +81,6 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
 </template>
 
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-3);
-}
 .card,
 .said {
   display: grid;

@@ -26,7 +26,7 @@ const turnout = computed(() => (head.roll.count ? `${toPercent(head.participated
   <section class="card">
     <h2>{{ t.tookPart(head.participated.toLocaleString(), head.roll.count.toLocaleString(), head.roll.kind) }} <span class="soft">{{ turnout }}</span></h2>
     <p v-if="head.quarantined" class="soft">{{ t.quarantined(head.quarantined) }}</p>
-    <table>
+    <table class="table numeric">
       <thead><tr><th scope="col">{{ t.option }}</th><th scope="col">{{ t.heads }}</th><th v-if="hasArea" scope="col">{{ t.area }} ({{ t.squareMetres }})</th></tr></thead>
       <tbody>
         <tr v-for="{ name, votes } in rows" :key="name"><th scope="row">{{ name }}</th><td>{{ votes?.heads.toLocaleString() }}</td><td v-if="hasArea">{{ formatArea(votes?.area_hundredths_m2) }}</td></tr>
@@ -36,29 +36,7 @@ const turnout = computed(() => (head.roll.count ? `${toPercent(head.participated
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-th,
-td {
-  padding: var(--gap-2) 0;
-  border-bottom: 1px solid var(--line);
-  font-weight: 400;
-  text-align: right;
-}
-th:first-child {
-  text-align: left;
-}
 tr:last-child > * {
   font-weight: 650;
-}
-tbody tr:last-child > * {
-  border: 0;
-}
-thead th {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
 }
 </style>

@@ -50,7 +50,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
 
 <template>
   <div class="scrolled">
-    <table class="results">
+    <table class="table results">
       <thead>
         <tr>
           <th scope="col"><label><input type="checkbox" :checked="!rows[0]?.related && rows.every(row => row.related || selection.ids.has(row.case_id))" :disabled="!!rows[0]?.related" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
@@ -83,22 +83,11 @@ function subtitle({ number, confidential, counts }: TableRow): string {
   position: relative;
   overflow-x: auto;
 }
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
 th,
 td {
   padding: var(--gap-1) var(--gap-2);
-  border-bottom: 1px solid var(--line);
-  text-align: left;
+  vertical-align: middle;
   white-space: nowrap;
-}
-th {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 th button {
   min-height: 2rem;

@@ -17,7 +17,7 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <table>
+  <table class="table numeric">
     <thead><tr><th scope="col">{{ t.community }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
     <tbody>
       <tr v-for="{ code, count, rate } in rows" :key="code">
@@ -32,27 +32,10 @@ const rows = computed(() =>
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
 th,
 td {
   padding: var(--gap-2) 0 var(--gap-2) 0.5em;
-  border-top: 1px solid var(--line);
-  text-align: right;
   white-space: nowrap;
-}
-th:first-child {
-  padding-left: 0;
-  text-align: left;
-}
-thead th {
-  border: 0;
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 .late {
   color: var(--seal);

@@ -26,7 +26,7 @@ const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).ge
     <p class="ends soft" aria-hidden="true"><span>{{ formatShortDate(days[0]!.since) }}</span><span>{{ t.mostInADay(formatCount(maxReported)) }}</span><span>{{ formatShortDate(days[days.length - 1]!.since) }}</span></p>
     <details>
       <summary>{{ t.asTable }}</summary>
-      <table>
+      <table class="table numeric">
         <thead><tr><th scope="col">{{ t.day }}</th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.headline }}</th><th scope="col">{{ t.headlineClosed }}</th></tr></thead>
         <tbody>
           <tr v-for="day in [...days].reverse()" :key="day.since"><th scope="row">{{ formatShortDate(day.since) }}</th><td><FigureLink :value="day.reported" :label="`${formatShortDate(day.since)} ${t.reported}`" :formula="t.formulas.reported" :href="caseTableUrl(day)" /></td><td><FigureLink :value="day.headline" :label="`${formatShortDate(day.since)} ${t.headline}`" :formula="t.formulas.completion" :href="caseTableUrl(day, 'completion')" /></td><td><FigureLink :value="day.headline_closed" :label="`${formatShortDate(day.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :href="caseTableUrl(day, 'completion', true)" /></td></tr>
@@ -72,20 +72,5 @@ summary {
   padding: var(--gap-2) 0;
   color: var(--river);
   cursor: pointer;
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-th,
-td {
-  padding: var(--gap-1) 0;
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-  text-align: right;
-}
-th:first-child {
-  text-align: left;
 }
 </style>

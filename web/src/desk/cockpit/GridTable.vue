@@ -10,7 +10,7 @@ defineProps<{ overview: Overview }>()
 </script>
 
 <template>
-  <table>
+  <table class="table numeric">
     <thead><tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr></thead>
     <tbody>
       <tr v-for="{ group, open, late } in overview.grids" :key="group">
@@ -23,29 +23,10 @@ defineProps<{ overview: Overview }>()
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-th,
-td {
-  padding: var(--gap-1) 0 var(--gap-1) var(--gap-3);
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-  text-align: right;
-}
-th:first-child {
-  padding-left: 0;
-  text-align: left;
-}
 thead th {
   position: sticky;
   top: 0;
-  border: 0;
   background: var(--paper);
-  color: var(--ink-soft);
-  font-size: var(--size-s);
 }
 .late {
   color: var(--seal);

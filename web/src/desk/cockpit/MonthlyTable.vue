@@ -22,7 +22,7 @@ const formatYearMonth = (day: string) => formatAs(day, { year: 'numeric', month:
 </script>
 
 <template>
-  <table>
+  <table class="table numeric">
     <caption>{{ t.months }}</caption>
     <thead><tr><th scope="col">{{ t.month }}</th><th scope="col" colspan="2" class="wide">{{ t.reported }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
     <tbody>
@@ -38,31 +38,9 @@ const formatYearMonth = (day: string) => formatAs(day, { year: 'numeric', month:
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-caption {
-  padding-bottom: var(--gap-2);
-  font-size: var(--size-l);
-  font-weight: 650;
-  text-align: left;
-}
 th,
 td {
-  padding: var(--gap-1) 0 var(--gap-1) 0.75em;
-  text-align: right;
   white-space: nowrap;
-}
-th:first-child {
-  padding-left: 0;
-  text-align: left;
-}
-th {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 .wide {
   width: 40%;

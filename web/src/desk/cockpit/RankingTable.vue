@@ -35,7 +35,7 @@ const caseTableUrl = (group: string) =>
 
 <template>
   <section>
-    <table>
+    <table class="table numeric">
       <caption>{{ t[groups] }}</caption>
       <thead>
         <tr><th scope="col">{{ t.rank }}</th><th scope="col" class="name">{{ t.group }}</th><th scope="col" colspan="2">{{ kind.name() }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr>
@@ -60,36 +60,14 @@ const caseTableUrl = (group: string) =>
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-caption {
-  padding-bottom: var(--gap-2);
-  font-size: var(--size-l);
-  font-weight: 650;
-  text-align: left;
-}
 th,
 td {
-  padding: var(--gap-1) 0 var(--gap-1) var(--gap-2);
-  border-top: 1px solid var(--line);
-  text-align: right;
   white-space: nowrap;
-}
-thead th {
-  border: 0;
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 td:first-child,
 th:first-child {
   width: 2.25rem;
-  padding-left: 0;
   color: var(--ink-soft);
-  text-align: left;
 }
 .name {
   max-width: 6rem;
@@ -106,9 +84,6 @@ th:first-child {
   .name {
     max-width: 12rem;
   }
-}
-tbody .name {
-  font-weight: 400;
 }
 .late {
   color: var(--seal);

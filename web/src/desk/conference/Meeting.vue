@@ -76,7 +76,7 @@ function onDone() {
       <ul>
         <li v-for="(each, index) in meeting.notes" :key="index">
           <span class="soft">{{ formatDateTime(each.at) }} · {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}</span>
-          <span class="text">{{ each.text }}</span>
+          <span class="user-text">{{ each.text }}</span>
         </li>
       </ul>
     </section>
@@ -107,10 +107,6 @@ function onDone() {
 .ways {
   display: flex;
   gap: var(--gap-2);
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 section li {
   display: grid;

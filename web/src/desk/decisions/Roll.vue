@@ -71,7 +71,7 @@ watch(building, () => loading.run(loadBuilding))
     <ErrorMessage v-if="loading.error" :error="loading.error" />
     <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
     <p v-else-if="rows && !rows.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
-    <table v-else-if="rows?.length">
+    <table v-else-if="rows?.length" class="table">
       <caption class="soft">{{ t.entries(rows.length) }}</caption>
       <thead class="unseen"><tr><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
       <tbody><tr v-for="each in rows" :key="each.id"><th scope="row">{{ each.name }}</th><td>{{ each.electors }}</td></tr></tbody>
@@ -91,22 +91,6 @@ watch(building, () => loading.run(loadBuilding))
 .ways {
   display: grid;
   gap: var(--gap-2);
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-caption {
-  padding-bottom: var(--gap-2);
-  text-align: left;
-}
-th,
-td {
-  padding: var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-  text-align: left;
-  vertical-align: top;
 }
 td {
   padding-left: var(--gap-4);

@@ -78,7 +78,7 @@ function onStandInSaved(message: string) {
         <p class="soft" role="status">{{ notice || [t.count(filteredGrids.length), vacantCount && t.vacant(vacantCount)].filter(Boolean).join(' · ') }}</p>
       </div>
       <Listing :reading="grids" :empty="!filteredGrids.length" :nothing="t.nothing">
-        <table v-if="filteredGrids.length">
+        <table v-if="filteredGrids.length" class="table">
           <thead>
             <tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.inCharge }}</th><th scope="col">{{ t.standIn }}</th></tr>
           </thead>
@@ -121,24 +121,6 @@ function onStandInSaved(message: string) {
   gap: var(--gap-2) var(--gap-4);
   margin-bottom: var(--gap-4);
   padding: 0;
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-th {
-  font-weight: 550;
-  text-align: left;
-}
-thead th {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-}
-th,
-td {
-  padding: var(--gap-2) var(--gap-4) var(--gap-2) 0;
-  border-bottom: 1px solid var(--line);
-  vertical-align: baseline;
 }
 .community th {
   padding-top: var(--gap-6);

@@ -75,7 +75,7 @@ const skippedRows = computed(
         <a v-if="canDownload" class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
         <p class="soft">{{ canDownload ? t.downloadHow : frameWords.openInBrowser }}</p>
       </div>
-      <table>
+      <table class="table">
         <caption>{{ t.faults }}</caption>
         <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
         <tbody><tr v-for="[text, rows] in rowsByError" :key="text"><td>{{ formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) }}{{ rows.length > MAX_ROWS_PER_ERROR ? '…' : '' }}</td><td>{{ text }}</td></tr></tbody>
@@ -134,17 +134,6 @@ caption {
   display: grid;
   gap: var(--gap-2);
   justify-items: start;
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-th,
-td {
-  padding: var(--gap-2) var(--gap-3) var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-  text-align: left;
-  vertical-align: top;
 }
 th:first-child {
   width: 8rem;

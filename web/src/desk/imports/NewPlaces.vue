@@ -21,7 +21,7 @@ const unlistedHomeCount = computed(() =>
   <section class="places">
     <h3>{{ t.newPlaces(isSaved, places.buildings, places.homes) }}</h3>
     <p v-if="!isSaved" class="soft">{{ t.newPlacesHow }}</p>
-    <table>
+    <table class="table">
       <thead><tr><th scope="col">{{ t.fields.building }}</th><th scope="col">{{ t.fields.grid }}</th><th scope="col">{{ t.newHomes }}</th></tr></thead>
       <tbody>
         <tr v-for="(building, index) in visibleBuildings" :key="index">
@@ -41,17 +41,9 @@ const unlistedHomeCount = computed(() =>
   display: grid;
   gap: var(--gap-2);
 }
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
 th,
 td {
-  padding: var(--gap-2) var(--gap-3) var(--gap-2) 0;
-  border-top: 1px solid var(--line);
   overflow-wrap: anywhere;
-  text-align: left;
-  vertical-align: top;
 }
 th::first-letter {
   text-transform: uppercase;

@@ -28,7 +28,7 @@ function processStatus({ up, failing }: ProcessView): string {
   <div class="parts">
     <section class="card">
       <h2>{{ t.departments }}</h2>
-      <table v-if="withBacklog.length">
+      <table v-if="withBacklog.length" class="table">
         <thead><tr><th scope="col">{{ t.department }}</th><th scope="col" class="number">{{ t.inQueue }}</th><th scope="col">{{ t.reader }}</th></tr></thead>
         <tbody>
           <tr v-for="department in withBacklog" :key="department.code">
@@ -44,7 +44,7 @@ function processStatus({ up, failing }: ProcessView): string {
     </section>
     <section class="card tall">
       <h2>{{ t.processes }}</h2>
-      <table>
+      <table class="table">
         <thead><tr><th scope="col">{{ t.process }}</th><th scope="col">{{ t.state }}</th><th scope="col">{{ t.running }}</th><th scope="col" class="spare">{{ t.version }}</th></tr></thead>
         <tbody>
           <tr v-for="process in state.processes" :key="process.code">
@@ -58,7 +58,7 @@ function processStatus({ up, failing }: ProcessView): string {
     </section>
     <section class="card">
       <h2>{{ t.messages }}</h2>
-      <table>
+      <table class="table">
         <thead><tr><th scope="col">{{ t.process }}</th><th v-for="heading in [t.queued, t.unsent, t.waiting, t.parked]" :key="heading" scope="col" class="number">{{ heading }}</th></tr></thead>
         <tbody>
           <tr v-for="service in state.services" :key="service.code">
@@ -70,7 +70,7 @@ function processStatus({ up, failing }: ProcessView): string {
     </section>
     <section class="card">
       <h2>{{ t.storage }}</h2>
-      <table>
+      <table class="table">
         <tbody>
           <tr v-for="disk in state.disks" :key="disk.code"><th scope="row">{{ displayName(disk.code) }}</th><td>{{ t.free((disk.free_bytes / GB).toFixed(1)) }}</td></tr>
           <tr><th scope="row">{{ t.backup }}</th><td>{{ state.backed_up_at ? formatDateTime(state.backed_up_at) : t.noBackup }}</td></tr>
@@ -100,24 +100,6 @@ function processStatus({ up, failing }: ProcessView): string {
 }
 .card {
   align-content: start;
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-th {
-  font-weight: 550;
-  text-align: left;
-}
-thead th {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-}
-th,
-td {
-  padding: var(--gap-2) var(--gap-3) var(--gap-2) 0;
-  border-bottom: 1px solid var(--line);
-  vertical-align: baseline;
 }
 .number {
   font-variant-numeric: tabular-nums;

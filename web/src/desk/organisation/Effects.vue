@@ -64,7 +64,7 @@ const formatMove = (before: string | null, after: string | null): string =>
     <section v-for="{ phase, rows, columns, atDistrict, totals } in tables" :key="phase" class="card">
       <h3>{{ t[phase] }}</h3>
       <div class="scrolls" tabindex="0" role="region" :aria-label="t[phase]">
-        <table>
+        <table class="table">
           <thead><tr><th>{{ t.unit }}</th><th v-for="column in columns" :key="column" class="number">{{ t.columns[column] }}</th></tr></thead>
           <tbody>
             <tr v-for="row in rows" :key="row.name"><th scope="row">{{ row.name }}</th><td v-for="column in columns" :key="column" class="number">{{ formatCell(row.numbers[column]!, column) }}</td></tr>

@@ -124,7 +124,7 @@ const describeLine = (line: LedgerLine): string =>
             <div v-if="ledger.due_fen"><dt class="soft">{{ t.onTime }}</dt><dd><b>{{ Math.floor((100 * ledger.on_time_fen) / ledger.due_fen) }}%</b><span class="soft">{{ formatYuan(ledger.on_time_fen) }} / {{ formatYuan(ledger.due_fen) }}</span></dd></div>
           </dl>
           <div class="card scrolls" tabindex="0" role="region" :aria-label="t.fund">
-            <table>
+            <table class="table">
               <thead><tr><th>{{ t.fund }}</th><th v-for="heading in t.statement" :key="heading" class="number">{{ heading }}</th></tr></thead>
               <tbody><tr v-for="fund in ledger.funds" :key="fund.fund"><th scope="row">{{ t.funds[fund.fund] }}</th><td v-for="(fen, index) in [fund.opening_fen, fund.received_fen, fund.paid_fen, fund.closing_fen]" :key="index" class="number">{{ formatYuan(fen) }}</td></tr></tbody>
             </table>
@@ -149,7 +149,7 @@ const describeLine = (line: LedgerLine): string =>
         <section v-if="ledger.items.length" class="card">
           <h3>{{ t.lines }}</h3>
           <div class="scrolls" tabindex="0" role="region" :aria-label="t.lines">
-            <table>
+            <table class="table">
               <thead><tr><th>{{ t.day }}</th><th>{{ t.what }}</th><th>{{ t.fund }}</th><th class="number">{{ t.amount }}</th><td /></tr></thead>
               <tbody>
                 <tr v-for="(line, index) in ledger.items" :key="index">

@@ -69,7 +69,7 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
       <span v-else-if="file.public.handover_open" class="soft">{{ t.handoverBy(formatFullDate(file.handover_due_on!)) }}</span>
     </header>
     <div class="scrolls" tabindex="0" role="region" :aria-label="t.handover">
-      <table>
+      <table class="table">
         <thead><tr><th>{{ t.unit }}</th><th v-for="item in handover[0]" :key="item.kind">{{ t.things[item.kind] }}</th></tr></thead>
         <tbody>
           <tr v-for="row in handover" :key="row[0]!.place">
@@ -86,7 +86,7 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   </section>
   <section v-if="elections.length" class="card">
     <h3>{{ t.elections }}</h3>
-    <table>
+    <table class="table">
       <thead><tr><th>{{ t.community }}</th><th v-for="election in elections[0]" :key="election.body">{{ t.elected[election.body] }}</th></tr></thead>
       <tbody>
         <tr v-for="row in elections" :key="row[0]!.community">

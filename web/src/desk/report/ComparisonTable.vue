@@ -33,7 +33,7 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <table v-if="hasMeasure && rows.length">
+  <table v-if="hasMeasure && rows.length" class="table numeric">
     <thead><tr><th scope="col">{{ t.scopes[scope] }}</th><th v-for="heading in t.periods" :key="heading" scope="col">{{ heading }}</th></tr></thead>
     <tbody>
       <tr v-for="{ group, cells } in rows" :key="group">
@@ -45,34 +45,14 @@ const rows = computed(() =>
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-th,
-td {
-  padding: var(--gap-1) 0 var(--gap-1) var(--gap-2);
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-  text-align: right;
-}
 thead th {
-  border: 0;
-  color: var(--ink-soft);
-  font-size: var(--size-s);
   white-space: nowrap;
 }
 th:first-child {
-  padding-left: 0;
   overflow-wrap: anywhere;
-  text-align: left;
 }
 td:nth-child(2) {
   font-weight: 650;
-}
-tr {
-  break-inside: avoid;
 }
 small,
 .few {

@@ -168,7 +168,7 @@ usePageClass('has-report')
             <h3>{{ t.longest }} <span v-if="longestOverdue.length" class="soft">{{ t.longestOf(longestOverdue.length, overdueCountLabel) }}</span></h3>
             <p class="soft">{{ t.longestHow }}</p>
             <p v-if="overdueCases && !longestOverdue.length" class="soft">{{ t.nothingLate }}</p>
-            <table v-else>
+            <table v-else class="table">
               <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
               <tbody>
                 <tr v-for="overdue in longestOverdue" :key="overdue.case_id">
@@ -255,23 +255,6 @@ h3 {
   align-items: start;
   gap: var(--gap-8);
   grid-template-columns: repeat(auto-fit, minmax(min(24rem, 100%), 1fr));
-}
-section table {
-  width: 100%;
-  border-collapse: collapse;
-}
-section th,
-section td {
-  padding: var(--gap-2) var(--gap-2) var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-  text-align: left;
-  vertical-align: top;
-}
-section thead th {
-  border: 0;
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 .how {
   margin-top: var(--gap-3);

@@ -20,7 +20,7 @@ const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
 </script>
 
 <template>
-  <table>
+  <table class="table numeric">
     <caption>{{ title }}</caption>
     <thead><tr><th scope="col"><span class="unseen">{{ title }}</span></th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.closed }}</th><th scope="col" class="wide">{{ t.lateOf }}</th></tr></thead>
     <tbody>
@@ -37,36 +37,13 @@ const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-variant-numeric: tabular-nums;
-}
-caption {
-  padding-bottom: var(--gap-2);
-  font-size: var(--size-l);
-  font-weight: 650;
-  text-align: left;
-}
 th,
 td {
-  padding: var(--gap-1) var(--gap-2);
-  border-top: 1px solid var(--line);
-  text-align: right;
   white-space: nowrap;
-}
-thead th {
-  border: 0;
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-  font-weight: 400;
 }
 tbody th {
   max-width: 11rem;
   overflow: hidden;
-  padding-left: 0;
-  font-weight: 400;
-  text-align: left;
   text-overflow: ellipsis;
 }
 .wide {
@@ -102,9 +79,6 @@ a + a {
 .some {
   color: var(--seal);
   font-weight: 600;
-}
-tr {
-  break-inside: avoid;
 }
 @media screen and (max-width: 30rem) {
   th,

@@ -29,7 +29,7 @@ const rowsByError = computed(() => {
     </ul>
   </section>
   <div v-if="list.people.length" class="people" tabindex="0" role="group" :aria-label="t.title">
-    <table>
+    <table class="table">
       <thead><tr><th scope="col">{{ t.rows }}</th><th scope="col">{{ t.name }}</th><th scope="col">{{ t.login }}</th><th scope="col">{{ t.posts }}</th><th scope="col">{{ t.outcome }}</th></tr></thead>
       <tbody>
         <tr v-for="each in list.people" :key="each.login">
@@ -63,17 +63,6 @@ ul,
 }
 li + li {
   margin-top: var(--gap-2);
-}
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-th,
-td {
-  padding: var(--gap-2);
-  border-top: 1px solid var(--line);
-  text-align: left;
-  vertical-align: top;
 }
 th,
 td:last-child {

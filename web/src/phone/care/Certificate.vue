@@ -32,7 +32,7 @@ const totalMinutes = computed(() => certificate.value?.lines.reduce((sum, { minu
       <p v-if="!certificate?.lines.length" role="status">{{ certificate ? t.noService : loading.error || words.loading }}</p>
       <template v-else>
         <p>{{ t.certifies(certificate.name, formatHours(totalMinutes)) }}</p>
-        <table>
+        <table class="table">
           <thead><tr><th v-for="column in t.columns" :key="column" scope="col">{{ column }}</th></tr></thead>
           <tbody><tr v-for="(line, index) in certificate.lines" :key="index"><td>{{ line.on }}</td><td>{{ line.task }}</td><td>{{ formatHours(line.minutes) }}</td><td>{{ localized(line.issuer) }}</td></tr></tbody>
         </table>
@@ -51,15 +51,8 @@ h1 {
   text-align: center;
 }
 table {
-  border-collapse: collapse;
   font-size: var(--size-s);
   overflow-wrap: anywhere;
-}
-th,
-td {
-  padding: var(--gap-2) var(--gap-1);
-  border-bottom: 1px solid var(--line);
-  text-align: left;
 }
 th:nth-child(3) {
   overflow-wrap: normal;

@@ -14,7 +14,7 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
 <template>
   <section v-if="assemblies?.items.length">
     <h2>{{ t.kind }}</h2>
-    <ul>
+    <ul class="card-list">
       <template v-for="assembly in assemblies.items" :key="assembly.assembly_id">
         <LinkCard :href="`/public/assemblies/${assembly.assembly_id}`" :title="assembly.title" :note="`${formatDateTime(assembly.opened_at ?? assembly.held_at)} · ${assembly.venue}`" :state="t.states[assembly.state]" />
         <li v-if="assembly.state === 'published' && hasRole('resident')"><AssemblyObjection :assembly-id="assembly.assembly_id" /></li>
@@ -22,11 +22,3 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
     </ul>
   </section>
 </template>
-
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-3);
-}
-</style>

@@ -71,7 +71,7 @@ function onSendError(error: unknown) {
   </section>
   <AppForm v-else :form="form" :action="reviewChoice">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
-    <p class="text">{{ vote.text }}</p>
+    <p class="user-text">{{ vote.text }}</p>
     <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     <dl>
       <div><dt>{{ t.who }}</dt><dd>{{ t.electors[vote.roll_kind] }}</dd></div>
@@ -99,10 +99,6 @@ section {
 }
 h1:focus {
   outline: 0;
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 dl div {
   display: grid;

@@ -51,7 +51,7 @@ function formatSchedule(vote: VoteSummary): string {
     <Listing :reading="votes" :empty="isEmpty" :nothing="topicWords.nothing">
       <section v-if="visibleVotes.length">
         <h2>{{ t.votes }}</h2>
-        <ul>
+        <ul class="card-list">
           <LinkCard
             v-for="vote in visibleVotes"
             :key="vote.vote_id"
@@ -65,7 +65,7 @@ function formatSchedule(vote: VoteSummary): string {
       </section>
       <section v-if="hearings.answer.value?.items.length">
         <h2>{{ topicWords.hearings }}</h2>
-        <ul>
+        <ul class="card-list">
           <LinkCard
             v-for="hearing in hearings.answer.value.items"
             :key="hearing.hearing_id"
@@ -80,7 +80,7 @@ function formatSchedule(vote: VoteSummary): string {
       <section v-if="topics.answer.value?.items.length || unsentTopics.length">
         <h2>{{ topicWords.topics }}</h2>
         <OutboxEntries :entries="unsentTopics" />
-        <ul>
+        <ul class="card-list">
           <LinkCard
             v-for="topic in topics.answer.value?.items"
             :key="topic.topic_id"
@@ -100,11 +100,6 @@ function formatSchedule(vote: VoteSummary): string {
 <style scoped>
 section {
   margin: var(--gap-4) 0 var(--gap-6);
-}
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-3);
 }
 .button {
   width: 100%;

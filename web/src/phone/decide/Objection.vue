@@ -30,7 +30,7 @@ const submit = () => form.post(path, { text: form.values.text.trim() }).finally(
   <section v-if="mayObject || myObjections.length" class="card">
     <h2>{{ t.objections }}</h2>
     <div v-for="objection in myObjections" :key="objection.objection_id">
-      <p class="text">{{ objection.text }}</p>
+      <p class="user-text">{{ objection.text }}</p>
       <p v-if="objection.upheld === null" class="soft">{{ objection.due_at ? t.answerBy(formatDateTime(objection.due_at)) : t.unanswered }}</p>
       <p v-else class="answer"><strong>{{ objection.upheld ? t.upheld : t.dismissed }}</strong> {{ objection.reason }}</p>
     </div>
@@ -49,10 +49,6 @@ summary {
   color: var(--river);
   line-height: var(--touch);
   cursor: pointer;
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 .answer {
   margin-top: var(--gap-1);

@@ -100,7 +100,7 @@ onScopeDispose(() => clearInterval(retryTimer))
 <template>
   <Frame back="/decide">
     <Listing :reading="voteQuery" :empty="false" nothing="">
-      <article v-if="vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)">
+      <article v-if="vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)" class="stack">
         <Ballot v-if="isOpen && unusedEntitlement && !hasCast && !needsIdentityProof" :key="unusedEntitlement.entitlement_id" :vote="vote" :entitlement="unusedEntitlement" @cast="onCast" @failed="onCastFailed" />
         <Ballot v-else-if="isOpen && respondingTo" :vote="vote" :entitlement="respondingTo" @cast="onCast" @failed="onCastFailed" />
         <template v-else>
@@ -145,7 +145,7 @@ onScopeDispose(() => clearInterval(retryTimer))
           </section>
           <VoteResult v-if="count" class="card" :vote="vote" :count="count" />
           <p v-else-if="vote.void_reason" class="fault">{{ vote.void_reason }}</p>
-          <p class="text">{{ vote.text }}</p>
+          <p class="user-text">{{ vote.text }}</p>
           <VoteScope :vote="vote" />
           <VoteThresholds :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
@@ -159,17 +159,9 @@ onScopeDispose(() => clearInterval(retryTimer))
 </template>
 
 <style scoped>
-article {
-  display: grid;
-  gap: var(--gap-4);
-}
 .state {
   color: var(--river);
   font-size: var(--size-s);
   font-weight: 600;
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 </style>

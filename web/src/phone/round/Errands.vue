@@ -24,7 +24,7 @@ const errands = readList(() => url('/round/errands', { household: household.valu
     <p v-if="errands.problem.value" class="soft"><a href="/today">{{ t.errandsAtHand }}</a></p>
     <HouseholdPicker v-model="household" :none-label="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
-      <ul>
+      <ul class="card-list">
         <LinkCard
           v-for="errand in errands.answer.value?.items"
           :key="errand.commitment_id"
@@ -38,11 +38,3 @@ const errands = readList(() => url('/round/errands', { household: household.valu
     </Listing>
   </Frame>
 </template>
-
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-3);
-}
-</style>

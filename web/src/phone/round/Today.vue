@@ -137,12 +137,12 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     </section>
     <section>
       <h2>{{ t.due }}</h2>
-      <ul v-if="unsentPromises.length">
+      <ul v-if="unsentPromises.length" class="card-list">
         <ListRow v-for="promise in unsentPromises" :key="promise.key" :title="promise.about" :note="promise.note" :state="formatDay(promise.by)" tone="waits" />
       </ul>
       <p v-if="unsentPromises.length" class="soft">{{ t.opensOnceSent }}</p>
       <Listing :reading="round" :empty="!visitsAndPromises.length && !unsentPromises.length" :nothing="t.nothingDue">
-        <ul>
+        <ul class="card-list">
           <LinkCard
             v-for="commitment in visitsAndPromises"
             :key="commitment.commitment_id"
@@ -158,7 +158,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     </section>
     <section v-if="errands.length || unsentErrands.length">
       <h2>{{ t.errands }}</h2>
-      <ul>
+      <ul class="card-list">
         <ListRow v-for="errand in unsentErrands" :key="errand.key" :title="errand.about" :note="errand.note" :state="errand.until" tone="waits" />
         <LinkCard
           v-for="commitment in errands"
@@ -186,11 +186,6 @@ header {
 }
 section {
   margin-top: var(--gap-6);
-}
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  margin-top: var(--gap-3);
 }
 .links {
   display: grid;

@@ -32,7 +32,7 @@ const myRegistration = computed(() => registrations.answer.value?.items[0] ?? nu
 <template>
   <Frame back="/decide">
     <Listing :reading="hearingQuery" :empty="false" nothing="">
-      <article v-if="hearing">
+      <article v-if="hearing" class="stack">
         <header>
           <p class="state">{{ t.hearingStates[hearing.state] }}</p>
           <h1>{{ hearing.title }}</h1>
@@ -46,19 +46,15 @@ const myRegistration = computed(() => registrations.answer.value?.items[0] ?? nu
         </dl>
         <Participation v-if="hasRole('resident') && registrations.answer.value" :hearing="hearing" :registration="myRegistration" :minutes="registrations.answer.value" @changed="hearingQuery.refresh" />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="myRegistration?.seat ?? null" />
-        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
-        <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="text">{{ hearing.report }}</p></section>
-        <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="text">{{ hearing.reason }}</p></section>
+        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="user-text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
+        <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="user-text">{{ hearing.report }}</p></section>
+        <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="user-text">{{ hearing.reason }}</p></section>
       </article>
     </Listing>
   </Frame>
 </template>
 
 <style scoped>
-article {
-  display: grid;
-  gap: var(--gap-4);
-}
 .state {
   color: var(--river);
   font-size: var(--size-s);
@@ -76,9 +72,5 @@ dt {
 }
 :root[data-elder] dl div {
   grid-template-columns: 1fr;
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 </style>

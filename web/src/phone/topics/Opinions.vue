@@ -12,9 +12,9 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
     <ul>
       <li v-for="opinion in opinions" :key="opinion.opinion_id">
         <p class="soft">{{ t.opinionOf(opinion.seat, t.sides[opinion.side]) }}<strong v-if="opinion.seat === seat"> · {{ t.own }}</strong></p>
-        <p class="text">{{ opinion.text }}</p>
+        <p class="user-text">{{ opinion.text }}</p>
         <p v-if="opinion.after_signing" class="soft">{{ t.added }}</p>
-        <p v-for="(text, index) in opinion.earlier" :key="index" class="soft text">{{ t.earlierWording(text) }}</p>
+        <p v-for="(text, index) in opinion.earlier" :key="index" class="soft user-text">{{ t.earlierWording(text) }}</p>
         <p class="answer"><strong>{{ opinion.answer ? t.answers[opinion.answer] : t.unanswered }}</strong> {{ opinion.reason }}</p>
       </li>
     </ul>
@@ -25,10 +25,6 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
 ul {
   display: grid;
   gap: var(--gap-4);
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 .answer {
   margin-top: var(--gap-1);

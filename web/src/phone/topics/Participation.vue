@@ -74,7 +74,7 @@ const refuseToSign = () =>
     <p v-else-if="registration.signed !== null">{{ registration.signed ? t.signed : t.refused }}</p>
     <template v-if="registration.present && hearing.state === 'closed'">
       <p v-if="registration.signed === null">{{ minutes.minutes ? t.signHow : t.noMinutes }}</p>
-      <section v-if="minutes.minutes"><h3>{{ t.minutes }}</h3><p class="text">{{ minutes.minutes }}</p></section>
+      <section v-if="minutes.minutes"><h3>{{ t.minutes }}</h3><p class="user-text">{{ minutes.minutes }}</p></section>
     </template>
     <template v-if="minutes.minutes && hearing.state === 'closed' && (registration.signed === null || registration.on_paper)">
       <button type="button" class="button main" :disabled="sending.busy || refusalForm.busy" @click="runAndReload(sign)">{{ t.sign }}</button>
@@ -85,10 +85,3 @@ const refuseToSign = () =>
     <ErrorMessage :error="sending.error" />
   </section>
 </template>
-
-<style scoped>
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
-}
-</style>

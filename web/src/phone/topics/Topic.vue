@@ -58,13 +58,13 @@ const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id:
   <Frame back="/decide">
     <ProposalForm v-if="!topicQuery" :subjects="subjects.answer.value?.items ?? []" />
     <Listing v-else :reading="topicQuery" :empty="false" nothing="">
-      <article v-if="topic">
+      <article v-if="topic" class="stack">
         <header>
           <p class="state">{{ topicStateLabel(topic) }}</p>
           <h1>{{ topic.title }}</h1>
           <p class="soft">{{ nameOf(subject) }} · {{ formatDateTime(topic.raised_at) }}</p>
         </header>
-        <p class="text">{{ topic.text }}</p>
+        <p class="user-text">{{ topic.text }}</p>
         <section v-if="topic.reason" class="card">
           <h2>{{ t.reason }}</h2>
           <p>{{ topic.reason }}</p>
@@ -86,17 +86,9 @@ const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id:
 </template>
 
 <style scoped>
-article {
-  display: grid;
-  gap: var(--gap-4);
-}
 .state {
   color: var(--river);
   font-size: var(--size-s);
   font-weight: 600;
-}
-.text {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -35,19 +35,12 @@ async function save() {
       <template #buttons><button v-if="latest" type="button" class="button plain" @click="isEditing = false">{{ t.close }}</button></template>
     </AppForm>
     <template v-else>
-      <p class="text">{{ latest.text }}</p>
+      <p class="user-text">{{ latest.text }}</p>
       <div><button type="button" class="button" @click="isEditing = true">{{ t.correctMinutes }}</button></div>
     </template>
     <details v-if="versions.length > 1">
       <summary>{{ t.earlierMinutes }}</summary>
-      <p v-for="(version, index) in versions.slice(0, -1)" :key="index" class="text"><strong>{{ formatDateTime(version.written_at) }}</strong> {{ version.text }}</p>
+      <p v-for="(version, index) in versions.slice(0, -1)" :key="index" class="user-text"><strong>{{ formatDateTime(version.written_at) }}</strong> {{ version.text }}</p>
     </details>
   </section>
 </template>
-
-<style scoped>
-.text {
-  overflow-wrap: anywhere;
-  white-space: pre-wrap;
-}
-</style>
