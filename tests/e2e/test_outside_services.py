@@ -95,7 +95,7 @@ def test_both_layers_of_tianditu_are_drawn_and_the_pin_stands_on_its_place(distr
 
 def test_inside_wechat_a_linked_resident_needs_no_code_and_is_told_how_to_save(district, browser):
     """The gateway's side is in tests/integration/registry/test_wechat_sign_in.py."""
-    codes, said = [], []
+    codes = []
 
     def authorize(route):
         asked = dict(parse_qsl(urlsplit(route.request.url).query))
@@ -117,13 +117,10 @@ def test_inside_wechat_a_linked_resident_needs_no_code_and_is_told_how_to_save(d
         page.get_by_role("navigation").wait_for()
         assert (codes, page.url) == (["abc"], f"{district.base}/me")
 
-        page.on("dialog", lambda dialog: (said.append(dialog.message), dialog.accept()))
-        page.evaluate("print()")
-        page.evaluate(
-            "() => document.body.appendChild(Object.assign(document.createElement('a'), "
-            "{ href: '/icon.svg', download: 'a' })).click()"
-        )
-        assert ["在浏览器打开" in each for each in said] == [True, True]
+        page.get_by_role("link", name="我的个人信息").click()
+        page.get_by_text("在浏览器打开").wait_for()
+        assert page.get_by_role("button", name="下载").count() == 0
+        page.go_back()
 
         page.get_by_role("button", name="退出登录", exact=True).click()
         page.locator("#phone").wait_for()

@@ -7,9 +7,10 @@ import { useForm } from '../src/forms/form'
 import SelectField from '../src/forms/SelectField.vue'
 import TextField from '../src/forms/TextField.vue'
 
-const { subject = () => 'a', withNote } = defineProps<{ subject?: () => string; withNote?: boolean }>()
+const { subject = () => 'a', withNote, tabOnly } = defineProps<{ subject?: () => string; withNote?: boolean; tabOnly?: boolean }>()
 const form = useForm({
   draft: 'example',
+  tabOnly,
   initial: () => ({ title: '', secret: '', subject: subject(), count: 1, urgent: false, tags: [] as string[] }),
   unsaved: ['secret'],
 })

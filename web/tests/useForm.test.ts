@@ -198,6 +198,19 @@ test('the draft of a released client opens and is sent', async () => {
   expect(server.records()).toMatchObject([{ title: 'Hens', subject: 'b' }])
 })
 
+test('a draft of register data survives a reload in its tab only, until its author signs out', async () => {
+  gateway()
+  await (await openTab({ tabOnly: true })).type('Hens')
+  const reloaded = await openTab({ tabOnly: true })
+  expect([reloaded.find('#title').value, await storedDraft()]).toEqual(['Hens', undefined])
+  const confirm = vi.fn(() => true)
+  vi.stubGlobal('confirm', confirm)
+  vi.spyOn(location, 'assign').mockReturnValue()
+  await signOut()
+  expect(confirm).toHaveBeenCalled()
+  expect((await openTab({ tabOnly: true })).find('#title').value).toBe('')
+})
+
 test.each([true, false])('signing out discards drafts only if confirmed (%s), and nothing else', async isConfirmed => {
   const server = gateway()
   const entry = { key: uuid(), owner: callerId(), state: 'waiting', attachments: [] } as unknown as Entry

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { defineComponent } from 'vue'
+import { useTasks } from '../src/desk/triage/tasks'
+import { show } from './committeeDesk'
+import { waitFor } from './waiting'
+
+const OverdueTasks = defineComponent(() => {
+  const tasks = useTasks()
+  return () => tasks.value.map(task => task.isDanger).join()
+})
+
+test.each([
+  [[false, false, true], 'true,false'],
+  [[true, false, true, true], 'true,true,true'],
+])('the queue limits unsigned orders, but lists every danger first (%s)', async (dangers, expected) => {
+  const items = dangers.map((danger, id) => ({ order_id: `${id}`, state: 'offered', department: 'CGJ', danger }))
+  const { page } = show(OverdueTasks, {}, { '/orders?waiting=signature&order=due&limit=10': { items } })
+  await waitFor(() => expect(page.textContent).toBe(expected))
+})
