@@ -7,7 +7,11 @@ import { useForm } from '../src/forms/form'
 import SelectField from '../src/forms/SelectField.vue'
 import TextField from '../src/forms/TextField.vue'
 
-const { subject = () => 'a', withNote, tabOnly } = defineProps<{ subject?: () => string; withNote?: boolean; tabOnly?: boolean }>()
+const {
+  subject = () => 'a',
+  withNote,
+  tabOnly,
+} = defineProps<{ subject?: () => string; withNote?: boolean; tabOnly?: boolean }>()
 const form = useForm({
   draft: 'example',
   tabOnly,

@@ -53,7 +53,7 @@ function start() {
     <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="choose" />
     <div v-if="isAtSignIn && !tour" class="welcome">
       <p>{{ t.about }}</p>
-      <button type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <button type="button" class="button" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
     </div>
     <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
     <ErrorMessage :error="switching.error" />

@@ -209,10 +209,10 @@ if (!props.only) {
       <div class="about">
         <div role="status"><h2>{{ heading }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
         <template v-if="!only">
-          <p class="text" tabindex="0">{{ highlighted.before }}<mark v-if="highlighted.match">{{ highlighted.match }}</mark>{{ highlighted.after }}<template v-if="!current.text">{{ t.noWords }}</template></p>
+          <p class="text" tabindex="0"><span>{{ highlighted.before }}</span><mark v-if="highlighted.match">{{ highlighted.match }}</mark><span>{{ highlighted.after }}</span><template v-if="!current.text">{{ t.noWords }}</template></p>
           <p>{{ formatOrigin(current) }} · <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a></p>
         </template>
-        <p><b v-if="current.denied">{{ t.denied }}</b> {{ statusText }} <RescuerPhone v-if="rescueDepartment(current)" :department="rescueDepartment(current)" :community="current.community" :name="nameOf(rescueDepartment(current))" /> <b v-if="current.withheld">{{ t.withheld }}</b></p>
+        <p><b v-if="current.denied">{{ t.denied }}</b> {{ statusText }} <RescuerPhone v-if="rescueDepartment(current)" :department="rescueDepartment(current)" :community="current.community" :name="nameOf(rescueDepartment(current))" />{{ ' ' }}<b v-if="current.withheld">{{ t.withheld }}</b></p>
         <CallInDanger v-if="!only" :key="current.case_id" :of="current.case_id" :anonymous="!!current.anonymous" />
       </div>
       <div class="answers wrap">

@@ -66,7 +66,7 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
           <input v-if="isUnanswered(each)" v-model="checkedIds" type="checkbox" :value="each.case_id">
           <span>
             {{ each.text }}
-            <small class="soft">{{ nameOf(each.grid) }} {{ each.address }} <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b> <b v-if="each.withheld">{{ t.withheld }}</b></small>
+            <small class="soft">{{ nameOf(each.grid) }} {{ each.address }} <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b>{{ ' ' }}<b v-if="each.withheld">{{ t.withheld }}</b></small>
             <b v-if="answers.has(each.case_id)" role="status">{{ (answers.get(each.case_id) ? t.confirmed : t.dismissed)(each.number) }}</b>
             <a v-else-if="!isUnanswered(each)" :href="`/cases/${each.case_id}`">{{ t.answeredElsewhere }}</a>
             <small v-if="errors.has(each.case_id)" class="fault" role="alert">{{ t.notThrough(errors.get(each.case_id)!) }}</small>

@@ -78,7 +78,7 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
   <section v-if="erasures?.may_propose" ref="section" class="stack">
     <h2 v-if="erasures.items.length">{{ t.title }}</h2>
     <div v-for="erasure in erasures.items" :key="erasure.erasure_id" class="stack">
-      <p><strong>{{ t.states[erasure.state] }}</strong> <span class="soft">{{ describeErasure(erasure) }}</span></p>
+      <p><strong>{{ t.states[erasure.state] }}</strong>{{ ' ' }}<span class="soft">{{ describeErasure(erasure) }}</span></p>
       <template v-if="erasure.may_decline">
         <p v-if="erasure.passage"><mark>{{ erasure.passage }}</mark></p>
         <FilePreview :file="findFile(erasure.media_id)" />

@@ -55,7 +55,7 @@ function onDone() {
       <p v-if="hasAttendance && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
       <ActionForm v-if="openForm.step && !openForm.item" :key="openForm.step" :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }" :step="openForm.step" @done="onDone" @cancel="openForm.step = ''" />
       <template v-else-if="meeting.closed_at">
-        <p><strong>{{ meetingStatus(meeting) }}</strong> <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span></p>
+        <p><strong>{{ meetingStatus(meeting) }}</strong>{{ ' ' }}<span class="soft">{{ formatDateTime(meeting.closed_at) }}</span></p>
         <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
         <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">{{ t.published }}</a>
         <button v-if="isChair && meeting.quorum" type="button" class="button plain" @click="openMeetingForm('certify_resolution')">{{ t.certify }}</button>

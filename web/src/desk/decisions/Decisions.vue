@@ -203,7 +203,7 @@ async function openNewMatter(procedure: Procedure, id: string) {
         <ul v-if="tasks.length" class="ruled-list">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">
             <strong>{{ task }}</strong>
-            <p><RowLink :to="key">{{ name }}</RowLink> <span class="soft">{{ hint }}</span></p>
+            <p><RowLink :to="key">{{ name }}</RowLink>{{ ' ' }}<span class="soft">{{ hint }}</span></p>
           </li>
         </ul>
       </Listing>

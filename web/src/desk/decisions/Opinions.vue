@@ -39,7 +39,7 @@ function finish() {
     <h3 class="subheading">{{ t.opinions }}</h3>
     <ul class="ruled-list">
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
-        <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>{{ hearingWords.wording(each.text, each.earlier) }}</p>
+        <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span><span>{{ hearingWords.wording(each.text, each.earlier) }}</span></p>
         <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
         <ActionForm v-if="openFormKey === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="openFormKey = ''" />
         <ActionForm v-else-if="openFormKey === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="openFormKey = ''" />

@@ -10,7 +10,7 @@ defineProps<{ lacks: DecisionLack[] }>()
   <ul class="ruled-list caution" :aria-label="t.lacking">
     <li v-for="{ code, there, needed } in lacks" :key="code">
       <p class="wrap"><span>{{ t.lacks[code] ?? code }}</span>
-      <span v-if="needed != null && there != null" class="at-end"><strong>{{ there }}</strong>/{{ needed }} {{ t.missing(needed - there) }}</span></p>
+      <span v-if="needed != null && there != null" class="at-end"><strong>{{ there }}</strong> / {{ needed }} {{ t.missing(needed - there) }}</span></p>
     </li>
   </ul>
 </template>

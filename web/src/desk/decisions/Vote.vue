@@ -132,7 +132,7 @@ async function refresh() {
       <section v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? voteStateLabel(vote) }}</h3>
         <p v-if="scheduleText" class="day">{{ scheduleText }}</p>
-        <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
+        <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong> / {{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <p v-if="nextAction?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />

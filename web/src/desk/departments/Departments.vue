@@ -118,7 +118,7 @@ const restore = ({ code }: DepartmentView) =>
     <p v-else-if="!usages">{{ words.loading }}</p>
     <ul>
       <li v-for="each in activeDepartments" :key="each.department.code">
-        <p><strong>{{ nameOf(each.department) }}</strong> <span class="soft">{{ usageSummary(each) }}</span></p>
+        <p><strong>{{ nameOf(each.department) }}</strong>{{ ' ' }}<span class="soft">{{ usageSummary(each) }}</span></p>
         <button v-if="!each.needed" type="button" class="button plain" :aria-label="t.removing(nameOf(each.department))" @click="openDialog('remove', each.department)">{{ t.remove }}</button>
         <button type="button" class="button plain" :aria-label="`${t.rename} ${nameOf(each.department)}`" @click="openDialog('rename', each.department)">{{ t.rename }}</button>
       </li>

@@ -52,7 +52,7 @@ function onSaved() {
           <p v-if="agreement.days_left !== null" class="notice">{{ t.daysLeft(agreement.days_left) }}</p>
           <ul class="rows">
             <li v-for="pledge in agreement.pledges" :key="pledge.commitment_id" class="wrap apart">
-              <p>{{ pledge.about }} <span class="soft">{{ formatFullDate(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
+              <p>{{ pledge.about }} <span class="soft">{{ formatFullDate(pledge.due_on) }}</span>{{ ' ' }}<span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
               <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="hasRole('clerk') && agreement.state !== 'draft'" class="wrap">

@@ -135,7 +135,7 @@ const describeLine = (line: LedgerLine): string =>
           <ul class="rows">
             <li v-for="task in ledger.tasks" :key="task.task_id" class="wrap apart">
               <div>
-                <p>{{ task.text }} <span v-if="task.late" class="tag bad">{{ t.late }}</span> <span v-if="task.paused" class="tag">{{ t.paused }}</span></p>
+                <p>{{ task.text }} <span v-if="task.late" class="tag bad">{{ t.late }}</span>{{ ' ' }}<span v-if="task.paused" class="tag">{{ t.paused }}</span></p>
                 <p class="soft">{{ nameOfCode(task.department) }} · {{ t.promised(formatYuan(task.funding_fen), formatFullDate(task.funding_on)) }} · {{ t.arrived(formatYuan(task.arrived_fen), formatYuan(task.left_fen)) }}</p>
               </div>
               <div v-if="isBookkeeper" class="wrap unprinted">

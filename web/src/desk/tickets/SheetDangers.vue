@@ -22,7 +22,7 @@ const rowWarnings = (rowNumber: number): string[] =>
       </div>
     </template>
     <div v-for="danger in report.dangers" :key="danger.row">
-      <p><strong>{{ t.row(danger.row) }} {{ t.danger(danger.ticket) }}</strong> <a :href="`/cases/${danger.case_id}`" target="_blank">{{ t.open }}</a></p>
+      <p><strong>{{ t.row(danger.row) }} {{ t.danger(danger.ticket) }}</strong>{{ ' ' }}<a :href="`/cases/${danger.case_id}`" target="_blank">{{ t.open }}</a></p>
       <p v-for="warning in rowWarnings(danger.row)" :key="warning" class="soft">{{ warning }}</p>
     </div>
   </section>

@@ -30,7 +30,7 @@ async function send() {
     <h2>{{ t.requests }}</h2>
     <ul v-if="requests.length">
       <li v-for="request in requests" :key="request.request_id">
-        <p><b>{{ t.kinds[request.kind] }}</b> <span class="state" :class="request.state">{{ t.states[request.state] }}</span></p>
+        <p><b>{{ t.kinds[request.kind] }}</b>{{ ' ' }}<span class="state" :class="request.state">{{ t.states[request.state] }}</span></p>
         <p v-if="request.text">{{ request.text }}</p>
         <p v-if="request.answer" class="answer">{{ t.answer(request.answer) }}</p>
         <p class="soft">{{ formatDateTime(request.asked_at) }}</p>

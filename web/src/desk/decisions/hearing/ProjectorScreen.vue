@@ -46,7 +46,7 @@ onUnmounted(() => {
       <p class="who">{{ t.present(hearing.present, hearing.panel) }}</p>
     </section>
     <footer v-if="nextSpeech">
-      <p><span>{{ t.nextUp }}</span> <strong>{{ t.seat(nextSpeech.seat) }}</strong></p>
+      <p><span>{{ t.nextUp }}</span>{{ ' ' }}<strong>{{ t.seat(nextSpeech.seat) }}</strong></p>
       <p v-if="laterSeats.length" class="then"><span>{{ t.thenCome }}</span> {{ laterSeats.join(' · ') }}</p>
     </footer>
   </main>

@@ -52,7 +52,7 @@ const recordRefusal = () =>
     <ErrorMessage :error="sending.error" />
     <ul>
       <li v-for="person in attendees" :key="person.registration_id">
-        <span>{{ person.name }} <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span> <strong>{{ signatureLabel(person) }}</strong></span>
+        <span>{{ person.name }} <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>{{ ' ' }}<strong>{{ signatureLabel(person) }}</strong></span>
         <template v-if="person.signed === null || person.on_paper">
           <button v-if="!person.signed" type="button" class="button" :aria-label="`${person.name} ${t.signs}`" @click="recordSignature(person)">{{ t.signs }}</button>
           <button v-if="!person.absent" type="button" class="button plain" :aria-label="`${person.name} ${t.hasLeft}`" @click="recordAbsence(person)">{{ t.hasLeft }}</button>

@@ -89,7 +89,7 @@ async function undo() {
     <p v-if="matches && !matches.items.length && !matches.hasMore" role="status">{{ t.notFound }}</p>
     <ul v-else-if="matches?.items.length" ref="matchList">
       <li v-for="entry in matches.items" :key="entry.id">
-        <span><strong>{{ entry.name }}</strong> <span class="soft">{{ entry.electors }}</span></span>
+        <span><strong>{{ entry.name }}</strong>{{ ' ' }}<span class="soft">{{ entry.electors }}</span></span>
         <button type="button" class="button" :disabled="registering.busy" :aria-label="`${t.register} ${entryLabel(entry)}`" @click="registering.run(() => register(entry))">{{ t.register }}</button>
       </li>
     </ul>
