@@ -61,9 +61,8 @@ test('a group of dangers shows every text, and dismisses only those that are tic
 
 test('a group repeats a dismissal that got no answer, and says which dangers still wait', async () => {
   const keysOf = (id: number) => server.received.filter(each => each.path.includes(`/${id}/`)).map(each => each.key)
-  const server = fakeServer(
-    ({ path }): Response =>
-      path.includes('/1/') || server.received.length === 1 ? refusal(503, 'unavailable') : json({}),
+  const server = fakeServer(({ path }): Response =>
+    path.includes('/1/') || server.received.length === 1 ? refusal(503, 'unavailable') : json({}),
   )
   const page = show(DangerGroup, { dangers: reports.slice(0, 3), open: reports, nameOf: String })
   page.querySelectorAll('button')[1]!.click()

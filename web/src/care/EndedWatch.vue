@@ -12,10 +12,14 @@ defineProps<{ agreement: EndedWatch }>()
   <li class="card">
     <div>
       <p class="soft">{{ t.watch }} · {{ t.endedOn(formatDateTime(agreement.ended_at)) }}</p>
-      <p><strong>{{ localized(agreement.address) }}</strong></p>
+      <p>
+        <strong>{{ localized(agreement.address) }}</strong>
+      </p>
       <p>{{ agreement.ending ? t.endings[agreement.ending] : t.toResume }}</p>
       <p v-if="agreement.reason" class="soft">{{ agreement.reason }}</p>
     </div>
-    <a v-if="agreement.ending === 'withdrawn' || agreement.ending === 'by_staff'" class="button" href="/watches/new">{{ t.agreeAgain }}</a>
+    <a v-if="agreement.ending === 'withdrawn' || agreement.ending === 'by_staff'" class="button" href="/watches/new">
+      {{ t.agreeAgain }}
+    </a>
   </li>
 </template>

@@ -27,7 +27,8 @@ watch(people, members => {
     <HouseholdPicker v-model="household" :label="label" />
     <div v-if="people.length" class="wrap">
       <label v-for="resident in people" :key="resident.person_id">
-        <input v-model="person" class="unseen" type="radio" :name="groupName" :value="resident.person_id"><span class="button">{{ describeResident(resident) }}</span>
+        <input v-model="person" class="unseen" type="radio" :name="groupName" :value="resident.person_id" />
+        <span class="button">{{ describeResident(resident) }}</span>
       </label>
     </div>
     <p v-if="error" class="soft" role="status">{{ errorText ?? error }}</p>

@@ -73,22 +73,42 @@ async function leave() {
       <p class="when" role="status">{{ status }}</p>
       <p v-if="isAway && agreement.away_reported_by" class="soft">{{ t.awayBy[agreement.away_reported_by] }}</p>
       <p v-else class="soft">{{ t.lookFor(agreement.about) }}</p>
-      <p v-if="isCareStaff && agreement.neighbours < 2">{{ t.short }} <a href="/watches/new">{{ t.agreeAgain }}</a></p>
+      <p v-if="isCareStaff && agreement.neighbours < 2">
+        {{ t.short }}
+        <a href="/watches/new">{{ t.agreeAgain }}</a>
+      </p>
       <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
       <p v-if="receipt" role="status">{{ receipt }}</p>
-      <p v-for="entry in unsentEntries" :key="entry.key" :class="{ fault: entry.problem }" role="status">{{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : t.noted }}</p>
+      <p v-for="entry in unsentEntries" :key="entry.key" :class="{ fault: entry.problem }" role="status">
+        {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : t.noted }}
+      </p>
     </div>
     <WatchContacts v-if="isMissed && (isCareStaff || (handlesCases && caseId))" :of="agreement" :case-id="caseId" />
     <div v-if="!isWaiting && (isCareStaff || hasRole('resident'))">
       <div class="choice">
-        <button type="button" class="button" :class="{ main: isMissed || isDueToday }" @click="checkIn">{{ isAway ? t.back : t.well }}</button>
+        <button type="button" class="button" :class="{ main: isMissed || isDueToday }" @click="checkIn">
+          {{ isAway ? t.back : t.well }}
+        </button>
         <button v-if="!isAway" type="button" class="button" @click="reportAbsence(localDay())">{{ t.away }}</button>
       </div>
       <details class="fold">
         <summary>{{ t.more }}</summary>
         <div class="stack">
-          <AppForm :form="absenceForm" :action="() => reportAbsence(absenceForm.values.until)" :submit-label="t.save" :disabled="isLongAbsence && isSharedPhone" secondary>
-            <TextField v-model="absenceForm.values.until" :label="t.awayLonger" type="date" :min="localDay()" :max="localDay(90)" required />
+          <AppForm
+            :form="absenceForm"
+            :action="() => reportAbsence(absenceForm.values.until)"
+            :submit-label="t.save"
+            :disabled="isLongAbsence && isSharedPhone"
+            secondary
+          >
+            <TextField
+              v-model="absenceForm.values.until"
+              :label="t.awayLonger"
+              type="date"
+              :min="localDay()"
+              :max="localDay(90)"
+              required
+            />
             <p v-if="isLongAbsence && !isSharedPhone && !hasRole('grid_worker')" class="soft">{{ t.longAbsence }}</p>
           </AppForm>
           <EndCommitment v-if="isCareStaff" :id="agreement.commitment_id" :title="localized(agreement.address)" />
@@ -96,7 +116,9 @@ async function leave() {
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button" @click="renewing = true">{{ t.signInAgain }}</button>
           </template>
-          <button v-else type="button" class="button plain" @click="leave">{{ isOwn ? t.withdrawWatch : t.leave }}</button>
+          <button v-else type="button" class="button plain" @click="leave">
+            {{ isOwn ? t.withdrawWatch : t.leave }}
+          </button>
         </div>
       </details>
     </div>

@@ -22,12 +22,17 @@ const loadContacts = () =>
   <div class="contacts unprinted">
     <ul v-if="contacts" :aria-label="t.whomToRing">
       <li v-for="(contact, index) in contacts.items" :key="index">
-        <span><span class="soft">{{ t.contactRoles[contact.role] }}</span> {{ contact.name }}</span>
+        <span>
+          <span class="soft">{{ t.contactRoles[contact.role] }}</span>
+          {{ contact.name }}
+        </span>
         <a v-if="contact.phone" class="button" :href="`tel:${contact.phone}`">{{ t.ringContact(contact.phone) }}</a>
         <span v-else class="soft">{{ t.noPhone }}</span>
       </li>
     </ul>
-    <button v-else type="button" class="button" :disabled="loading.busy" @click="loadContacts">{{ t.whomToRing }}</button>
+    <button v-else type="button" class="button" :disabled="loading.busy" @click="loadContacts">
+      {{ t.whomToRing }}
+    </button>
     <p v-if="loading.error" class="fault" role="alert">{{ loading.error }}</p>
     <p v-else class="soft">{{ t.contactsRecorded }}</p>
   </div>

@@ -22,7 +22,13 @@ watch(problem, async error => {
 
 <template>
   <ul v-if="answer?.items.length || answer?.ended?.length" class="stack">
-    <WatchCard v-for="agreement in answer.items" :key="agreement.commitment_id" :agreement="agreement" :case-id="filter?.case_id" @changed="refresh" />
+    <WatchCard
+      v-for="agreement in answer.items"
+      :key="agreement.commitment_id"
+      :agreement="agreement"
+      :case-id="filter?.case_id"
+      @changed="refresh"
+    />
     <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :agreement="each" />
   </ul>
   <slot v-else-if="answer" />

@@ -11,7 +11,10 @@ defineSlots<{ default?(addition: { text: string }): unknown }>()
 <template>
   <ul v-if="added.length" class="added">
     <li v-for="addition in added" :key="addition.key">
-      <p class="soft">{{ addition.who }} · {{ formatDateTime(addition.at) }} · {{ addition.question ? t.answerTo(addition.question) : t.deeds.add_text }}</p>
+      <p class="soft">
+        {{ addition.who }} · {{ formatDateTime(addition.at) }} ·
+        {{ addition.question ? t.answerTo(addition.question) : t.deeds.add_text }}
+      </p>
       <p>{{ addition.text }}</p>
       <slot :text="addition.text" />
     </li>

@@ -226,7 +226,9 @@ provide(
         <p class="soft top">
           <strong>{{ stateLabel }}</strong>
           <template v-if="layout === 'desk'">
-            <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">{{ t.copyLink }}</button>
+            <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">
+              {{ t.copyLink }}
+            </button>
             <PrintButton class="plain">{{ t.print }}</PrintButton>
           </template>
           <DossierButton v-if="view && (hasRole('archivist') || hasRole('inspector'))" :case-id="caseId" />
@@ -234,47 +236,132 @@ provide(
         <h2>{{ isLong ? firstSentence(text) : text }}</h2>
       </header>
       <aside :aria-label="t.mayNow">
-        <Deadline v-if="deadline" :span="deadline" :provisional="!!subject.provisional" :is-decided="!!view?.decision?.due_on" :category="category" />
+        <Deadline
+          v-if="deadline"
+          :span="deadline"
+          :provisional="!!subject.provisional"
+          :is-decided="!!view?.decision?.due_on"
+          :category="category"
+        />
         <div class="now unprinted">
           <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
           <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
-          <SupervisorActions v-if="canSupervise && view" :view="view" :order="supervisedOrder" :names="names" @done="onStepDone" />
-          <details v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')" class="fold">
+          <SupervisorActions
+            v-if="canSupervise && view"
+            :view="view"
+            :order="supervisedOrder"
+            :names="names"
+            @done="onStepDone"
+          />
+          <details
+            v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')"
+            class="fold"
+          >
             <summary>{{ t.askTheChecker }}</summary>
             <p class="soft">{{ t.askTheCheckerHow }}</p>
             <div class="stack"><LocalOffices :place="view.grid" /></div>
           </details>
-          <slot name="now"><DeskSteps v-model="step" :view="viewForActions" :order="activeOrder" @done="onStepDone" /></slot>
+          <slot name="now">
+            <DeskSteps v-model="step" :view="viewForActions" :order="activeOrder" @done="onStepDone" />
+          </slot>
         </div>
         <EarlierCases v-if="layout === 'desk' && isCaseStaff" :case-id="caseId" />
       </aside>
     </template>
 
     <div class="whole">
-      <p v-if="view?.rescue_id && !order"><a :href="`/cases/${view.rescue_id}`"><strong>{{ t.rescue }}</strong></a></p>
-      <p v-if="laterDanger" role="status"><a :href="`/cases/${laterDanger.danger_id}`"><strong>{{ t.laterDanger }}</strong></a></p>
-      <DangerQuestion v-if="showsDangerQuestion" :of="caseId" :denied="!!view?.danger_denied" :for-caller="!hasRole('resident') && !isPhone" />
-      <Emergency v-else-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
-      <AskPlace v-if="isPhone && view?.mine && isDanger && !view.danger_denied && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
+      <p v-if="view?.rescue_id && !order">
+        <a :href="`/cases/${view.rescue_id}`">
+          <strong>{{ t.rescue }}</strong>
+        </a>
+      </p>
+      <p v-if="laterDanger" role="status">
+        <a :href="`/cases/${laterDanger.danger_id}`">
+          <strong>{{ t.laterDanger }}</strong>
+        </a>
+      </p>
+      <DangerQuestion
+        v-if="showsDangerQuestion"
+        :of="caseId"
+        :denied="!!view?.danger_denied"
+        :for-caller="!hasRole('resident') && !isPhone"
+      />
+      <Emergency
+        v-else-if="view && (needsAdvice(view) || laterDanger)"
+        :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen"
+      />
+      <AskPlace
+        v-if="isPhone && view?.mine && isDanger && !view.danger_denied && !allows(view, 'answer_question')"
+        :of="caseId"
+        :is-missing="lacksPlace(view)"
+      />
       <DangerAlarm v-if="hasRole('dispatcher')" :only="caseId" @asks="hasDangerBanner = $event" />
-      <DangerNotice v-if="isDanger && !showsDangerQuestion && !hasDangerBanner && !view?.mine && !hasRole('resident')" />
-      <p v-if="isDanger && canSupervise && view?.lead && !view.rescue_id && !hasDangerBanner" class="unprinted"><RescuerPhone :department="view.lead" :community="view.community" :name="names.department(view.lead, view.updated_at)" /></p>
-      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" beside-watch />
+      <DangerNotice
+        v-if="isDanger && !showsDangerQuestion && !hasDangerBanner && !view?.mine && !hasRole('resident')"
+      />
+      <p v-if="isDanger && canSupervise && view?.lead && !view.rescue_id && !hasDangerBanner" class="unprinted">
+        <RescuerPhone
+          :department="view.lead"
+          :community="view.community"
+          :name="names.department(view.lead, view.updated_at)"
+        />
+      </p>
+      <CallInDanger
+        v-if="isDanger && view && !view.mine && !order"
+        :of="caseId"
+        :confidential="!!view.confidential"
+        :anonymous="view.anonymous"
+        beside-watch
+      />
       <Emergency v-if="isResponder" calm :reason="t.dangerOnTheSpot" />
-      <StageProgress v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!deadline && deadline.due < now()" :actor-name="entry => actorName(entry, names)" />
-      <CaseOrigin v-if="!order || order.danger || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
-      <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
+      <StageProgress
+        v-if="layout === 'desk' && view && !order?.sandbox"
+        :view="view"
+        :entries="entries"
+        :late="!!deadline && deadline.due < now()"
+        :actor-name="entry => actorName(entry, names)"
+      />
+      <CaseOrigin
+        v-if="!order || order.danger || order.urgency === 'U'"
+        :case-id="caseId"
+        :urgent="!!order || !!view?.danger"
+      />
+      <p v-if="laterOrder">
+        <a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a>
+      </p>
       <RedirectNotice v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
-      <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, formatDateTime(view.urged_at)) }}</p>
-      <OrderSupervision v-if="supervisedOrder && isUrgedOrSupervised" :order="supervisedOrder" :orders="orders" :names="names" :is-own-order="!!order" />
+      <p v-if="view?.urged_at && view.due_at" class="urged">
+        {{ t.urged(view.times_urged ?? 1, formatDateTime(view.urged_at)) }}
+      </p>
+      <OrderSupervision
+        v-if="supervisedOrder && isUrgedOrSupervised"
+        :order="supervisedOrder"
+        :orders="orders"
+        :names="names"
+        :is-own-order="!!order"
+      />
       <CentreSupervision v-if="canSupervise" :case-id="caseId" :hide-instruction="!!supervisedOrder?.supervision" />
-      <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
+      <p v-if="nextStep" class="unprinted" role="status">
+        <strong>{{ nextStep }}</strong>
+      </p>
       <StatusSummary v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
-      <ResultWarnings v-if="view && (view.time_claim || (view.mine && view.score) || allows(view, 'pass_check'))" :view="view" :entries="entries" @done="onStepDone" />
+      <ResultWarnings
+        v-if="view && (view.time_claim || (view.mine && view.score) || allows(view, 'pass_check'))"
+        :view="view"
+        :entries="entries"
+        @done="onStepDone"
+      />
       <template v-if="isPhone">
-        <button v-if="view && !order && hasRole('resident')" type="button" class="button plain unprinted" @click="showOffices">{{ t.whomToRing }}</button>
+        <button
+          v-if="view && !order && hasRole('resident')"
+          type="button"
+          class="button plain unprinted"
+          @click="showOffices"
+        >
+          {{ t.whomToRing }}
+        </button>
         <CrewNotes v-if="order" :order="order" />
         <OrderParts v-if="order" :order="order" :names="names" />
         <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
@@ -283,29 +370,77 @@ provide(
       <div class="report" :class="{ card: isPhone }">
         <p v-if="isPhone || isLong" class="text">{{ text }}</p>
         <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
-        <Additions v-slot="addition" :added="extractAdditions(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="onStepDone" /></Additions>
+        <Additions v-slot="addition" :added="extractAdditions(lines)">
+          <UseAsPlace
+            v-if="view && allows(view, 'correct_place')"
+            :view="view"
+            :text="addition.text"
+            @done="onStepDone"
+          />
+        </Additions>
         <DecisionOrigin v-if="view?.decision" :decision="view.decision" />
         <ConfidentialNotice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld && hasRole('resident')" class="soft">{{ t.isOfAnother }}</p>
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
-        <Pictures :files="files.filter(each => !isFromMergedReport(each, view))" :view="view" :is-lead="isLead" @done="onStepDone" />
-        <Facts :view="view" :subject="view ?? subject" :names="names" :is-work-open="['offered', 'signed'].includes(order?.state ?? '')" />
+        <Pictures
+          :files="files.filter(each => !isFromMergedReport(each, view))"
+          :view="view"
+          :is-lead="isLead"
+          @done="onStepDone"
+        />
+        <Facts
+          :view="view"
+          :subject="view ?? subject"
+          :names="names"
+          :is-work-open="['offered', 'signed'].includes(order?.state ?? '')"
+        />
         <ReadAloud v-if="isPhone && !order" :text="readAloudText" />
       </div>
       <template v-if="isPhone">
         <CheckForm v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
-        <SupervisorActions v-if="canSupervise && view" :view="view" :order="supervisedOrder" :names="names" @done="onStepDone" />
+        <SupervisorActions
+          v-if="canSupervise && view"
+          :view="view"
+          :order="supervisedOrder"
+          :names="names"
+          @done="onStepDone"
+        />
         <PhoneSteps v-model="step" :view="viewForActions" :order="order" :title="text" @done="onStepDone" />
       </template>
-      <Offices v-if="isPhone && view && !order && (hasRole('resident') || isResponder)" ref="offices" :place="view.confidential ? '' : (view.grid ?? '')" />
+      <Offices
+        v-if="isPhone && view && !order && (hasRole('resident') || isResponder)"
+        ref="offices"
+        :place="view.confidential ? '' : (view.grid ?? '')"
+      />
       <AssignmentAndNotes v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
-      <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :active-order="activeOrder" :redirects="redirectNumbers(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="onStepDone" />
+      <Orders
+        v-if="otherOrders.length"
+        :orders="otherOrders"
+        :anonymous="!!view?.anonymous"
+        :active-order="activeOrder"
+        :redirects="redirectNumbers(entries)"
+        :ledger="ledger"
+        :names="names"
+        :class="{ card: isPhone }"
+        @done="onStepDone"
+      />
       <Timeline v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
-      <MergedReports v-if="view?.merged_count" :view="view" :files="files.filter(each => isFromMergedReport(each, view))" :names="names" :class="{ card: isPhone }" />
+      <MergedReports
+        v-if="view?.merged_count"
+        :view="view"
+        :files="files.filter(each => isFromMergedReport(each, view))"
+        :names="names"
+        :class="{ card: isPhone }"
+      />
       <Notes v-if="hasNotes" :case-id="caseId" :class="{ card: isPhone }" />
-      <Erasures v-if="hasErasures && view && !view.withheld" :case-id="caseId" :files="erasableFiles" :class="{ card: isPhone }" />
+      <Erasures
+        v-if="hasErasures && view && !view.withheld"
+        :case-id="caseId"
+        :files="erasableFiles"
+        :class="{ card: isPhone }"
+      />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :case-id="caseId" />
     </div>
     <p class="told unprinted" role="status">{{ toast }}</p>

@@ -34,7 +34,9 @@ const explanation = computed(() => {
     <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
     <p class="left">{{ formatDuration(remainingMs) }}</p>
     <div class="span unprinted" aria-hidden="true"><i :style="{ width: `${elapsedFraction * 100}%` }" /></div>
-    <p><strong>{{ t.due(formatDate(span.due), formatWeekday(span.due), formatTime(span.due)) }}</strong></p>
+    <p>
+      <strong>{{ t.due(formatDate(span.due), formatWeekday(span.due), formatTime(span.due)) }}</strong>
+    </p>
     <p class="soft">{{ explanation }}</p>
     <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </section>

@@ -62,15 +62,22 @@ const facts = computed(() => {
   <section>
     <p v-if="cityDue" class="fault">{{ t.cityDueFirst(formatDateTime(cityDue)) }}</p>
     <dl>
-      <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+      <div v-for="[name, value] in facts" :key="name!">
+        <dt>{{ name }}</dt>
+        <dd>{{ value }}</dd>
+      </div>
     </dl>
     <p v-if="isWorkOpen && view && !view.address && !view.decision">
       {{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
-    <p v-if="isWorkOpen && view?.point && !wide.matches"><a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a></p>
-    <OnMap v-if="view" :point="view.point" :grid="view.grid"><p v-if="!view.point" class="soft">{{ t.gridOnly }}</p></OnMap>
+    <p v-if="isWorkOpen && view?.point && !wide.matches">
+      <a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
+    </p>
+    <OnMap v-if="view" :point="view.point" :grid="view.grid">
+      <p v-if="!view.point" class="soft">{{ t.gridOnly }}</p>
+    </OnMap>
   </section>
 </template>
 

@@ -52,28 +52,62 @@ function describeReport({ number, grid, address, reported_at: at, master_id: mas
   <section>
     <h2>{{ t.reports(view.merged_count!) }}</h2>
     <template v-if="isLong">
-      <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t.fold : t.unfold }}</button>
+      <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+        {{ isOpen ? t.fold : t.unfold }}
+      </button>
       <SearchField v-if="isOpen" v-model="query" class="unprinted" :label="t.find" is-local />
       <p v-if="isOpen && !visibleReports.length" class="soft" role="status">{{ t.notFound }}</p>
     </template>
     <p v-if="canSelect && visibleReports.length" class="unprinted">
-      <button type="button" class="button plain" @click="selectedIds = visibleReports.map(each => each.case_id)">{{ t.selectAll }}</button>
-      <button v-if="selected.length" type="button" class="button plain" @click="selectedIds = []">{{ t.selectNone }}</button>
+      <button type="button" class="button plain" @click="selectedIds = visibleReports.map(each => each.case_id)">
+        {{ t.selectAll }}
+      </button>
+      <button v-if="selected.length" type="button" class="button plain" @click="selectedIds = []">
+        {{ t.selectNone }}
+      </button>
     </p>
     <ul v-if="visibleReports.length">
       <li v-for="report in visibleReports" :key="report.case_id">
-        <input v-if="canSelect" v-model="selectedIds" class="unprinted" type="checkbox" :value="report.case_id" :aria-label="t.select(report.number)">
+        <input
+          v-if="canSelect"
+          v-model="selectedIds"
+          class="unprinted"
+          type="checkbox"
+          :value="report.case_id"
+          :aria-label="t.select(report.number)"
+        />
         <div class="report">
           <p v-if="hasRole('department')">{{ caseTitle(report.excerpt, report.category) }}</p>
           <a v-else :href="`/cases/${report.case_id}`">{{ caseTitle(report.excerpt, report.category) }}</a>
-          <p class="soft">{{ describeReport(report) }} <b v-if="isLikelyMismatch(view, report)">{{ t.unlike }}</b></p>
+          <p class="soft">
+            {{ describeReport(report) }}
+            <b v-if="isLikelyMismatch(view, report)">{{ t.unlike }}</b>
+          </p>
         </div>
-        <Unmerge v-if="unmergingId === report.case_id" :case-id="report.case_id" class="undo" @close="unmergingId = ''" />
-        <button v-else-if="hasRole('dispatcher')" type="button" class="button plain unprinted" @click="unmergingId = report.case_id">{{ t.takeOut }}</button>
+        <Unmerge
+          v-if="unmergingId === report.case_id"
+          :case-id="report.case_id"
+          class="undo"
+          @close="unmergingId = ''"
+        />
+        <button
+          v-else-if="hasRole('dispatcher')"
+          type="button"
+          class="button plain unprinted"
+          @click="unmergingId = report.case_id"
+        >
+          {{ t.takeOut }}
+        </button>
       </li>
     </ul>
     <Pictures v-if="!isLong || isOpen" :files="files" />
-    <UnmergeSeveral v-if="selected.length" :case-id="view.case_id" :reports="selected" class="several unprinted" @done="deselect" />
+    <UnmergeSeveral
+      v-if="selected.length"
+      :case-id="view.case_id"
+      :reports="selected"
+      class="several unprinted"
+      @done="deselect"
+    />
     <p v-if="unlistedCount" class="soft">{{ t.unlisted(unlistedCount) }}</p>
   </section>
 </template>

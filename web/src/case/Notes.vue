@@ -44,12 +44,23 @@ async function addNote() {
     <p class="soft">{{ t.notesHow }}</p>
     <ul>
       <li v-for="note in items" :key="note.note_id">
-        <p class="soft">{{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}<strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong></p>
+        <p class="soft">
+          {{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}
+          <strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong>
+        </p>
         <p class="user-text">{{ note.text }}</p>
       </li>
     </ul>
     <AppForm :form="form" :action="addNote">
-      <TextField id="note" v-model="values.text" name="text" :label="t.newNote" rows="2" v-bind="AddNoteLimits.text" required />
+      <TextField
+        id="note"
+        v-model="values.text"
+        name="text"
+        :label="t.newNote"
+        rows="2"
+        v-bind="AddNoteLimits.text"
+        required
+      />
       <template #buttons="{ disabled }">
         <SavedRepliesButton v-model="values.text" />
         <label for="to">{{ t.handTo }}</label>

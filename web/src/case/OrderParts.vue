@@ -37,10 +37,13 @@ const isInTimeline = (department: string): boolean =>
 </script>
 
 <template>
-  <p v-if="isCoHandler"><strong>{{ t.youCoHandle(departmentName(order.department)) }}</strong></p>
+  <p v-if="isCoHandler">
+    <strong>{{ t.youCoHandle(departmentName(order.department)) }}</strong>
+  </p>
   <ul v-if="parts.length">
     <li v-for="part in parts" :key="part.department">
-      {{ departmentName(part.department) }} <span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
+      {{ departmentName(part.department) }}
+      <span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
       <p v-if="part.result_text && !isInTimeline(part.department)">{{ part.result_text }}</p>
     </li>
   </ul>

@@ -46,7 +46,9 @@ const isOwnOrder = (order: OrderView): boolean =>
       <header>
         <h3>{{ names.department(order.department, order.offered_at) }}</h3>
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
-        <span class="soft">{{ cycleLabel(order) }} · {{ formatDate(order.offered_at) }} {{ formatTime(order.offered_at) }}</span>
+        <span class="soft">
+          {{ cycleLabel(order) }} · {{ formatDate(order.offered_at) }} {{ formatTime(order.offered_at) }}
+        </span>
       </header>
       <OrderParts v-if="order !== activeOrder" :order="order" :names="names" />
       <CallReporter :order="order" :anonymous="anonymous" />
@@ -55,13 +57,27 @@ const isOwnOrder = (order: OrderView): boolean =>
         <tbody>
           <tr v-for="(deadline, index) in deadlines.get(order.order_id)" :key="index">
             <th scope="row">{{ formatDate(deadline.due_at) }} {{ formatTime(deadline.due_at) }}</th>
-            <td>{{ deadlineReason(deadline) }}<template v-if="hasParts(order)"> · {{ names.department(deadline.party, deadline.recorded_at) }}</template></td>
-            <td class="soft">{{ deadline.provisional ? t.provisionalShort : t.granted(formatDate(deadline.recorded_at)) }}</td>
+            <td>
+              {{ deadlineReason(deadline) }}
+              <template v-if="hasParts(order)">· {{ names.department(deadline.party, deadline.recorded_at) }}</template>
+            </td>
+            <td class="soft">
+              {{ deadline.provisional ? t.provisionalShort : t.granted(formatDate(deadline.recorded_at)) }}
+            </td>
           </tr>
         </tbody>
       </table>
-      <Actions v-if="order !== activeOrder && order.actions?.length" :model-value="selectedSteps[order.order_id] ?? ''" :view="order" class="may unprinted" @update:model-value="selectedSteps[order.order_id] = $event ?? ''" @done="emit('done')" />
-      <p v-if="isOwnOrder(order)"><a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a></p>
+      <Actions
+        v-if="order !== activeOrder && order.actions?.length"
+        :model-value="selectedSteps[order.order_id] ?? ''"
+        :view="order"
+        class="may unprinted"
+        @update:model-value="selectedSteps[order.order_id] = $event ?? ''"
+        @done="emit('done')"
+      />
+      <p v-if="isOwnOrder(order)">
+        <a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a>
+      </p>
     </article>
   </section>
 </template>

@@ -25,10 +25,14 @@ const unsentEntries = computed(() =>
     <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
       <h1>{{ isUnconfirmedDanger ? words.dangerReported : state }}</h1>
-      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : t.stepDue(formatDateTime(due)) }}</p>
+      <p v-if="due" class="soft" :class="{ late: isLate }">
+        {{ isLate ? words.late : t.stepDue(formatDateTime(due)) }}
+      </p>
     </div>
   </header>
-  <p v-for="entry in unsentEntries" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
+  <p v-for="entry in unsentEntries" :key="entry.key" class="pending" role="status">
+    {{ words.entryKinds[entry.kind] }} · {{ words.isKept }}
+  </p>
 </template>
 
 <style scoped>

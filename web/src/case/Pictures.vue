@@ -47,24 +47,75 @@ function onDone() {
     <figure v-for="group in groups" :key="group.label">
       <figcaption class="soft">{{ group.label }}</figcaption>
       <ul>
-        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ chosen: file.media_id === selection?.media_id, sound: file.kind === 'sound' }">
-          <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
-          <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
+        <li
+          v-for="(file, index) in group.files"
+          :key="file.media_id"
+          :class="{ chosen: file.media_id === selection?.media_id, sound: file.kind === 'sound' }"
+        >
+          <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">
+            {{ t.document }}
+          </a>
+          <video
+            v-else-if="file.kind === 'video'"
+            :src="file.url!"
+            :poster="file.poster_url ?? undefined"
+            :aria-label="t.picture(group.label, index + 1)"
+            controls
+            preload="none"
+          />
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
-          <button v-if="isAllowed('remove_evidence') && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="openForm('remove_evidence', file)">{{ t.remove }}</button>
-          <button v-if="canReplace(file)" type="button" class="button plain unprinted" :aria-label="t.replaceFile(index + 1)" @click="openForm('correct_result', file)">{{ t.replace }}</button>
+          <button
+            v-if="isAllowed('remove_evidence') && file.stage === 'report'"
+            type="button"
+            class="button plain unprinted"
+            :aria-label="t.removeFile(index + 1)"
+            @click="openForm('remove_evidence', file)"
+          >
+            {{ t.remove }}
+          </button>
+          <button
+            v-if="canReplace(file)"
+            type="button"
+            class="button plain unprinted"
+            :aria-label="t.replaceFile(index + 1)"
+            @click="openForm('correct_result', file)"
+          >
+            {{ t.replace }}
+          </button>
           <template v-if="file.media_id === view?.released_picture">
             <span class="soft">{{ t.released }}</span>
-            <button v-if="isAllowed('withdraw_picture')" type="button" class="button plain unprinted" @click="openForm('withdraw_picture', file)">{{ t.takeBack }}</button>
+            <button
+              v-if="isAllowed('withdraw_picture')"
+              type="button"
+              class="button plain unprinted"
+              @click="openForm('withdraw_picture', file)"
+            >
+              {{ t.takeBack }}
+            </button>
           </template>
-          <button v-else-if="canRelease(file)" type="button" class="button plain unprinted" :aria-label="t.releaseFile(t.picture(group.label, index + 1))" @click="openForm('release_picture', file)">{{ t.release }}</button>
+          <button
+            v-else-if="canRelease(file)"
+            type="button"
+            class="button plain unprinted"
+            :aria-label="t.releaseFile(t.picture(group.label, index + 1))"
+            @click="openForm('release_picture', file)"
+          >
+            {{ t.release }}
+          </button>
         </li>
       </ul>
     </figure>
   </div>
   <SummaryForm v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
-  <ActionForm v-if="selection && isAllowed(selection.step)" :key="selection.step + selection.media_id" :view="formSubject" :step="selection.step" @done="onDone" @cancel="selection = null" />
+  <ActionForm
+    v-if="selection && isAllowed(selection.step)"
+    :key="selection.step + selection.media_id"
+    :view="formSubject"
+    :step="selection.step"
+    @done="onDone"
+    @cancel="selection = null"
+  />
 </template>
 
 <style scoped>

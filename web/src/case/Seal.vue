@@ -29,8 +29,12 @@ watch(seal, async loaded => {
   <section v-if="seal">
     <h2>{{ t.seal }}</h2>
     <p>{{ t.sealed(formatDate(seal.sealed_at), seal.commitments.length) }}</p>
-    <p><code>{{ seal.seal }}</code></p>
-    <p v-if="isValid !== null" :class="isValid ? 'right' : 'fault'" role="status">{{ isValid ? t.sealHolds : t.sealDiffers }}</p>
+    <p>
+      <code>{{ seal.seal }}</code>
+    </p>
+    <p v-if="isValid !== null" :class="isValid ? 'right' : 'fault'" role="status">
+      {{ isValid ? t.sealHolds : t.sealDiffers }}
+    </p>
     <AfterSealing :seal="seal" />
     <p class="soft">{{ t.sealHow }}{{ t.sealPublic }}</p>
   </section>
@@ -43,7 +47,11 @@ section {
 }
 code {
   overflow-wrap: anywhere;
-  font: var(--size-s) / 1.6 ui-monospace, Menlo, Consolas, monospace;
+  font:
+    var(--size-s) / 1.6 ui-monospace,
+    Menlo,
+    Consolas,
+    monospace;
 }
 .right {
   color: var(--river);

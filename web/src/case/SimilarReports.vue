@@ -59,7 +59,7 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
     <h2>{{ words.nearby }}</h2>
     <ul class="stack">
       <li v-for="each in similarCases" :key="each.case_id">
-        <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48">
+        <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48" />
         <div>
           <p>{{ caseTitle(each.excerpt, each.category) }}</p>
           <p class="soft">{{ formatDetails(each) }}</p>

@@ -29,12 +29,19 @@ const stageClasses = (step: number) => ({
 
 <template>
   <ol class="course" :aria-label="t.course">
-    <li v-for="(entry, index) in stages" :key="index" :class="stageClasses(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
+    <li
+      v-for="(entry, index) in stages"
+      :key="index"
+      :class="stageClasses(index + 1)"
+      :aria-current="index + 1 === view.step ? 'step' : undefined"
+    >
       <strong>{{ words.steps[index] }}</strong>
       <template v-if="entry">
         <time :datetime="entry.at">{{ formatDate(entry.at) }} {{ formatTime(entry.at) }}</time>
         <span>{{ actorName(entry) }}</span>
-        <span v-if="latestEvent && index + 1 === view.step" class="latest">{{ t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}</span>
+        <span v-if="latestEvent && index + 1 === view.step" class="latest">
+          {{ t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
+        </span>
       </template>
       <span v-else-if="view.step">{{ index === 1 && isAlarm(view) ? t.alarmLimit : t.ahead[index] }}</span>
     </li>

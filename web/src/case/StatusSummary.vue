@@ -59,17 +59,27 @@ const objectionHint = computed(() => {
 <template>
   <section v-if="outcomeLines.length" class="standing">
     <p v-for="sentence in outcomeLines" :key="sentence">{{ sentence }}</p>
-    <p v-if="view.state === 'merged'"><a :href="`/cases/${view.main_id ?? view.master_id}`">{{ t.openMaster }}</a></p>
+    <p v-if="view.state === 'merged'">
+      <a :href="`/cases/${view.main_id ?? view.master_id}`">{{ t.openMaster }}</a>
+    </p>
   </section>
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
-    <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
+    <p>
+      <strong>{{ isSentBack ? line.title : words.result }}</strong>
+    </p>
     <TimelineDetails :line="line" />
     <template v-for="correction in isSentBack ? [] : correctionsOfResult(lines)" :key="correction.key">
-      <p><strong>{{ correction.title }}</strong></p>
+      <p>
+        <strong>{{ correction.title }}</strong>
+      </p>
       <TimelineDetails :line="correction" />
     </template>
     <div v-if="mayObject" class="object unprinted">
-      <Objection :case-id="view.case_id" :to-centre="isCheckedByCentre" :label="hasObjected ? t.objectMore : t.objectNow" />
+      <Objection
+        :case-id="view.case_id"
+        :to-centre="isCheckedByCentre"
+        :label="hasObjected ? t.objectMore : t.objectNow"
+      />
       <p :class="{ soft: !hasObjected }" role="status">{{ objectionHint }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>

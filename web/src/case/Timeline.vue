@@ -13,7 +13,13 @@ defineProps<{ lines: TimelineLine[] }>()
     <h2>{{ t.story }}</h2>
     <ol>
       <li v-for="line in lines" :key="line.key" :class="{ unused: line.isUnused }">
-        <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ formatDateTime(line.at) }}</time></p>
+        <p class="deed">
+          <strong>
+            {{ line.title }}
+            <template v-if="line.isUnused">· {{ t.unused }}</template>
+          </strong>
+          <time class="soft" :datetime="line.at">{{ formatDateTime(line.at) }}</time>
+        </p>
         <TimelineDetails :line="line" />
       </li>
     </ol>

@@ -7,8 +7,13 @@ defineProps<{ line: TimelineLine }>()
 
 <template>
   <p v-if="line.who || line.facts.length" class="facts">{{ [line.who, ...line.facts].filter(Boolean).join(' · ') }}</p>
-  <p v-for="({ label, text }, index) in line.quotes" :key="index" class="quote"><span v-if="label" class="facts">{{ label }}</span><span>{{ text }}</span></p>
-  <p v-if="line.link"><a :href="line.link.href">{{ line.link.text }}</a></p>
+  <p v-for="({ label, text }, index) in line.quotes" :key="index" class="quote">
+    <span v-if="label" class="facts">{{ label }}</span>
+    <span>{{ text }}</span>
+  </p>
+  <p v-if="line.link">
+    <a :href="line.link.href">{{ line.link.text }}</a>
+  </p>
 </template>
 
 <style scoped>

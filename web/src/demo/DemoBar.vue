@@ -44,8 +44,13 @@ function start() {
 <template>
   <aside v-if="!DISPLAYS.includes(path)" class="unprinted" :aria-label="t.demo">
     <div class="controls">
-      <p><strong>{{ t.demo }}</strong><span class="soft">{{ t.invented }}</span></p>
-      <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <p>
+        <strong>{{ t.demo }}</strong>
+        <span class="soft">{{ t.invented }}</span>
+      </p>
+      <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="start">
+        {{ t.begin }}
+      </button>
       <button v-else-if="tour?.isPaused" type="button" class="button" @click="resume">{{ t.resume }}</button>
       <button v-else-if="tour" type="button" class="button plain" @click="leave">{{ t.leave }}</button>
       <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>

@@ -12,8 +12,15 @@ const emit = defineEmits<{ chosen: [person: DemoLogin] }>()
 <template>
   <ul>
     <li v-for="person in people" :key="person.login">
-      <button type="button" class="button" :disabled="busy" :aria-current="hasRole(person.role)" @click="emit('chosen', person)">
-        {{ words.roles[person.role] }}<small class="soft">{{ t.duties[person.role] }}</small>
+      <button
+        type="button"
+        class="button"
+        :disabled="busy"
+        :aria-current="hasRole(person.role)"
+        @click="emit('chosen', person)"
+      >
+        {{ words.roles[person.role] }}
+        <small class="soft">{{ t.duties[person.role] }}</small>
       </button>
     </li>
   </ul>

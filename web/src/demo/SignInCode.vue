@@ -6,5 +6,7 @@ defineProps<{ code: string }>()
 </script>
 
 <template>
-  <p role="status"><strong>{{ code ? t.code(code) : t.noCodes }}</strong></p>
+  <p role="status">
+    <strong>{{ code ? t.code(code) : t.noCodes }}</strong>
+  </p>
 </template>

@@ -48,16 +48,33 @@ const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.
 <template>
   <div class="guide">
     <ol>
-      <li v-for="(name, index) in words.steps" :key="name" :class="{ reached: index < (stage?.step ?? 0) }" :aria-current="index + 1 === stage?.step ? 'step' : undefined">{{ name }}</li>
+      <li
+        v-for="(name, index) in words.steps"
+        :key="name"
+        :class="{ reached: index < (stage?.step ?? 0) }"
+        :aria-current="index + 1 === stage?.step ? 'step' : undefined"
+      >
+        {{ name }}
+      </li>
     </ol>
     <p role="status">
       {{ isUnreadable ? t.unreadable : stage ? t.tasks[stage.task] : t.waiting }}
       <strong v-if="isOnPage && !isUnreadable">{{ lacksForm ? t.openFormFirst : '' }} {{ instruction }}</strong>
     </p>
     <div class="buttons">
-      <button v-if="stage && instruction && !isOnPage" type="button" class="button main" :disabled="busy" @click="emit('open', stage)">{{ isInRole ? t.openPage : t.continueAs(words.roles[stage.role]!) }}</button>
+      <button
+        v-if="stage && instruction && !isOnPage"
+        type="button"
+        class="button main"
+        :disabled="busy"
+        @click="emit('open', stage)"
+      >
+        {{ isInRole ? t.openPage : t.continueAs(words.roles[stage.role]!) }}
+      </button>
       <button v-else-if="t.examples[task]" type="button" class="button main" @click="fill">{{ t.fill }}</button>
-      <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="restart">{{ t.again }}</button>
+      <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="restart">
+        {{ t.again }}
+      </button>
     </div>
   </div>
 </template>

@@ -74,14 +74,40 @@ if (hasRole('dispatcher'))
 <template>
   <div class="desk">
     <header class="bar unprinted">
-      <a href="/desk" class="home"><img src="/icon.svg" alt="" width="24" height="24"><span class="unseen">{{ t.desk }}</span></a>
+      <a href="/desk" class="home">
+        <img src="/icon.svg" alt="" width="24" height="24" />
+        <span class="unseen">{{ t.desk }}</span>
+      </a>
       <nav ref="nav" :aria-label="t.desk">
         <div class="tabs">
-          <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">{{ t.desks[tab.name] }}<span v-if="findCount(tab.name)" class="count" :class="{ late: findCount(tab.name)!.late }" :title="t.late(findCount(tab.name)!.late)">{{ findCount(tab.name)!.waiting }}</span></a>
+          <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">
+            {{ t.desks[tab.name] }}
+            <span
+              v-if="findCount(tab.name)"
+              class="count"
+              :class="{ late: findCount(tab.name)!.late }"
+              :title="t.late(findCount(tab.name)!.late)"
+            >
+              {{ findCount(tab.name)!.waiting }}
+            </span>
+          </a>
         </div>
         <MenuButton v-if="more.length" :is-current="more.some(isCurrent)">
-          <template #label>{{ more.some(isCurrent) ? t.desks[more.find(isCurrent)!.name] : t.more }}<span v-if="countWaitingInMenu()" class="count">{{ countWaitingInMenu() }}</span></template>
-          <a v-for="tab in more" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">{{ t.desks[tab.name] }}<span v-if="findCount(tab.name)" class="count" :class="{ late: findCount(tab.name)!.late }" :title="t.late(findCount(tab.name)!.late)">{{ findCount(tab.name)!.waiting }}</span></a>
+          <template #label>
+            {{ more.some(isCurrent) ? t.desks[more.find(isCurrent)!.name] : t.more }}
+            <span v-if="countWaitingInMenu()" class="count">{{ countWaitingInMenu() }}</span>
+          </template>
+          <a v-for="tab in more" :key="tab.to" :href="tab.to" :aria-current="isCurrent(tab) ? 'page' : undefined">
+            {{ t.desks[tab.name] }}
+            <span
+              v-if="findCount(tab.name)"
+              class="count"
+              :class="{ late: findCount(tab.name)!.late }"
+              :title="t.late(findCount(tab.name)!.late)"
+            >
+              {{ findCount(tab.name)!.waiting }}
+            </span>
+          </a>
         </MenuButton>
       </nav>
       <button type="button" class="button plain keys" @click="isHelpOpen = true">{{ t.keys }}</button>

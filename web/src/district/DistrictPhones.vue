@@ -6,5 +6,9 @@ if (!district.value) readDistrict().catch(() => {})
 </script>
 
 <template>
-  <span v-for="(each, at) in district?.phones" :key="at">{{ each.label }} <a :href="`tel:${each.number.replace(/[^\d+]/g, '')}`">{{ each.number }}</a>{{ ' ' }}</span>
+  <span v-for="(each, at) in district?.phones" :key="at">
+    {{ each.label }}
+    <a :href="`tel:${each.number.replace(/[^\d+]/g, '')}`">{{ each.number }}</a>
+    {{ ' ' }}
+  </span>
 </template>

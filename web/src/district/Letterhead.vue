@@ -14,7 +14,7 @@ if (!district.value?.code) readDistrict().catch(() => null)
 
 <template>
   <div v-if="picture || district?.code" class="letterhead" :class="{ 'on-paper': onPaper }">
-    <img v-if="picture" :src="picture" alt="" width="56" height="56">
+    <img v-if="picture" :src="picture" alt="" width="56" height="56" />
     <div v-if="district?.code">
       <strong>{{ nameOf(district) }}</strong>
       <p><DistrictPhones /></p>

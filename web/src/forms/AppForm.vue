@@ -46,7 +46,9 @@ defineExpose({ submit })
     <slot />
     <ErrorMessage :error="form.error" class="form-error" />
     <div v-if="submitLabel || $slots.buttons" class="form-buttons">
-      <button v-if="submitLabel" class="button" :class="{ main: !secondary }" :disabled="isDisabled">{{ submitLabel }}</button>
+      <button v-if="submitLabel" class="button" :class="{ main: !secondary }" :disabled="isDisabled">
+        {{ submitLabel }}
+      </button>
       <slot name="buttons" :disabled="isDisabled" />
       <button v-if="onCancel" type="button" class="button plain" @click="onCancel()">{{ t.cancel }}</button>
     </div>

@@ -10,8 +10,11 @@ const isChecked = defineModel<boolean>({ required: true })
 <template>
   <FormField v-slot="{ control }" v-bind="field" label="">
     <label class="tick">
-      <input v-model="isChecked" type="checkbox" v-bind="{ ...control, ...$attrs }">
-      <span>{{ label }}<small v-if="hint" class="soft">{{ hint }}</small></span>
+      <input v-model="isChecked" type="checkbox" v-bind="{ ...control, ...$attrs }" />
+      <span>
+        {{ label }}
+        <small v-if="hint" class="soft">{{ hint }}</small>
+      </span>
     </label>
     <slot />
   </FormField>

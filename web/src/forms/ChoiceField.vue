@@ -12,7 +12,15 @@ const selected = defineModel<Value>({ required: true })
   <FormField v-slot="{ control }" v-bind="field" group>
     <div :class="{ wrap: !list }">
       <label v-for="option in toOptionList(options)" :key="String(option.value)" :class="list ? 'tick' : 'chip'">
-        <input v-model="selected" :type="Array.isArray(selected) ? 'checkbox' : 'radio'" :name="control.id" :value="option.value" :class="{ unseen: !list }" :aria-describedby="control['aria-describedby']" v-bind="$attrs">
+        <input
+          v-model="selected"
+          :type="Array.isArray(selected) ? 'checkbox' : 'radio'"
+          :name="control.id"
+          :value="option.value"
+          :class="{ unseen: !list }"
+          :aria-describedby="control['aria-describedby']"
+          v-bind="$attrs"
+        />
         <span :class="{ button: !list }">{{ option.label }}</span>
       </label>
     </div>

@@ -46,10 +46,26 @@ watchEffect(onCleanup => {
 </script>
 
 <template>
-  <component :is="group ? 'fieldset' : 'div'" ref="element" class="field" :class="[props.class, { faulty: error }]" @input="clearError">
-    <component :is="group ? 'legend' : 'label'" v-if="label" :for="group ? undefined : controlId" :class="{ unseen: hideLabel }">{{ label }}<small v-if="optional" class="soft">{{ t.optional }}</small></component>
+  <component
+    :is="group ? 'fieldset' : 'div'"
+    ref="element"
+    class="field"
+    :class="[props.class, { faulty: error }]"
+    @input="clearError"
+  >
+    <component
+      :is="group ? 'legend' : 'label'"
+      v-if="label"
+      :for="group ? undefined : controlId"
+      :class="{ unseen: hideLabel }"
+    >
+      {{ label }}
+      <small v-if="optional" class="soft">{{ t.optional }}</small>
+    </component>
     <slot :control="control" :is-locked="isLocked" />
     <p v-if="hint" :id="`${generatedId}-hint`" class="soft">{{ hint }}</p>
-    <p v-if="error" :id="`${generatedId}-error`" class="fault" :role="isFirstError ? 'alert' : undefined">{{ error }}</p>
+    <p v-if="error" :id="`${generatedId}-error`" class="fault" :role="isFirstError ? 'alert' : undefined">
+      {{ error }}
+    </p>
   </component>
 </template>

@@ -11,7 +11,19 @@ const isRevealed = ref(false)
 </script>
 
 <template>
-  <TextField v-model="password" :label="label" :hint="isNew ? t.passwordHow(NewPasswordLimits.password.minlength) : ''" :type="isRevealed ? 'text' : 'password'" :autocomplete="isNew ? 'new-password' : 'current-password'" v-bind="isNew ? NewPasswordLimits.password : CredentialsLimits.password" autocapitalize="off" required>
-    <label v-if="isNew" class="tick"><input v-model="isRevealed" type="checkbox">{{ t.showPassword }}</label>
+  <TextField
+    v-model="password"
+    :label="label"
+    :hint="isNew ? t.passwordHow(NewPasswordLimits.password.minlength) : ''"
+    :type="isRevealed ? 'text' : 'password'"
+    :autocomplete="isNew ? 'new-password' : 'current-password'"
+    v-bind="isNew ? NewPasswordLimits.password : CredentialsLimits.password"
+    autocapitalize="off"
+    required
+  >
+    <label v-if="isNew" class="tick">
+      <input v-model="isRevealed" type="checkbox" />
+      {{ t.showPassword }}
+    </label>
   </TextField>
 </template>

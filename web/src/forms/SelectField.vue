@@ -12,7 +12,9 @@ const selected = defineModel<Value>({ required: true })
   <FormField v-slot="{ control }" v-bind="field">
     <select v-model="selected" class="input" v-bind="{ ...control, ...$attrs }">
       <slot />
-      <option v-for="option in toOptionList(options)" :key="String(option.value)" :value="option.value">{{ option.label }}</option>
+      <option v-for="option in toOptionList(options)" :key="String(option.value)" :value="option.value">
+        {{ option.label }}
+      </option>
     </select>
   </FormField>
 </template>

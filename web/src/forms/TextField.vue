@@ -13,8 +13,23 @@ defineExpose({ focus: () => input.value?.focus() })
 
 <template>
   <FormField v-slot="{ control, isLocked }" v-bind="props">
-    <textarea v-if="$attrs.rows" ref="input" v-model="value" class="input" :readonly="isLocked" v-bind="{ ...control, ...$attrs }" />
-    <input v-else ref="input" v-model="value" class="input" autocomplete="off" :readonly="isLocked" v-bind="{ ...control, ...$attrs }">
+    <textarea
+      v-if="$attrs.rows"
+      ref="input"
+      v-model="value"
+      class="input"
+      :readonly="isLocked"
+      v-bind="{ ...control, ...$attrs }"
+    />
+    <input
+      v-else
+      ref="input"
+      v-model="value"
+      class="input"
+      autocomplete="off"
+      :readonly="isLocked"
+      v-bind="{ ...control, ...$attrs }"
+    />
     <slot />
   </FormField>
 </template>

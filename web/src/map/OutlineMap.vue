@@ -115,7 +115,10 @@ const textElement = (textContent: string) => Object.assign(document.createElemen
   color: var(--ink);
   font-size: var(--size-s);
   white-space: nowrap;
-  text-shadow: 0 0 2px var(--paper), 0 0 2px var(--paper), 0 0 2px var(--paper);
+  text-shadow:
+    0 0 2px var(--paper),
+    0 0 2px var(--paper),
+    0 0 2px var(--paper);
   transform: translate(-50%, -50%);
 }
 .map :deep(.community span) {

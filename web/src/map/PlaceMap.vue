@@ -258,7 +258,10 @@ const escapeHtml = (text: string) => text.replace(/[&<>]/g, each => `&#${each.ch
   box-shadow: none;
   color: var(--ink-soft);
   font-size: var(--size-s);
-  text-shadow: 0 0 2px var(--paper), 0 0 2px var(--paper), 0 0 2px var(--paper);
+  text-shadow:
+    0 0 2px var(--paper),
+    0 0 2px var(--paper),
+    0 0 2px var(--paper);
 }
 .map :deep(.place)::before {
   display: none;

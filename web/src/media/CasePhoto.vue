@@ -24,8 +24,18 @@ async function showCachedPicture() {
 </script>
 
 <template>
-  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="label" loading="lazy" @error="showCachedPicture"></a>
-  <button v-else-if="cachedUrl" type="button" :class="{ large: isLarge }" :aria-pressed="isLarge" @click="isLarge = !isLarge"><img :src="cachedUrl" :alt="label"></button>
+  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer">
+    <img :src="file.url!" :alt="label" loading="lazy" @error="showCachedPicture" />
+  </a>
+  <button
+    v-else-if="cachedUrl"
+    type="button"
+    :class="{ large: isLarge }"
+    :aria-pressed="isLarge"
+    @click="isLarge = !isLarge"
+  >
+    <img :src="cachedUrl" :alt="label" />
+  </button>
   <p v-else class="soft">{{ t.pictureMissing }}</p>
 </template>
 

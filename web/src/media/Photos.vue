@@ -48,19 +48,24 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
 
 <template>
   <div class="shots" :class="{ inline }">
-    <label v-if="shots.length < MAX_FILES" class="camera" :class="{ wide: !inline && !shots.length, compact: inline || (compact && !shots.length) }">
+    <label
+      v-if="shots.length < MAX_FILES"
+      class="camera"
+      :class="{ wide: !inline && !shots.length, compact: inline || (compact && !shots.length) }"
+    >
       <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
-        <path d="M4 8h3l2-3h6l2 3h3v11H4Z" /><circle cx="12" cy="13" r="3.5" />
+        <path d="M4 8h3l2-3h6l2 3h3v11H4Z" />
+        <circle cx="12" cy="13" r="3.5" />
       </svg>
       {{ isPreparing ? words.preparing : (label ?? words.takePhoto) }}
-      <input class="unseen" type="file" :accept="acceptedTypes" multiple :disabled="isPreparing" @change="addFiles">
+      <input class="unseen" type="file" :accept="acceptedTypes" multiple :disabled="isPreparing" @change="addFiles" />
     </label>
     <div v-if="shots.length" class="thumbnails">
-    <div v-for="(shot, index) in shots" :key="shot.key" class="shot">
-      <img v-if="shot.preview" :src="shot.preview" :alt="words.photoOf(index + 1)">
-      <span v-else class="none">{{ words.photoOf(index + 1) }}</span>
-      <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
-    </div>
+      <div v-for="(shot, index) in shots" :key="shot.key" class="shot">
+        <img v-if="shot.preview" :src="shot.preview" :alt="words.photoOf(index + 1)" />
+        <span v-else class="none">{{ words.photoOf(index + 1) }}</span>
+        <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
+      </div>
     </div>
     <p v-for="each in errors" :key="each" class="fault" role="alert">{{ each }}</p>
   </div>

@@ -31,7 +31,10 @@ async function openReports() {
         <p v-if="account && account.guest !== 'lookup_code'" class="soft">{{ t.signsOut }}</p>
       </AppForm>
       <a href="/follow">{{ words.byLookupCode }}</a>
-      <p class="soft">{{ t.byCall }} <DistrictPhones /></p>
+      <p class="soft">
+        {{ t.byCall }}
+        <DistrictPhones />
+      </p>
     </div>
   </Frame>
 </template>

@@ -14,7 +14,9 @@ const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
 
 <template>
   <Orders v-if="hasRole('department')" />
-  <Report v-else-if="hasRole('grid_worker') || account?.by_window_code"><GridDangers v-if="hasRole('grid_worker')" /></Report>
+  <Report v-else-if="hasRole('grid_worker') || account?.by_window_code">
+    <GridDangers v-if="hasRole('grid_worker')" />
+  </Report>
   <MyCommunity v-else-if="hasRole('resident')" />
   <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
   <Cases v-else />

@@ -40,15 +40,37 @@ async function eraseSavedCodes() {
     <div class="stack">
       <h1>{{ t.follow }}</h1>
       <AppForm :form="form" :action="openReports" :submit-label="t.open">
-        <TextField id="lookup-code" v-model="values.code" :label="t.code" :hint="account && account.guest !== 'lookup_code' ? t.signsOut : t.whereIsCode" autocapitalize="characters" v-bind="LookupCodeSignInLimits.lookup_code" required />
+        <TextField
+          id="lookup-code"
+          v-model="values.code"
+          :label="t.code"
+          :hint="account && account.guest !== 'lookup_code' ? t.signsOut : t.whereIsCode"
+          autocapitalize="characters"
+          v-bind="LookupCodeSignInLimits.lookup_code"
+          required
+        />
       </AppForm>
       <section v-if="savedCodes.length" class="stack" :aria-label="t.remembered">
         <h2>{{ t.remembered }}</h2>
-        <button v-for="each in savedCodes" :key="each.code" type="button" class="button" :disabled="form.busy" @click="form.submit(() => openReports(each.code))">{{ t.recordsSince(formatDate(each.since), each.code.slice(-4)) }}</button>
-        <button type="button" class="button plain" :disabled="form.busy" @click="form.submit(eraseSavedCodes)">{{ t.wipe }}</button>
+        <button
+          v-for="each in savedCodes"
+          :key="each.code"
+          type="button"
+          class="button"
+          :disabled="form.busy"
+          @click="form.submit(() => openReports(each.code))"
+        >
+          {{ t.recordsSince(formatDate(each.since), each.code.slice(-4)) }}
+        </button>
+        <button type="button" class="button plain" :disabled="form.busy" @click="form.submit(eraseSavedCodes)">
+          {{ t.wipe }}
+        </button>
       </section>
       <a href="/earlier">{{ t.byPhone }}</a>
-      <p class="soft">{{ t.byCall }} <DistrictPhones /></p>
+      <p class="soft">
+        {{ t.byCall }}
+        <DistrictPhones />
+      </p>
     </div>
   </Frame>
 </template>

@@ -51,7 +51,12 @@ async function openMessage(message: MessageView) {
     <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
     <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
       <ul>
-        <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">
+        <li
+          v-for="message in messages.answer.value?.items"
+          :key="message.message_id"
+          :data-unread="!message.read || undefined"
+          :data-danger="message.danger || undefined"
+        >
           <button type="button" @click="openMessage(message)">
             <span v-if="!message.read" class="unseen">{{ words.unread }}</span>
             <strong v-if="message.danger">{{ words.dangerAlert }}</strong>

@@ -19,7 +19,14 @@ const { chosen, choose } = useChoice()
 <template>
   <PageFrame :desk="isAtDesk" :title="words.orders" back="/">
     <Listing :reading="reading" :empty="false" nothing="">
-      <Case v-if="order" :view="order.case" :order="order" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
+      <Case
+        v-if="order"
+        :view="order.case"
+        :order="order"
+        :layout="isAtDesk ? 'desk' : 'phone'"
+        :step="chosen"
+        @update:step="choose"
+      />
     </Listing>
   </PageFrame>
 </template>

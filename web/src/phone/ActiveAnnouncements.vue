@@ -27,7 +27,10 @@ const formatPlaces = ({ places }: PublicAnnouncement): string =>
 <template>
   <div class="stack" :class="{ unseen: !activeAnnouncements.length }" aria-live="polite">
     <p v-for="each in activeAnnouncements" :key="each.announcement_id" :class="{ danger: each.danger }">
-      <strong>{{ each.danger ? words.warning : words.announcement }} · {{ formatRelative(Date.parse(each.made_at)) }}</strong>{{ each.text }}
+      <strong>
+        {{ each.danger ? words.warning : words.announcement }} · {{ formatRelative(Date.parse(each.made_at)) }}
+      </strong>
+      {{ each.text }}
       <small v-if="place">{{ formatPlaces(each) }}</small>
     </p>
   </div>

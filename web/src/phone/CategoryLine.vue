@@ -37,9 +37,26 @@ function choose({ key }: { key: string }) {
 
 <template>
   <div class="wrap">
-    <button type="button" class="button plain more" aria-haspopup="dialog" @click="isChoosing = true">{{ words.category }}{{ words.colon }}{{ nameOf(findOption(selectedCode)) || words.noCategory }} ›</button>
-    <button v-if="suggestion && suggestion.code !== selectedCode" type="button" class="button" @click="selectedCode = suggestion.code">{{ words.useCategory(nameOf(suggestion)) }}</button>
-    <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" :hint="words.categoryHow" :likely="matchCategories" @chosen="choose" /></Sheet>
+    <button type="button" class="button plain more" aria-haspopup="dialog" @click="isChoosing = true">
+      {{ words.category }}{{ words.colon }}{{ nameOf(findOption(selectedCode)) || words.noCategory }} ›
+    </button>
+    <button
+      v-if="suggestion && suggestion.code !== selectedCode"
+      type="button"
+      class="button"
+      @click="selectedCode = suggestion.code"
+    >
+      {{ words.useCategory(nameOf(suggestion)) }}
+    </button>
+    <Sheet v-model="isChoosing" :title="words.category">
+      <Finder
+        :items="items"
+        :label="words.search"
+        :hint="words.categoryHow"
+        :likely="matchCategories"
+        @chosen="choose"
+      />
+    </Sheet>
   </div>
 </template>
 

@@ -59,16 +59,26 @@ function tabsForRole(): (keyof typeof ICONS)[] {
   <div class="frame">
     <header class="place soft unprinted">
       <a v-if="back" :href="back === '/' && !account ? visitorHomePath : back" class="back">‹ {{ words.back }}</a>
-      <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ headerText }}</template>
+      <template v-else>
+        <img src="/icon.svg" alt="" width="20" height="20" />
+        {{ headerText }}
+      </template>
       <ManualLink v-if="connection !== 'unreachable'" />
     </header>
     <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="wrap notice unprinted" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
-      <p v-else><strong>{{ words.offline }}</strong>{{ offlineAdvice }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
-      <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
+      <p v-else>
+        <strong>{{ words.offline }}</strong>
+        {{ offlineAdvice }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}
+      </p>
+      <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">
+        {{ words.signIn }}
+      </button>
       <button v-else-if="waiting.length" class="button" type="button" @click="flushOutbox">{{ words.sendNow }}</button>
     </div>
-    <div v-if="isAtRisk" class="wrap notice unprinted" role="alert"><p>{{ words.notStored }}</p></div>
+    <div v-if="isAtRisk" class="wrap notice unprinted" role="alert">
+      <p>{{ words.notStored }}</p>
+    </div>
     <div v-if="editedEntry" class="wrap notice unprinted" role="status">
       <p>{{ words.held }}</p>
       <button class="button" type="button" @click="sendUnchanged">{{ words.sendUnchanged }}</button>

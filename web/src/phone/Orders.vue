@@ -98,7 +98,11 @@ const formatState = (order: Order) =>
     <LastCompletion v-if="!search" :orders="orders" />
     <SearchField v-model="search" :label="words.casesFind" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
-    <Listing :reading="offeredOrFound" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
+    <Listing
+      :reading="offeredOrFound"
+      :empty="!orders.length"
+      :nothing="search ? words.nothingFound : words.nothingToDo"
+    >
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
         <h2 v-if="group.name">{{ group.name }}</h2>
         <ul>

@@ -46,15 +46,32 @@ async function editEntry(entry: Entry) {
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >
         <p v-if="entry.body.anonymous && entry.number" class="soft">{{ t.sentAnonymously(entry.number) }}</p>
-        <p v-if="entry.isRepeat"><a :href="`/cases/${entry.caseId}`">{{ t.repeated }}</a></p>
-        <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
+        <p v-if="entry.isRepeat">
+          <a :href="`/cases/${entry.caseId}`">{{ t.repeated }}</a>
+        </p>
+        <template v-if="entry.problem">
+          <p class="soft">{{ entry.problem.title }}</p>
+          <p class="soft">{{ entry.problem.detail }}</p>
+        </template>
         <template #actions>
           <div v-if="entry.state !== 'arrived'" class="wrap actions">
-            <button v-if="entry.form" type="button" class="button" :class="{ main: entry.state === 'refused' }" @click="editEntry(entry)">{{ entry.problem ? words.correct : words.change }}</button>
-            <button v-if="isHeld(entry)" type="button" class="button" @click="resumeEntry(entry)">{{ words.sendUnchanged }}</button>
+            <button
+              v-if="entry.form"
+              type="button"
+              class="button"
+              :class="{ main: entry.state === 'refused' }"
+              @click="editEntry(entry)"
+            >
+              {{ entry.problem ? words.correct : words.change }}
+            </button>
+            <button v-if="isHeld(entry)" type="button" class="button" @click="resumeEntry(entry)">
+              {{ words.sendUnchanged }}
+            </button>
             <button type="button" class="button" @click="confirmDiscard(entry)">{{ words.discard }}</button>
           </div>
-          <div v-else-if="entry.body.anonymous" class="wrap actions"><button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button></div>
+          <div v-else-if="entry.body.anonymous" class="wrap actions">
+            <button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button>
+          </div>
         </template>
       </ListRow>
     </ul>

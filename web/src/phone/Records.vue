@@ -59,19 +59,40 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <DangerQuestion v-if="latestCase?.mine && isPossibleDanger(latestCase) && !needsUnsentWarning" :key="`question ${latestCase.case_id}`" :of="latestCase.case_id" :denied="!!latestCase.danger_denied" />
-    <Emergency v-else-if="hasDanger || needsUnsentWarning" :calm="!hasDanger && !hasEarlierDanger && !hasUnsentDanger" :reason="needsUnsentWarning ? words.dangerUnsent : words.dangerHeard" />
+    <DangerQuestion
+      v-if="latestCase?.mine && isPossibleDanger(latestCase) && !needsUnsentWarning"
+      :key="`question ${latestCase.case_id}`"
+      :of="latestCase.case_id"
+      :denied="!!latestCase.danger_denied"
+    />
+    <Emergency
+      v-else-if="hasDanger || needsUnsentWarning"
+      :calm="!hasDanger && !hasEarlierDanger && !hasUnsentDanger"
+      :reason="needsUnsentWarning ? words.dangerUnsent : words.dangerHeard"
+    />
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
     <DangerWarning v-else-if="unsentText" :text="unsentText" />
-    <AskPlace v-if="latestCase?.mine && isLiveDanger(latestCase) && !latestCase.danger_denied" v-show="!needsUnsentWarning" :key="latestCase.case_id" :of="latestCase.case_id" :is-missing="lacksPlace(latestCase)" />
+    <AskPlace
+      v-if="latestCase?.mine && isLiveDanger(latestCase) && !latestCase.danger_denied"
+      v-show="!needsUnsentWarning"
+      :key="latestCase.case_id"
+      :of="latestCase.case_id"
+      :is-missing="lacksPlace(latestCase)"
+    />
     <OutboxEntries :entries="localEntries" />
     <Offices v-if="entryOverGuestLimit" :place="String(entryOverGuestLimit.body.grid ?? '')" />
-    <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !localEntries.length" :nothing="words.nothingYet">
+    <Listing
+      :reading="cases"
+      :empty="!cases.answer.value?.items.length && !localEntries.length"
+      :nothing="words.nothingYet"
+    >
       <CaseRows :page="cases.answer.value" own />
     </Listing>
     <GuestStanding v-if="account?.guest" :has-reported="!!latestCase" />
     <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
-    <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
+    <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">
+      {{ words.earlierReports }}
+    </a>
   </Frame>
 </template>

@@ -234,9 +234,22 @@ usePageClass('has-sticky-buttons')
         <button type="button" class="button" @click="form.reset()">{{ words.clearDraft }}</button>
       </div>
 
-      <TextField id="text" v-model="values.text" name="text" :label="words.inWords" hide-label rows="3" v-bind="ReportCaseLimits.text" :placeholder="words.inWordsHow" @click="scrollToField" @input="scrollToField" />
+      <TextField
+        id="text"
+        v-model="values.text"
+        name="text"
+        :label="words.inWords"
+        hide-label
+        rows="3"
+        v-bind="ReportCaseLimits.text"
+        :placeholder="words.inWordsHow"
+        @click="scrollToField"
+        @input="scrollToField"
+      />
       <DangerWarning v-if="!values.danger" :text="values.text" @warns="textNamesDanger = $event" />
-      <p v-if="textAsksForSecrecy && values.confidential && !isSettled" class="soft" role="status">{{ words.keptSecret }}</p>
+      <p v-if="textAsksForSecrecy && values.confidential && !isSettled" class="soft" role="status">
+        {{ words.keptSecret }}
+      </p>
 
       <div class="pair media">
         <Photos v-model="files.evidence" :label="needsBeforeAndAfter ? words.before : words.takePhoto" video inline />
@@ -245,7 +258,12 @@ usePageClass('has-sticky-buttons')
 
       <FormField name="place" label="">
         <PlaceField v-model="place" :simple="isElder" :hint="placeHint" compact>
-          <PlaceSuggestions v-model="place" :text="values.text" :near="account?.grid ?? null" @named="placesInText = $event" />
+          <PlaceSuggestions
+            v-model="place"
+            :text="values.text"
+            :near="account?.grid ?? null"
+            @named="placesInText = $event"
+          />
           <PhonePosition v-if="!values.forOther" v-model="place" :is-started="hasContent" :is-correction="!!id" />
           <OwnHome v-if="mayFillHome" :places-in-text="placesInText" :draft="values" @changed="update" />
         </PlaceField>
@@ -253,7 +271,12 @@ usePageClass('has-sticky-buttons')
 
       <div v-if="!isSettled">
         <div class="pair">
-          <CheckboxField v-if="values.anonymous || values.complaint" :model-value="true" :label="words.confidential" disabled />
+          <CheckboxField
+            v-if="values.anonymous || values.complaint"
+            :model-value="true"
+            :label="words.confidential"
+            disabled
+          />
           <CheckboxField v-else v-model="values.confidential" :label="words.confidential" />
           <CheckboxField v-if="!isElder || values.anonymous" v-model="values.anonymous" :label="words.anonymous" />
         </div>
@@ -264,7 +287,12 @@ usePageClass('has-sticky-buttons')
         </div>
         <div class="pair">
           <CheckboxField v-model="values.danger" :label="words.danger" @change="scrollToNumbers" />
-          <ComplaintField v-model="values.complaint" v-model:accused="values.accused" :class="{ 'full-row': values.complaint }" :text="values.text" />
+          <ComplaintField
+            v-model="values.complaint"
+            v-model:accused="values.accused"
+            :class="{ 'full-row': values.complaint }"
+            :text="values.text"
+          />
         </div>
         <Emergency v-if="values.danger" :reason="words.dangerFirst" />
       </div>
@@ -277,15 +305,33 @@ usePageClass('has-sticky-buttons')
       <Photos v-if="needsBeforeAndAfter" v-model="files.after" :label="words.after" compact />
       <CheckboxField v-if="isSettled" v-model="values.confirmed" :label="words.residentAgrees" />
 
-      <SimilarReports v-if="account && !id && !isSettled && !values.complaint" :category="values.category" :point="resolvePoint(place)" :grid="resolveGrid(place)" :text="values.text" @joined="onJoined" />
+      <SimilarReports
+        v-if="account && !id && !isSettled && !values.complaint"
+        :category="values.category"
+        :point="resolvePoint(place)"
+        :grid="resolveGrid(place)"
+        :text="values.text"
+        @joined="onJoined"
+      />
 
       <div class="pair">
         <CheckboxField v-if="!isElder && !hasRole('grid_worker')" v-model="values.forOther" :label="words.forOther" />
-        <button v-if="recorder?.attachLabel" type="button" class="button plain" @click="recorder.pickFile()">{{ recorder.attachLabel }}</button>
+        <button v-if="recorder?.attachLabel" type="button" class="button plain" @click="recorder.pickFile()">
+          {{ recorder.attachLabel }}
+        </button>
       </div>
-      <TextField v-if="values.forOther" id="their-phone" v-model="values.theirPhone" :label="words.theirPhone" type="tel" :maxlength="CodeRequestLimits.phone.maxlength" />
+      <TextField
+        v-if="values.forOther"
+        id="their-phone"
+        v-model="values.theirPhone"
+        :label="words.theirPhone"
+        type="tel"
+        :maxlength="CodeRequestLimits.phone.maxlength"
+      />
     </AppForm>
-    <Sheet v-if="!account" v-model="isLastStepOpen" :title="words.lastStep"><ContactStep :anonymous="values.anonymous" :send="send" /></Sheet>
+    <Sheet v-if="!account" v-model="isLastStepOpen" :title="words.lastStep">
+      <ContactStep :anonymous="values.anonymous" :send="send" />
+    </Sheet>
   </Frame>
 </template>
 

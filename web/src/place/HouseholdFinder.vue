@@ -42,6 +42,12 @@ const error = computed(
 </script>
 
 <template>
-  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: matchesAddress, hint: t.findHomeHow }" @chosen="emit('chosen', $event.home)" />
+  <Finder
+    v-if="homes"
+    :items="items"
+    :label="words.search"
+    :way="{ finds: matchesAddress, hint: t.findHomeHow }"
+    @chosen="emit('chosen', $event.home)"
+  />
   <p v-else class="soft" role="status">{{ error ? [error, t.writeTheFlat].join(' ') : words.loading }}</p>
 </template>

@@ -39,6 +39,8 @@ function confirmPin(point: Point, grid: string | null) {
     <p class="soft">{{ words.mapHow }}</p>
     <PlaceMap :point="initialPoint" :grid="resolveGrid(place)" chooses @moved="onMoved" />
     <p role="status">{{ gridName }}</p>
-    <button type="button" class="button main" :disabled="!pin" @click="confirmPin(pin!.point, pin!.grid)">{{ words.itIsHere }}</button>
+    <button type="button" class="button main" :disabled="!pin" @click="confirmPin(pin!.point, pin!.grid)">
+      {{ words.itIsHere }}
+    </button>
   </div>
 </template>

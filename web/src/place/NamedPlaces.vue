@@ -16,7 +16,10 @@ const isOpen = ref(false)
 
 function choose({ key }: { key: string }) {
   isOpen.value = false
-  emit('chosen', props.among.find(({ code }) => code === key)!)
+  emit(
+    'chosen',
+    props.among.find(({ code }) => code === key)!,
+  )
 }
 </script>
 
@@ -28,7 +31,9 @@ function choose({ key }: { key: string }) {
       <Sheet v-model="isOpen" :title="t.which"><PlaceFinder :among="among" @chosen="choose" /></Sheet>
     </template>
     <template v-else>
-      <button v-for="each in among" :key="each.code" type="button" class="button" @click="emit('chosen', each)">{{ t.use(nameOf(each)) }}</button>
+      <button v-for="each in among" :key="each.code" type="button" class="button" @click="emit('chosen', each)">
+        {{ t.use(nameOf(each)) }}
+      </button>
     </template>
   </div>
 </template>

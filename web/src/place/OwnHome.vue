@@ -28,5 +28,12 @@ watchEffect(
 
 <template>
   <p v-if="isHomePrefilled(draft)" role="status">{{ t.homeFilled }}</p>
-  <button v-else-if="homePlaces[1] && !draft.grid" type="button" class="button plain" @click="emit('changed', { grid: homePlaces[0]!.code, home: homePlaces[1], filledHome: null })">{{ words.atHome }}</button>
+  <button
+    v-else-if="homePlaces[1] && !draft.grid"
+    type="button"
+    class="button plain"
+    @click="emit('changed', { grid: homePlaces[0]!.code, home: homePlaces[1], filledHome: null })"
+  >
+    {{ words.atHome }}
+  </button>
 </template>

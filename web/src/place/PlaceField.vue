@@ -55,19 +55,52 @@ const chooseHome = (home: Home | null) => update({ home })
   <div class="field" :class="{ compact }" role="group" :aria-label="words.whereIsIt">
     <p v-if="!compact" class="label">{{ words.whereIsIt }}</p>
     <div class="wrap">
-      <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'building'">{{ nameOf(selectedPlace) || words.chooseBuilding }}</button>
-      <button v-if="selectedPlace || hasPin" type="button" class="button plain" @click="clear">{{ words.clearPlace }}</button>
-      <button v-if="!simple" type="button" class="button" aria-haspopup="dialog" :aria-label="hasPin ? words.placeMarked : words.markPlace" @click="openPicker = 'point'">{{ hasPin ? words.marked : words.map }}</button>
+      <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'building'">
+        {{ nameOf(selectedPlace) || words.chooseBuilding }}
+      </button>
+      <button v-if="selectedPlace || hasPin" type="button" class="button plain" @click="clear">
+        {{ words.clearPlace }}
+      </button>
+      <button
+        v-if="!simple"
+        type="button"
+        class="button"
+        aria-haspopup="dialog"
+        :aria-label="hasPin ? words.placeMarked : words.markPlace"
+        @click="openPicker = 'point'"
+      >
+        {{ hasPin ? words.marked : words.map }}
+      </button>
     </div>
     <div class="wrap place-notes">
       <p v-if="hint && !selectedPlace && !hasPin" class="soft">{{ hint }}</p>
       <slot />
     </div>
     <div class="wrap">
-    <button v-if="selectedPlace?.tier === 'building' && (!simple || place.home)" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'household'">{{ place.home ? nameOf(place.home) : words.whichHousehold }}</button>
-    <TextField v-if="showsAddress && !simple" id="address" v-model="address" :label="words.where" hide-label v-bind="ReportCaseLimits.address" :placeholder="words.where" />
+      <button
+        v-if="selectedPlace?.tier === 'building' && (!simple || place.home)"
+        type="button"
+        class="button opens"
+        aria-haspopup="dialog"
+        @click="openPicker = 'household'"
+      >
+        {{ place.home ? nameOf(place.home) : words.whichHousehold }}
+      </button>
+      <TextField
+        v-if="showsAddress && !simple"
+        id="address"
+        v-model="address"
+        :label="words.where"
+        hide-label
+        v-bind="ReportCaseLimits.address"
+        :placeholder="words.where"
+      />
     </div>
-    <Sheet :model-value="!!openPicker" :title="titles[openPicker ?? 'building']" @update:model-value="openPicker = null">
+    <Sheet
+      :model-value="!!openPicker"
+      :title="titles[openPicker ?? 'building']"
+      @update:model-value="openPicker = null"
+    >
       <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="update" />
       <HouseholdFinder v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
       <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />

@@ -28,5 +28,12 @@ const matcher = {
 </script>
 
 <template>
-  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="matcher" @chosen="emit('chosen', $event)" @missed.once="reloadReferenceData" />
+  <Finder
+    :items="items"
+    :label="words.search"
+    :hint="words.buildingHow"
+    :way="matcher"
+    @chosen="emit('chosen', $event)"
+    @missed.once="reloadReferenceData"
+  />
 </template>

@@ -9,7 +9,11 @@ defineProps<{ community: string }>()
 </script>
 
 <template>
-  <p>{{ t.by(nameOfCode(community)) }}<br>{{ formatFullDate(now()) }}</p>
+  <p>
+    {{ t.by(nameOfCode(community)) }}
+    <br />
+    {{ formatFullDate(now()) }}
+  </p>
 </template>
 
 <style scoped>

@@ -16,6 +16,15 @@ async function prepareAndPrint(): Promise<void> {
 </script>
 
 <template>
-  <button v-if="canPrint" type="button" class="button unprinted" :disabled="printing.busy" v-bind="$attrs" @click="printing.run(prepareAndPrint)"><slot /></button>
+  <button
+    v-if="canPrint"
+    type="button"
+    class="button unprinted"
+    :disabled="printing.busy"
+    v-bind="$attrs"
+    @click="printing.run(prepareAndPrint)"
+  >
+    <slot />
+  </button>
   <ErrorMessage :error="printing.error" />
 </template>

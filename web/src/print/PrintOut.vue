@@ -27,7 +27,9 @@ onScopeDispose(() => {
 
 <template>
   <PrintButton :prepare="mountSheet" v-bind="$attrs">{{ label }}</PrintButton>
-  <Teleport v-if="isMounted" to="body"><div class="print-out" :class="{ numbered }"><slot /></div></Teleport>
+  <Teleport v-if="isMounted" to="body">
+    <div class="print-out" :class="{ numbered }"><slot /></div>
+  </Teleport>
 </template>
 
 <style>

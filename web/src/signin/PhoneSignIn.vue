@@ -93,12 +93,27 @@ defineExpose({ submit })
   <div v-if="requestId" class="field">
     <SignInCode v-if="isDemo && (demoCode || !isRegisteredOnly)" :code="demoCode" />
     <p v-else class="soft" role="status">{{ codeStatus }}</p>
-    <TextField id="code" v-model="code" :label="t.code" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required />
-    <button type="button" class="button plain" :disabled="resending.busy" @click="resending.run(requestCode)">{{ t.sendCodeAgain }}</button>
+    <TextField
+      id="code"
+      v-model="code"
+      :label="t.code"
+      inputmode="numeric"
+      autocomplete="one-time-code"
+      v-bind="CodeSignInLimits.code"
+      required
+    />
+    <button type="button" class="button plain" :disabled="resending.busy" @click="resending.run(requestCode)">
+      {{ t.sendCodeAgain }}
+    </button>
     <ErrorMessage :error="resending.error" />
   </div>
   <template v-if="holders.length">
     <ChoiceField id="holder" v-model="personId" :label="t.whichOfYou" :options="holderOptions" list required />
-    <TextField id="id-number-end" v-model="idNumberEnd" :label="t.idNumberEnd" v-bind="CodeSignInLimits.id_number_end" />
+    <TextField
+      id="id-number-end"
+      v-model="idNumberEnd"
+      :label="t.idNumberEnd"
+      v-bind="CodeSignInLimits.id_number_end"
+    />
   </template>
 </template>

@@ -104,7 +104,10 @@ const signInToDemo = ({ login, password }: DemoLogin) => form.submit(() => runSi
   <main>
     <div class="stack entrance">
       <header>
-        <div class="wrap"><h1>{{ words.qiaotou }}</h1><DisplayOptions /></div>
+        <div class="wrap">
+          <h1>{{ words.qiaotou }}</h1>
+          <DisplayOptions />
+        </div>
         <div><Letterhead icon="/icon.svg" /></div>
       </header>
       <p v-if="account" class="soft">{{ words.signedOut }}</p>
@@ -114,21 +117,67 @@ const signInToDemo = ({ login, password }: DemoLogin) => form.submit(() => runSi
         <p>{{ signOutNotice.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
         <p v-if="signOutNotice.lost">{{ t.unsentDeleted(signOutNotice.lost) }}</p>
       </div>
-      <AppForm :form="form" :action="() => runSignInStep(submit)" :submit-label="submitLabel" :secondary="isReportPrimary || account?.guest === 'lookup_code'" class="card">
+      <AppForm
+        :form="form"
+        :action="() => runSignInStep(submit)"
+        :submit-label="submitLabel"
+        :secondary="isReportPrimary || account?.guest === 'lookup_code'"
+        class="card"
+      >
         <div class="wrap">
           <h2>{{ isStaff ? t.asStaff : t.residentSignIn }}</h2>
-          <button id="other-role" type="button" class="button plain" @click="switchRole">{{ isStaff ? t.asResident : t.asStaff }}</button>
+          <button id="other-role" type="button" class="button plain" @click="switchRole">
+            {{ isStaff ? t.asResident : t.asStaff }}
+          </button>
         </div>
         <template v-if="isStaff">
-          <TextField id="login" v-model="values.login" :label="t.login" autocomplete="username" autocapitalize="off" required />
-          <TextField id="password" v-model="values.password" :label="t.password" type="password" autocomplete="current-password" required />
-          <TextField v-if="needsSecondFactor" id="factor" v-model="values.secondFactor" :label="t.code" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required />
+          <TextField
+            id="login"
+            v-model="values.login"
+            :label="t.login"
+            autocomplete="username"
+            autocapitalize="off"
+            required
+          />
+          <TextField
+            id="password"
+            v-model="values.password"
+            :label="t.password"
+            type="password"
+            autocomplete="current-password"
+            required
+          />
+          <TextField
+            v-if="needsSecondFactor"
+            id="factor"
+            v-model="values.secondFactor"
+            :label="t.code"
+            autocomplete="one-time-code"
+            autocapitalize="characters"
+            v-bind="CredentialsLimits.code"
+            required
+          />
         </template>
-        <WindowSignIn v-else-if="method === 'window'" ref="residentFields" :can-send-codes="canSendCodes" @use-phone="method = 'phone'" />
+        <WindowSignIn
+          v-else-if="method === 'window'"
+          ref="residentFields"
+          :can-send-codes="canSendCodes"
+          @use-phone="method = 'phone'"
+        />
         <PhoneSignIn v-else ref="residentFields" v-model:sent="isCodeSent" />
         <template #buttons="{ disabled }">
-          <button v-if="isStaff && identityProvider" type="button" class="button" :disabled="disabled" @click="signInWithProvider">{{ t.signInWith(identityProvider) }}</button>
-          <button v-if="method === 'phone'" type="button" class="button plain" @click="method = 'window'">{{ t.windowCode }}</button>
+          <button
+            v-if="isStaff && identityProvider"
+            type="button"
+            class="button"
+            :disabled="disabled"
+            @click="signInWithProvider"
+          >
+            {{ t.signInWith(identityProvider) }}
+          </button>
+          <button v-if="method === 'phone'" type="button" class="button plain" @click="method = 'window'">
+            {{ t.windowCode }}
+          </button>
         </template>
       </AppForm>
       <p class="wrap public soft">

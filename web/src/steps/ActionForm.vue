@@ -137,12 +137,21 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm ref="formComponent" :form="form" :action="submit" :submit-label="form.busy ? t.sending : t.steps[step]" class="asked" @keydown.esc="onEscape">
+  <AppForm
+    ref="formComponent"
+    :form="form"
+    :action="submit"
+    :submit-label="form.busy ? t.sending : t.steps[step]"
+    class="asked"
+    @keydown.esc="onEscape"
+  >
     <template v-if="!isFixed">
       <h3>{{ t.steps[step] }}</h3>
       <p v-if="outcome" class="soft">{{ outcome }}</p>
     </template>
-    <p v-if="isOffline && !form.error" role="status"><strong>{{ formWords.needsNetwork }}</strong></p>
+    <p v-if="isOffline && !form.error" role="status">
+      <strong>{{ formWords.needsNetwork }}</strong>
+    </p>
     <StepField
       v-for="field in visibleFields"
       :key="field.name"
@@ -153,7 +162,13 @@ async function submit() {
       :view="view"
       :optional="!requiredFields.includes(field.name)"
     />
-    <LeadChange v-if="step === 'correct_category' && !departmentsStay && view.lead" :case-id="view.case_id!" :lead="view.lead" :answers="values" @keep="values.lead = $event" />
+    <LeadChange
+      v-if="step === 'correct_category' && !departmentsStay && view.lead"
+      :case-id="view.case_id!"
+      :lead="view.lead"
+      :answers="values"
+      @keep="values.lead = $event"
+    />
     <CheckboxField v-if="isConfirmed !== null" v-model="isConfirmed" :label="t.meant" />
     <template #buttons>
       <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.close }}</button>

@@ -60,11 +60,30 @@ function onDone(receipt: unknown) {
 </script>
 
 <template>
-  <ActionForm v-if="steps.includes(selectedStep)" :key="selectedStep" :view="view" :step="selectedStep" @done="onDone" @cancel="selectedStep = ''" />
+  <ActionForm
+    v-if="steps.includes(selectedStep)"
+    :key="selectedStep"
+    :view="view"
+    :step="selectedStep"
+    @done="onDone"
+    @cancel="selectedStep = ''"
+  />
   <div v-else-if="steps.length" class="actions">
-    <button v-for="step in buttonSteps" :key="step" type="button" class="button" :class="{ main: step === primary && !secondary }" @click="selectedStep = step">{{ t.steps[step] }} <KeyCap v-if="keys?.[step]" :of="keys[step]!" /></button>
+    <button
+      v-for="step in buttonSteps"
+      :key="step"
+      type="button"
+      class="button"
+      :class="{ main: step === primary && !secondary }"
+      @click="selectedStep = step"
+    >
+      {{ t.steps[step] }}
+      <KeyCap v-if="keys?.[step]" :of="keys[step]!" />
+    </button>
     <ActionMenu v-if="menuSteps.length" align-start>
-      <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="selectedStep = step">{{ t.steps[step] }}</button>
+      <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="selectedStep = step">
+        {{ t.steps[step] }}
+      </button>
     </ActionMenu>
   </div>
 </template>

@@ -37,12 +37,36 @@ const mismatches = computed(() => {
 <template>
   <div class="cases">
     <!-- The surrounding field's label names this input. -->
-    <SearchField :id="id" v-model="query" :label="t.findCase" :aria-label="null" autocomplete="off" @keydown.enter.prevent />
-    <label v-for="candidate in candidates" :key="candidate.case_id" :class="{ checked: candidate.case_id === selectedId }">
-      <input v-model="selectedId" type="radio" :name="id" :value="candidate.case_id" @change="emit('found', candidate)">
-      <span>{{ caseTitle(candidate.excerpt, candidate.category) }}<small class="soft">{{ [candidate.number, candidate.address, caseStateLabel(candidate)].filter(Boolean).join(' · ') }}</small></span>
+    <SearchField
+      :id="id"
+      v-model="query"
+      :label="t.findCase"
+      :aria-label="null"
+      autocomplete="off"
+      @keydown.enter.prevent
+    />
+    <label
+      v-for="candidate in candidates"
+      :key="candidate.case_id"
+      :class="{ checked: candidate.case_id === selectedId }"
+    >
+      <input
+        v-model="selectedId"
+        type="radio"
+        :name="id"
+        :value="candidate.case_id"
+        @change="emit('found', candidate)"
+      />
+      <span>
+        {{ caseTitle(candidate.excerpt, candidate.category) }}
+        <small class="soft">
+          {{ [candidate.number, candidate.address, caseStateLabel(candidate)].filter(Boolean).join(' · ') }}
+        </small>
+      </span>
     </label>
-    <p v-for="difference in mismatches" :key="difference" class="notice late" role="alert">{{ t.differs[difference] }}</p>
+    <p v-for="difference in mismatches" :key="difference" class="notice late" role="alert">
+      {{ t.differs[difference] }}
+    </p>
     <p v-if="results && !candidates.length" class="soft" role="status">{{ t.noCase }}</p>
     <ErrorMessage :error="error" />
   </div>

@@ -63,14 +63,36 @@ const describeFile = ({ type, size }: MediaFile): string =>
   <div>
     <ul v-if="attachments.length">
       <li v-for="attachment in attachments" :key="attachment.key">
-        <img v-if="attachment.preview" :src="attachment.preview" alt="">
+        <img v-if="attachment.preview" :src="attachment.preview" alt="" />
         <span>{{ describeFile(attachment) }}</span>
-        <button type="button" class="button plain" :aria-label="t.remove(describeFile(attachment))" @click="attachments = attachments.filter(({ key }) => key !== attachment.key)">×</button>
+        <button
+          type="button"
+          class="button plain"
+          :aria-label="t.remove(describeFile(attachment))"
+          @click="attachments = attachments.filter(({ key }) => key !== attachment.key)"
+        >
+          ×
+        </button>
       </li>
     </ul>
-    <label v-if="attachments.length < MAX_FILES" class="drop" :class="{ over: isDragOver }" @dragover.prevent="isDragOver = true" @dragleave="isDragOver = false" @drop.prevent="onDrop">
+    <label
+      v-if="attachments.length < MAX_FILES"
+      class="drop"
+      :class="{ over: isDragOver }"
+      @dragover.prevent="isDragOver = true"
+      @dragleave="isDragOver = false"
+      @drop.prevent="onDrop"
+    >
       {{ isPreparing ? t.sending : t.addFiles }}
-      <input :id="id" class="unseen" type="file" accept="image/*,video/*,application/pdf" multiple :disabled="isPreparing" @change="onChange">
+      <input
+        :id="id"
+        class="unseen"
+        type="file"
+        accept="image/*,video/*,application/pdf"
+        multiple
+        :disabled="isPreparing"
+        @change="onChange"
+      />
     </label>
     <ErrorMessage v-for="error in errors" :key="error" :error="error" />
   </div>

@@ -25,7 +25,12 @@ const newLead = computed(
 <template>
   <p v-if="newLead === lead" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
   <div v-else-if="newLead" class="lead-change">
-    <p role="status"><strong>{{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }} {{ t.leadChanges(nameOfCode(lead), nameOfCode(newLead)) }}</strong></p>
+    <p role="status">
+      <strong>
+        {{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }}
+        {{ t.leadChanges(nameOfCode(lead), nameOfCode(newLead)) }}
+      </strong>
+    </p>
     <button type="button" class="button" @click="emit('keep', lead)">{{ t.keepLead }}</button>
   </div>
 </template>

@@ -31,10 +31,20 @@ function select({ key }: { key: string }) {
   <div class="pick">
     <span v-for="key in selectedKeys" :key="key" class="chip">
       {{ itemName(key) }}
-      <button type="button" :aria-label="t.remove(itemName(key))" @click="selectedKeys = selectedKeys.filter(each => each !== key)">×</button>
+      <button
+        type="button"
+        :aria-label="t.remove(itemName(key))"
+        @click="selectedKeys = selectedKeys.filter(each => each !== key)"
+      >
+        ×
+      </button>
     </span>
-    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ selectedKeys.length && !several ? t.change : t.choose }}</button>
-    <Sheet v-model="isOpen" :title="label"><Finder :items="availableItems" :label="label" :likely="likely ?? (() => [])" @chosen="select" /></Sheet>
+    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">
+      {{ selectedKeys.length && !several ? t.change : t.choose }}
+    </button>
+    <Sheet v-model="isOpen" :title="label">
+      <Finder :items="availableItems" :label="label" :likely="likely ?? (() => [])" @chosen="select" />
+    </Sheet>
   </div>
 </template>
 

@@ -30,7 +30,7 @@ async function locate() {
 
 <template>
   <div class="point">
-    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="t.position" autocomplete="off">
+    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="t.position" autocomplete="off" />
     <button type="button" class="button" @click="locate">{{ t.whereIAm }}</button>
   </div>
   <p v-if="isInvalid" class="fault">{{ t.notAPosition }}</p>

@@ -29,15 +29,29 @@ const deleteReply = (id: string) => sendAndRefresh(api.post(url('/replies/{reply
 <template>
   <ul>
     <li v-for="reply in items" :key="reply.reply_id">
-      <button type="button" class="reply" @click="emit('chosen', reply.text)">{{ reply.text }}<small v-if="reply.shared" class="soft">{{ t.ofDistrict }}</small></button>
-      <button v-if="reply.editable" type="button" class="button plain" :aria-label="t.remove(reply.text)" @click="deleteReply(reply.reply_id)">×</button>
+      <button type="button" class="reply" @click="emit('chosen', reply.text)">
+        {{ reply.text }}
+        <small v-if="reply.shared" class="soft">{{ t.ofDistrict }}</small>
+      </button>
+      <button
+        v-if="reply.editable"
+        type="button"
+        class="button plain"
+        :aria-label="t.remove(reply.text)"
+        @click="deleteReply(reply.reply_id)"
+      >
+        ×
+      </button>
     </li>
   </ul>
   <p v-if="!items.length" class="soft" data-empty>{{ t.noReplies }}</p>
   <!-- Not a form, because this list can be nested in one. -->
   <div v-if="isNew" class="keep">
     <p class="new">{{ text }}</p>
-    <label v-if="hasRole('operator')" class="tick"><input v-model="isShared" type="checkbox">{{ t.forDistrict }}</label>
+    <label v-if="hasRole('operator')" class="tick">
+      <input v-model="isShared" type="checkbox" />
+      {{ t.forDistrict }}
+    </label>
     <button type="button" class="button" @click="saveReply">{{ t.keepReply }}</button>
   </div>
   <ErrorMessage :error="sending.error" />

@@ -158,14 +158,30 @@ function inputAttributes(): object | null {
 <template>
   <div :data-field="field.name">
     <ChoiceField v-if="isChoice" v-model="model" v-bind="fieldProps" :options="options" />
-    <SelectField v-else-if="['subject', 'topic', 'seat'].includes(field.kind)" v-model="textModel" v-bind="fieldProps" :options="options">
+    <SelectField
+      v-else-if="['subject', 'topic', 'seat'].includes(field.kind)"
+      v-model="textModel"
+      v-bind="fieldProps"
+      :options="options"
+    >
       <option v-if="field.kind === 'subject'" value="">{{ t.byItsWords }}</option>
       <option v-if="field.kind === 'topic'" value="">{{ t.noTopic }}</option>
     </SelectField>
-    <TextField v-else-if="field.kind === 'text'" v-model="textModel" v-bind="fieldProps" rows="2" :maxlength="field.most">
+    <TextField
+      v-else-if="field.kind === 'text'"
+      v-model="textModel"
+      v-bind="fieldProps"
+      rows="2"
+      :maxlength="field.most"
+    >
       <SavedRepliesButton v-if="!hasRole('resident')" v-model="textModel" />
     </TextField>
-    <TextField v-else-if="inputAttributes()" v-model="textModel" v-bind="{ ...fieldProps, ...inputAttributes() }" :class="{ short: field.kind !== 'line' }" />
+    <TextField
+      v-else-if="inputAttributes()"
+      v-model="textModel"
+      v-bind="{ ...fieldProps, ...inputAttributes() }"
+      :class="{ short: field.kind !== 'line' }"
+    />
     <FormField v-else v-slot="{ control }" v-bind="fieldProps" :group="field.kind === 'work'">
       <template v-if="field.kind === 'files'">
         <FilePicker :id="control.id" v-model="files" />
@@ -174,7 +190,15 @@ function inputAttributes(): object | null {
       <WorkField v-else-if="field.kind === 'work'" :id="control.id" v-model="workModel" />
       <PointField v-else-if="field.kind === 'point'" :id="control.id" v-model="pointModel" />
       <CaseField v-else-if="field.kind === 'case'" :id="control.id" v-model="textModel" :except="view.case_id" />
-      <PickField v-else :id="control.id" v-model="codesModel" :items="pickerItems" :likely="suggestCategories" :label="label" :several="isMultiple" />
+      <PickField
+        v-else
+        :id="control.id"
+        v-model="codesModel"
+        :items="pickerItems"
+        :likely="suggestCategories"
+        :label="label"
+        :several="isMultiple"
+      />
     </FormField>
   </div>
 </template>

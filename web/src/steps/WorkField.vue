@@ -37,18 +37,37 @@ const addTask = (): void => {
   <fieldset v-for="(item, position) in items" :key="position" class="item">
     <legend class="unseen">{{ position + 1 }}</legend>
     <label :for="`${id}-text${position}`">{{ t.task }}</label>
-    <textarea :id="`${id}-text${position}`" class="input" :value="item.text" @input="updateTask(position, { text: ($event.target as HTMLTextAreaElement).value })" />
+    <textarea
+      :id="`${id}-text${position}`"
+      class="input"
+      :value="item.text"
+      @input="updateTask(position, { text: ($event.target as HTMLTextAreaElement).value })"
+    />
     <label :for="`${id}-kind${position}`">{{ t.fields.category }}</label>
-    <PickField :id="`${id}-kind${position}`" :model-value="item.category ? [item.category] : []" :items="categoryItems" :likely="suggestCategories" :label="t.fields.category!" @update:model-value="([category = '']) => updateTask(position, { category })" />
+    <PickField
+      :id="`${id}-kind${position}`"
+      :model-value="item.category ? [item.category] : []"
+      :items="categoryItems"
+      :likely="suggestCategories"
+      :label="t.fields.category!"
+      @update:model-value="([category = '']) => updateTask(position, { category })"
+    />
     <p v-if="departmentName(item.category)" role="status">{{ t.goesTo(departmentName(item.category)) }}</p>
     <details>
       <summary>{{ t.checkedBy(gridName(item.grid)) }}</summary>
       <p class="soft">{{ t.otherGrid }}</p>
-      <select class="input" :value="item.grid" :aria-label="t.fields.grid" @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })">
+      <select
+        class="input"
+        :value="item.grid"
+        :aria-label="t.fields.grid"
+        @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })"
+      >
         <option v-for="ownGrid in ownGrids" :key="ownGrid.code" :value="ownGrid.code">{{ nameOf(ownGrid) }}</option>
       </select>
     </details>
-    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== position)">{{ t.removeTask }}</button>
+    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== position)">
+      {{ t.removeTask }}
+    </button>
   </fieldset>
   <button :id="id" type="button" class="button" @click="addTask">{{ t.addTask }}</button>
 </template>

@@ -5,7 +5,10 @@ defineProps<{ text: string; action: string; href: string }>()
 
 <template>
   <div aria-live="assertive" class="unprinted">
-    <a v-if="text" :href="href">{{ text }} · <u>{{ action }}</u></a>
+    <a v-if="text" :href="href">
+      {{ text }} ·
+      <u>{{ action }}</u>
+    </a>
   </div>
 </template>
 

@@ -5,8 +5,17 @@ import { isElder, setElder } from './elder'
 
 <template>
   <p class="comfort">
-    <button type="button" class="button plain" @click="setElder(!isElder)">{{ isElder ? words.leaveElderMode : words.elderMode }}</button>
-    <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+    <button type="button" class="button plain" @click="setElder(!isElder)">
+      {{ isElder ? words.leaveElderMode : words.elderMode }}
+    </button>
+    <button
+      type="button"
+      class="button plain"
+      :lang="inChinese() ? 'en' : 'zh-CN'"
+      @click="setLanguage(inChinese() ? 'en' : 'zh-CN')"
+    >
+      {{ words.otherLanguage }}
+    </button>
   </p>
 </template>
 

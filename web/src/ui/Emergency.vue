@@ -11,7 +11,10 @@ const NUMBERS = [119, 120, 110] as const
   <div class="emergency" :class="{ calm }" role="status">
     <p v-if="!calm" class="advice">{{ advice ?? words.gas }}</p>
     <p>{{ reason }}</p>
-    <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ words.emergency[number] }}</small></a>
+    <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`">
+      <b>{{ number }}</b>
+      <small>{{ words.emergency[number] }}</small>
+    </a>
   </div>
 </template>
 

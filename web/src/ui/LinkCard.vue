@@ -5,7 +5,11 @@ defineProps<{ href: string; title: string; note: string; state: string; waits?: 
 
 <template>
   <li :data-waits="waits || undefined" :data-late="late || undefined">
-    <a :href="href"><strong>{{ title }}</strong><span v-if="note" class="soft">{{ note }}</span><span class="state">{{ state }}</span></a>
+    <a :href="href">
+      <strong>{{ title }}</strong>
+      <span v-if="note" class="soft">{{ note }}</span>
+      <span class="state">{{ state }}</span>
+    </a>
   </li>
 </template>
 

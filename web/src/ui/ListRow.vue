@@ -13,10 +13,16 @@ defineProps<{
 <template>
   <li>
     <component :is="href ? 'a' : 'div'" class="row" :href="href" :data-tone="tone ?? 'done'">
-      <img v-if="preview" :src="preview" alt="" width="64" height="64">
-      <div v-else class="none"><svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true"><path d="M6 3h9l4 4v14H6ZM9 11h7M9 15h7" /></svg></div>
+      <img v-if="preview" :src="preview" alt="" width="64" height="64" />
+      <div v-else class="none">
+        <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
+          <path d="M6 3h9l4 4v14H6ZM9 11h7M9 15h7" />
+        </svg>
+      </div>
       <div class="said">
-        <p class="text"><slot name="title">{{ title }}</slot></p>
+        <p class="text">
+          <slot name="title">{{ title }}</slot>
+        </p>
         <p v-if="note" class="soft">{{ note }}</p>
         <p class="state">{{ state }}</p>
         <slot />

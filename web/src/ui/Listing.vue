@@ -16,17 +16,23 @@ const refusal = computed(() => (reading.problem.value instanceof Problem ? error
 </script>
 
 <template>
-  <p v-if="reading.problem.value && reading.at.value" class="soft" role="status">{{ words.asOf(formatDateTime(reading.at.value), refusal) }}</p>
+  <p v-if="reading.problem.value && reading.at.value" class="soft" role="status">
+    {{ words.asOf(formatDateTime(reading.at.value), refusal) }}
+  </p>
   <slot />
   <div v-if="!reading.answer.value" class="aside" role="status">
     <template v-if="reading.problem.value">
       <p>{{ refusal || words.unreachable }}</p>
-      <button v-if="!isFinal(reading.problem.value)" type="button" class="button" @click="reading.refresh">{{ words.tryAgain }}</button>
+      <button v-if="!isFinal(reading.problem.value)" type="button" class="button" @click="reading.refresh">
+        {{ words.tryAgain }}
+      </button>
     </template>
     <p v-else>{{ words.loading }}</p>
   </div>
   <p v-else-if="empty" class="aside" data-empty>{{ nothing }}</p>
-  <p v-else-if="reading.hasMore?.()" class="aside more"><button type="button" class="button" @click="reading.more?.()">{{ words.showMore }}</button></p>
+  <p v-else-if="reading.hasMore?.()" class="aside more">
+    <button type="button" class="button" @click="reading.more?.()">{{ words.showMore }}</button>
+  </p>
 </template>
 
 <style scoped>

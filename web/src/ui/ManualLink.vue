@@ -9,7 +9,9 @@ const address = () =>
 </script>
 
 <template>
-  <a class="manual unprinted" :href="address()" target="_blank" :title="words.manual" :aria-label="words.manual"><span>?</span></a>
+  <a class="manual unprinted" :href="address()" target="_blank" :title="words.manual" :aria-label="words.manual">
+    <span>?</span>
+  </a>
 </template>
 
 <style scoped>

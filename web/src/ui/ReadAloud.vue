@@ -23,7 +23,9 @@ onBeforeUnmount(() => canReadAloud && speechSynthesis.cancel())
 
 <template>
   <button v-if="canReadAloud" type="button" class="button" :aria-pressed="speaking" @click="toggle">
-    <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"><path d="M4 10v4h4l5 4V6l-5 4ZM16 9a4 4 0 0 1 0 6M18.5 6.5a8 8 0 0 1 0 11" /></svg>
+    <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
+      <path d="M4 10v4h4l5 4V6l-5 4ZM16 9a4 4 0 0 1 0 6M18.5 6.5a8 8 0 0 1 0 11" />
+    </svg>
     {{ speaking ? words.stopReading : (label ?? words.readAloud) }}
   </button>
 </template>

@@ -42,7 +42,15 @@ defineExpose({ isTooShort: computed(() => !!typed.value.trim() && !isSearchable.
 </script>
 
 <template>
-  <input v-model="typed" class="input" type="search" :aria-label="label" :placeholder="label" :maxlength="ListCasesQueryLimits.q.maxlength" @blur="search">
+  <input
+    v-model="typed"
+    class="input"
+    type="search"
+    :aria-label="label"
+    :placeholder="label"
+    :maxlength="ListCasesQueryLimits.q.maxlength"
+    @blur="search"
+  />
 </template>
 
 <style scoped>

@@ -25,7 +25,9 @@ defineEmits<{ toggle: [] }>()
   border-radius: 1rem;
   content: '';
   translate: 0 -50%;
-  transition: background-color var(--pace) var(--ease), transform var(--pace) var(--ease);
+  transition:
+    background-color var(--pace) var(--ease),
+    transform var(--pace) var(--ease);
 }
 .switch::before {
   left: 0.375rem;

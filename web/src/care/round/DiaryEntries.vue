@@ -51,18 +51,33 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
 <template>
   <ul class="card-list">
     <li v-for="entry in items" :key="entry.entry_id" class="card">
-      <p class="soft">{{ formatDateTime(entry.at) }} · {{ entry.by }}<strong v-if="entry.withdrawn_at"> · {{ t.withdrawn }}</strong></p>
+      <p class="soft">
+        {{ formatDateTime(entry.at) }} · {{ entry.by }}
+        <strong v-if="entry.withdrawn_at">· {{ t.withdrawn }}</strong>
+      </p>
       <component :is="entry.confidential ? 'details' : 'div'" class="fold">
         <summary v-if="entry.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
-          <p v-if="showAddresses && entry.address" class="label" :class="{ withdrawn: entry.withdrawn_at }">{{ localized(entry.address) }}</p>
+          <p v-if="showAddresses && entry.address" class="label" :class="{ withdrawn: entry.withdrawn_at }">
+            {{ localized(entry.address) }}
+          </p>
           <p :class="{ withdrawn: entry.withdrawn_at }">{{ describeVisit(entry) }}</p>
           <p v-if="entry.speaker" class="soft">{{ describeSpeaker(entry) }}</p>
-          <p v-if="entry.promise" class="soft">{{ describePromise(entry) }}<strong v-if="entry.promise_state"> · {{ t.promiseStates[entry.promise_state] }}</strong></p>
-          <p v-if="entry.keeps" class="soft" :class="{ withdrawn: entry.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="entry.kept_promise">{{ words.colon }}{{ entry.kept_promise }}</template></p>
-          <p v-if="entry.withdrawn_at">{{ t.withdrawnAt(formatDateTime(entry.withdrawn_at), entry.withdrawal_reason!) }}</p>
+          <p v-if="entry.promise" class="soft">
+            {{ describePromise(entry) }}
+            <strong v-if="entry.promise_state">· {{ t.promiseStates[entry.promise_state] }}</strong>
+          </p>
+          <p v-if="entry.keeps" class="soft" :class="{ withdrawn: entry.withdrawn_at }">
+            <strong>{{ t.promiseStates.kept }}</strong>
+            <template v-if="entry.kept_promise">{{ words.colon }}{{ entry.kept_promise }}</template>
+          </p>
+          <p v-if="entry.withdrawn_at">
+            {{ t.withdrawnAt(formatDateTime(entry.withdrawn_at), entry.withdrawal_reason!) }}
+          </p>
           <a v-if="entry.case_id" :href="`/cases/${entry.case_id}`">{{ t.itsCase }}</a>
-          <button v-else-if="canReport(entry)" type="button" class="button plain" @click="reportAsCase(entry)">{{ entry.confidential ? t.reportConfidence : t.reportIt }}</button>
+          <button v-else-if="canReport(entry)" type="button" class="button plain" @click="reportAsCase(entry)">
+            {{ entry.confidential ? t.reportConfidence : t.reportIt }}
+          </button>
           <details v-if="entry.earlier?.length" class="fold">
             <summary>{{ t.versions(entry.earlier.length) }}</summary>
             <div v-for="(version, index) in entry.earlier" :key="index" class="version">

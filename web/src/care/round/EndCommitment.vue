@@ -24,9 +24,13 @@ async function end() {
 </script>
 
 <template>
-  <button v-if="values.reason === null" type="button" class="button plain" @click="values.reason = ''">{{ label ?? t.noLonger }}</button>
+  <button v-if="values.reason === null" type="button" class="button plain" @click="values.reason = ''">
+    {{ label ?? t.noLonger }}
+  </button>
   <AppForm v-else class="card" :form="form" :action="end" :submit-label="t.end" secondary>
     <TextField id="reason" v-model="values.reason" :label="t.whyEnd" v-bind="EndCommitmentLimits.reason" required />
-    <template #buttons><button type="button" class="button plain" @click="form.reset">{{ t.leaveAsItIs }}</button></template>
+    <template #buttons>
+      <button type="button" class="button plain" @click="form.reset">{{ t.leaveAsItIs }}</button>
+    </template>
   </AppForm>
 </template>

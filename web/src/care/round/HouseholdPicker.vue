@@ -29,9 +29,18 @@ function choose({ key }: { key: string }) {
   <div v-if="homes.answer.value?.items.length" class="field">
     <p class="label">{{ label ?? t.home }}</p>
     <button type="button" class="button" @click="isChoosing = true">{{ nameOf(selectedHome) || t.chooseHome }}</button>
-    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="options" :label="words.search" :way="{ finds: matchesAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
+    <Sheet v-model="isChoosing" :title="t.chooseHome">
+      <Finder
+        :items="options"
+        :label="words.search"
+        :way="{ finds: matchesAddress, hint: t.findHomeHow }"
+        @chosen="choose"
+      />
+    </Sheet>
   </div>
-  <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">{{ homes.answer.value ? t.noHomes : t.homesLater }}</p>
+  <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">
+    {{ homes.answer.value ? t.noHomes : t.homesLater }}
+  </p>
   <div v-else class="field">
     <p class="label">{{ label ?? t.home }}</p>
     <p class="soft">{{ words.loading }}</p>

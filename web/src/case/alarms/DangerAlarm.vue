@@ -207,35 +207,92 @@ if (!props.only) {
   <div class="dangers">
     <section v-if="current" ref="box" class="wrap" :aria-label="t.title" :data-danger="current.case_id">
       <div class="about">
-        <div role="status"><h2>{{ heading }}<template v-if="current.rule"> · {{ current.rule }}</template><small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small></h2></div>
+        <div role="status">
+          <h2>
+            {{ heading }}
+            <template v-if="current.rule">· {{ current.rule }}</template>
+            <small v-if="openDangers.length > 1">{{ t.more(openDangers.length - 1) }}</small>
+          </h2>
+        </div>
         <template v-if="!only">
-          <p class="text" tabindex="0"><span>{{ highlighted.before }}</span><mark v-if="highlighted.match">{{ highlighted.match }}</mark><span>{{ highlighted.after }}</span><template v-if="!current.text">{{ t.noWords }}</template></p>
-          <p>{{ formatOrigin(current) }} · <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a></p>
+          <p class="text" tabindex="0">
+            <span>{{ highlighted.before }}</span>
+            <mark v-if="highlighted.match">{{ highlighted.match }}</mark>
+            <span>{{ highlighted.after }}</span>
+            <template v-if="!current.text">{{ t.noWords }}</template>
+          </p>
+          <p>
+            {{ formatOrigin(current) }} ·
+            <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a>
+          </p>
         </template>
-        <p><b v-if="current.denied">{{ t.denied }}</b> {{ statusText }} <RescuerPhone v-if="rescueDepartment(current)" :department="rescueDepartment(current)" :community="current.community" :name="nameOf(rescueDepartment(current))" />{{ ' ' }}<b v-if="current.withheld">{{ t.withheld }}</b></p>
+        <p>
+          <b v-if="current.denied">{{ t.denied }}</b>
+          {{ statusText }}
+          <RescuerPhone
+            v-if="rescueDepartment(current)"
+            :department="rescueDepartment(current)"
+            :community="current.community"
+            :name="nameOf(rescueDepartment(current))"
+          />
+          {{ ' ' }}
+          <b v-if="current.withheld">{{ t.withheld }}</b>
+        </p>
         <CallInDanger v-if="!only" :key="current.case_id" :of="current.case_id" :anonymous="!!current.anonymous" />
       </div>
       <div class="answers wrap">
-        <button type="button" class="button main" :disabled="isDisabled" @click="confirm">{{ t.confirm }} <KeyCap v-if="!only" of="y" /></button>
-        <button type="button" class="button" :disabled="isDisabled || isConfirmingDismissal" @click="dismiss">{{ t.dismiss }} <KeyCap v-if="!only" of="f" /></button>
-        <button v-if="similarDangers.length > 1" type="button" class="button" @click="group = similarDangers">{{ t.together(similarDangers.length) }}</button>
+        <button type="button" class="button main" :disabled="isDisabled" @click="confirm">
+          {{ t.confirm }}
+          <KeyCap v-if="!only" of="y" />
+        </button>
+        <button type="button" class="button" :disabled="isDisabled || isConfirmingDismissal" @click="dismiss">
+          {{ t.dismiss }}
+          <KeyCap v-if="!only" of="f" />
+        </button>
+        <button v-if="similarDangers.length > 1" type="button" class="button" @click="group = similarDangers">
+          {{ t.together(similarDangers.length) }}
+        </button>
         <button v-if="openDangers.length > 1" type="button" class="button plain" @click="showNext">{{ t.next }}</button>
       </div>
       <p v-if="isConfirmingDismissal" class="which" role="alert">
         {{ isOtherCaseSelected ? t.whichOne(excerpt(current)) : t.areYouSure }}
-        <button type="button" class="button" :disabled="isDisabled" @click="dismiss">{{ t.thisOne }} <KeyCap v-if="!only" of="f" /></button>
+        <button type="button" class="button" :disabled="isDisabled" @click="dismiss">
+          {{ t.thisOne }}
+          <KeyCap v-if="!only" of="f" />
+        </button>
         <button type="button" class="button plain" @click="isConfirmingDismissal = false">{{ t.leaveIt }}</button>
       </p>
       <p v-else-if="selectedIds?.length" class="which">{{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}</p>
     </section>
     <!-- The key scrolls the list back to its top when a new one arrives. -->
-    <div v-if="current && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
+    <div
+      v-if="current && others.length"
+      :key="others[0]!.case_id"
+      class="other-dangers"
+      role="group"
+      :aria-label="t.more(others.length)"
+    >
       <p v-for="each in others" :key="each.case_id">
-        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark> {{ formatSummary(each) }}</span>
-        <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="pinnedId = each.case_id">{{ t.showThis }}</button>
+        <span :id="`danger-${each.case_id}`">
+          <mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark>
+          {{ formatSummary(each) }}
+        </span>
+        <button
+          type="button"
+          class="button plain"
+          :aria-describedby="`danger-${each.case_id}`"
+          @click="pinnedId = each.case_id"
+        >
+          {{ t.showThis }}
+        </button>
       </p>
     </div>
-    <Sheet v-if="!only && (current || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
+    <Sheet
+      v-if="!only && (current || group)"
+      :model-value="!!group"
+      :title="t.together(group?.length ?? 0)"
+      @update:model-value="group = undefined"
+    >
       <DangerGroup v-if="group" :dangers="group" :open="openDangers" :name-of="nameOf" @answered="markAnswered" />
     </Sheet>
     <div v-if="overLimitDangers.length"><OverLimitDangers :dangers="overLimitDangers" :name-of="nameOf" /></div>
@@ -243,9 +300,29 @@ if (!props.only) {
     <p v-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(excerpt(lastDecision.danger)) }}</a>
-      <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescueDepartment(lastDecision.danger)" :department="rescueDepartment(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescueDepartment(lastDecision.danger))" />
-      <a v-if="lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
-      <button v-if="!lastDecision.isCorrection" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+      <RescuerPhone
+        v-if="!only && lastDecision.isConfirmed && rescueDepartment(lastDecision.danger)"
+        :department="rescueDepartment(lastDecision.danger)"
+        :community="lastDecision.danger.community"
+        :name="nameOf(rescueDepartment(lastDecision.danger))"
+      />
+      <a
+        v-if="
+          lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))
+        "
+        :href="`/cases/${lastDecision.danger.case_id}`"
+      >
+        {{ t.checkDepartment }}
+      </a>
+      <button
+        v-if="!lastDecision.isCorrection"
+        type="button"
+        class="button plain"
+        :disabled="isPaused"
+        @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)"
+      >
+        {{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}
+      </button>
     </p>
   </div>
 </template>

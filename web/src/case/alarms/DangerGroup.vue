@@ -63,23 +63,46 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
     <ul>
       <li v-for="each in dangers" :key="each.case_id">
         <label>
-          <input v-if="isUnanswered(each)" v-model="checkedIds" type="checkbox" :value="each.case_id">
+          <input v-if="isUnanswered(each)" v-model="checkedIds" type="checkbox" :value="each.case_id" />
           <span>
             {{ each.text }}
-            <small class="soft">{{ nameOf(each.grid) }} {{ each.address }} <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b>{{ ' ' }}<b v-if="each.withheld">{{ t.withheld }}</b></small>
-            <b v-if="answers.has(each.case_id)" role="status">{{ (answers.get(each.case_id) ? t.confirmed : t.dismissed)(each.number) }}</b>
+            <small class="soft">
+              {{ nameOf(each.grid) }} {{ each.address }}
+              <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b>
+              {{ ' ' }}
+              <b v-if="each.withheld">{{ t.withheld }}</b>
+            </small>
+            <b v-if="answers.has(each.case_id)" role="status">
+              {{ (answers.get(each.case_id) ? t.confirmed : t.dismissed)(each.number) }}
+            </b>
             <a v-else-if="!isUnanswered(each)" :href="`/cases/${each.case_id}`">{{ t.answeredElsewhere }}</a>
-            <small v-if="errors.has(each.case_id)" class="fault" role="alert">{{ t.notThrough(errors.get(each.case_id)!) }}</small>
+            <small v-if="errors.has(each.case_id)" class="fault" role="alert">
+              {{ t.notThrough(errors.get(each.case_id)!) }}
+            </small>
           </span>
         </label>
-        <button v-if="answers.has(each.case_id)" type="button" class="button plain" :disabled="sending.busy" @click="answer([each], !answers.get(each.case_id))">{{ answers.get(each.case_id) ? t.dismissInstead : t.confirmInstead }}</button>
+        <button
+          v-if="answers.has(each.case_id)"
+          type="button"
+          class="button plain"
+          :disabled="sending.busy"
+          @click="answer([each], !answers.get(each.case_id))"
+        >
+          {{ answers.get(each.case_id) ? t.dismissInstead : t.confirmInstead }}
+        </button>
       </li>
     </ul>
-    <p v-if="unansweredCount && !sending.busy && (answers.size || errors.size)" class="fault" role="status">{{ t.stillWaiting(unansweredCount) }}</p>
+    <p v-if="unansweredCount && !sending.busy && (answers.size || errors.size)" class="fault" role="status">
+      {{ t.stillWaiting(unansweredCount) }}
+    </p>
     <p v-if="unlistedCount" class="fault" role="status">{{ t.notListed(unlistedCount) }}</p>
     <template v-if="checkedDangers.length">
-      <button type="button" class="button main" :disabled="sending.busy" @click="answer(checkedDangers, true)">{{ t.confirm }} · {{ t.reports(checkedDangers.length) }}</button>
-      <button type="button" class="button" :disabled="sending.busy" @click="answer(checkedDangers, false)">{{ t.dismiss }} · {{ t.reports(checkedDangers.length) }}</button>
+      <button type="button" class="button main" :disabled="sending.busy" @click="answer(checkedDangers, true)">
+        {{ t.confirm }} · {{ t.reports(checkedDangers.length) }}
+      </button>
+      <button type="button" class="button" :disabled="sending.busy" @click="answer(checkedDangers, false)">
+        {{ t.dismiss }} · {{ t.reports(checkedDangers.length) }}
+      </button>
     </template>
   </div>
 </template>

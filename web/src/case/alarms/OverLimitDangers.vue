@@ -53,11 +53,28 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
       <li v-for="group in groups" :key="group[0]!.case_id" class="wrap">
         <a :href="`/cases/${group[0]!.case_id}`">{{ group[0]!.text || t.noWords }}</a>
         <span>{{ nameOf(group[0]!.grid) }} {{ group[0]!.address }} · {{ t.reports(group.length) }}</span>
-        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group.slice(0, 1), 'confirmation')">{{ t.confirm }}</button>
-        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group, 'dismissal')">{{ t.dismiss }}</button>
+        <button
+          type="button"
+          class="button"
+          :disabled="sending.busy || isPaused"
+          @click="answer(group.slice(0, 1), 'confirmation')"
+        >
+          {{ t.confirm }}
+        </button>
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group, 'dismissal')">
+          {{ t.dismiss }}
+        </button>
       </li>
     </ul>
-    <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
+    <button
+      v-if="groups.length > 1"
+      type="button"
+      class="button"
+      :disabled="sending.busy || isPaused"
+      @click="answer(dangers, 'dismissal')"
+    >
+      {{ t.dismissAll }}
+    </button>
     <p v-if="sending.error" class="fault" role="alert">{{ sending.error }}</p>
     <p v-else-if="dismissedCount" role="status">{{ t.dismissedSome(dismissedCount) }}</p>
   </section>

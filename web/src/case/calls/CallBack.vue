@@ -21,7 +21,10 @@ const loadContact = () =>
 </script>
 
 <template>
-  <p v-if="contact">{{ contact.name }} <a :href="`tel:${contact.phone}`">{{ contact.phone }}</a></p>
+  <p v-if="contact">
+    {{ contact.name }}
+    <a :href="`tel:${contact.phone}`">{{ contact.phone }}</a>
+  </p>
   <p v-else-if="loading.error === t.nobodyToRing" role="status">{{ loading.error }}</p>
   <p v-else>
     <button type="button" class="button" :disabled="loading.busy" @click="loadContact">{{ label }}</button>

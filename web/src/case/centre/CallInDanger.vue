@@ -30,11 +30,15 @@ watchEffect(async () => {
 
 <template>
   <template v-if="careWatch"><WatchContacts v-if="!besideWatch" :of="careWatch" /></template>
-  <p v-else-if="anonymous && (hasRole('dispatcher') || hasRole('grid_worker'))" class="soft unprinted">{{ t.noNumber }}</p>
+  <p v-else-if="anonymous && (hasRole('dispatcher') || hasRole('grid_worker'))" class="soft unprinted">
+    {{ t.noNumber }}
+  </p>
   <div v-else-if="hasRole('dispatcher') || (hasRole('grid_worker') && !confidential)" class="call unprinted">
     <p v-if="contact?.name">{{ callWords.name(contact.name) }}</p>
     <a v-if="contact" class="button" :href="`tel:${contact.phone}`">{{ callWords.call(contact.phone) }}</a>
-    <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">{{ callWords.show }}</button>
+    <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">
+      {{ callWords.show }}
+    </button>
     <p v-if="lookup.error" role="alert">{{ lookup.error }}</p>
     <p v-else class="soft">{{ t.recordedInDanger }}</p>
   </div>

@@ -29,7 +29,9 @@ const { contact, lookup, revealPhone } = useReporterPhone(
   <div v-if="canCall" class="wrap unprinted">
     <p>{{ t.ringToAsk }} {{ contact?.name ? callWords.name(contact.name) : '' }}</p>
     <a v-if="contact" class="button" :href="`tel:${contact.phone}`">{{ callWords.call(contact.phone) }}</a>
-    <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">{{ callWords.show }}</button>
+    <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">
+      {{ callWords.show }}
+    </button>
     <p v-if="lookup.error" role="alert">{{ lookup.error }}</p>
   </div>
 </template>

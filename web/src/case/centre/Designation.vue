@@ -13,8 +13,13 @@ const hasPendingSuggestion = computed(
 </script>
 
 <template>
-  <p v-if="order.designates"><strong>{{ t.designates }}</strong></p>
+  <p v-if="order.designates">
+    <strong>{{ t.designates }}</strong>
+  </p>
   <p v-else-if="order.designated && order.state === 'offered' && hasRole('department')">{{ t.youAreDesignated }}</p>
   <p v-else-if="order.designated && !hasRole('resident')" class="soft">{{ t.designated }}</p>
-  <p v-else-if="hasPendingSuggestion && hasRole('department')" class="soft">{{ t.onlySuggested }} <DistrictPhones /></p>
+  <p v-else-if="hasPendingSuggestion && hasRole('department')" class="soft">
+    {{ t.onlySuggested }}
+    <DistrictPhones />
+  </p>
 </template>

@@ -37,6 +37,14 @@ async function unmerge() {
 
 <template>
   <AppForm :form="form" :action="unmerge" :submit-label="t.takeOutSeveral(reports.length)">
-    <TextField id="unmerge-reason" v-model="form.values.reason" :label="t.oneReason" :hint="t.severalHow" rows="2" v-bind="UnmergeCaseLimits.reason" required />
+    <TextField
+      id="unmerge-reason"
+      v-model="form.values.reason"
+      :label="t.oneReason"
+      :hint="t.severalHow"
+      rows="2"
+      v-bind="UnmergeCaseLimits.reason"
+      required
+    />
   </AppForm>
 </template>

@@ -25,7 +25,9 @@ watch(
     <CheckboxField v-model="isComplaint" :label="t.complaint" />
     <template v-if="isComplaint">
       <p class="soft" role="status">{{ t.how }}</p>
-      <SelectField id="accused" v-model="accused" :label="t.who" :options="t.roles"><option :value="null">{{ t.local }}</option></SelectField>
+      <SelectField id="accused" v-model="accused" :label="t.who" :options="t.roles">
+        <option :value="null">{{ t.local }}</option>
+      </SelectField>
     </template>
   </div>
 </template>

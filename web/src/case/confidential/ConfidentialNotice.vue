@@ -12,7 +12,10 @@ const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.reade
 
 <template>
   <section class="confidential card" :aria-label="t.confidential">
-    <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : readers }}</p>
+    <p>
+      <strong>{{ isComplaint ? t.complaint : t.confidential }}</strong>
+      {{ view.withheld ? t.withheld : readers }}
+    </p>
     <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
     <div v-if="view.redaction">
       <p class="soft">{{ isComplaint ? t.complaintRedaction : t.redaction }}</p>

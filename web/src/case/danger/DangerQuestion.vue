@@ -31,12 +31,20 @@ const sendAnswer = (value: boolean) =>
   <section v-else class="card unprinted" :aria-label="t.question">
     <template v-if="inDanger === false">
       <p role="status">{{ t.denied }}</p>
-      <div><button type="button" class="button" :disabled="sending.busy" @click="sendAnswer(true)">{{ t.yesAfterAll }}</button></div>
+      <div>
+        <button type="button" class="button" :disabled="sending.busy" @click="sendAnswer(true)">
+          {{ t.yesAfterAll }}
+        </button>
+      </div>
     </template>
     <template v-else>
-      <div role="alert"><h2>{{ forCaller ? t.askCaller : t.question }}</h2></div>
+      <div role="alert">
+        <h2>{{ forCaller ? t.askCaller : t.question }}</h2>
+      </div>
       <div class="answers">
-        <button type="button" class="button main" :disabled="sending.busy" @click="sendAnswer(true)">{{ t.yes }}</button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="sendAnswer(true)">
+          {{ t.yes }}
+        </button>
         <button type="button" class="button" :disabled="sending.busy" @click="sendAnswer(false)">{{ t.no }}</button>
       </div>
     </template>

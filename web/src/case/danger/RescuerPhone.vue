@@ -11,6 +11,8 @@ const phone = computed(() => answer.value?.phones[props.department === 'COM' ? p
 </script>
 
 <template>
-  <a v-if="phone" :href="`tel:${phone}`"><strong>{{ t.dutyPhone(name, phone) }}</strong></a>
+  <a v-if="phone" :href="`tel:${phone}`">
+    <strong>{{ t.dutyPhone(name, phone) }}</strong>
+  </a>
   <span v-else-if="answer">{{ t.noDutyPhone(name) }}</span>
 </template>

@@ -31,20 +31,36 @@ const facts = [
     <h1>{{ t.title(view.number) }}</h1>
     <p>{{ t.made(formatTimestamp(dossier.at), dossier.by) }}</p>
     <table>
-      <tbody><tr v-for="[name, value] in facts" :key="name!"><th scope="row">{{ name }}</th><td>{{ value }}</td></tr></tbody>
+      <tbody>
+        <tr v-for="[name, value] in facts" :key="name!">
+          <th scope="row">{{ name }}</th>
+          <td>{{ value }}</td>
+        </tr>
+      </tbody>
     </table>
     <h2>{{ t.report }}</h2>
-    <p v-if="view.confidential"><strong>{{ view.withheld ? t.redacted : t.confidential }}</strong></p>
+    <p v-if="view.confidential">
+      <strong>{{ view.withheld ? t.redacted : t.confidential }}</strong>
+    </p>
     <p>{{ view.text }}</p>
     <h2>{{ caseWords.story }}</h2>
     <table>
-      <thead><tr><th scope="col" class="narrow">{{ t.when }}</th><th scope="col" class="narrow">{{ t.who }}</th><th scope="col">{{ t.what }}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col" class="narrow">{{ t.when }}</th>
+          <th scope="col" class="narrow">{{ t.who }}</th>
+          <th scope="col">{{ t.what }}</th>
+        </tr>
+      </thead>
       <tbody>
         <tr v-for="line in lines" :key="line.key">
           <td>{{ formatTimestamp(line.at) }}</td>
           <td>{{ line.who || caseWords.roles.system }}</td>
           <td>
-            <p><strong>{{ line.title }}</strong>{{ ['', ...(line.isUnused ? [caseWords.unused] : []), ...line.facts].join(' · ') }}</p>
+            <p>
+              <strong>{{ line.title }}</strong>
+              {{ ['', ...(line.isUnused ? [caseWords.unused] : []), ...line.facts].join(' · ') }}
+            </p>
             <p v-for="({ label, text }, index) in line.quotes" :key="index">{{ label }}{{ text }}</p>
             <p v-if="line.link">{{ line.link.text }}</p>
           </td>
@@ -54,12 +70,28 @@ const facts = [
     <template v-if="orders.length">
       <h2>{{ caseWords.orders }}</h2>
       <table>
-        <thead><tr><th scope="col" class="narrow">{{ t.offered }}</th><th scope="col" class="narrow">{{ t.department }}</th><th scope="col">{{ caseWords.deadlines }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col" class="narrow">{{ t.offered }}</th>
+            <th scope="col" class="narrow">{{ t.department }}</th>
+            <th scope="col">{{ caseWords.deadlines }}</th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="order in orders" :key="order.order_id">
             <td>{{ formatTimestamp(order.offered_at) }}</td>
             <td>{{ names.department(order.department, order.offered_at) }} · {{ words.orderStates[order.state] }}</td>
-            <td><p v-for="(deadline, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ formatTimestamp(deadline.due_at) }} · {{ caseWords.reasons[deadline.reason] }} · {{ names.department(deadline.party, deadline.recorded_at) }}<template v-if="deadline.provisional"> · {{ caseWords.provisionalShort }}</template></p><strong>{{ describePunctuality(order, dossier) }}</strong></td>
+            <td>
+              <p
+                v-for="(deadline, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)"
+                :key="index"
+              >
+                {{ formatTimestamp(deadline.due_at) }} · {{ caseWords.reasons[deadline.reason] }} ·
+                {{ names.department(deadline.party, deadline.recorded_at) }}
+                <template v-if="deadline.provisional">· {{ caseWords.provisionalShort }}</template>
+              </p>
+              <strong>{{ describePunctuality(order, dossier) }}</strong>
+            </td>
           </tr>
         </tbody>
       </table>
@@ -67,24 +99,40 @@ const facts = [
     <h2>{{ caseWords.notes }}</h2>
     <p v-if="!notes?.length">{{ notes ? t.noNotes : t.withoutNotes }}</p>
     <table v-else>
-      <tbody><tr v-for="note in notes" :key="note.note_id"><td class="narrow">{{ formatTimestamp(note.at) }}</td><td class="narrow">{{ note.by_name ?? caseWords.left }}</td><td><p>{{ note.text }}</p></td></tr></tbody>
+      <tbody>
+        <tr v-for="note in notes" :key="note.note_id">
+          <td class="narrow">{{ formatTimestamp(note.at) }}</td>
+          <td class="narrow">{{ note.by_name ?? caseWords.left }}</td>
+          <td>
+            <p>{{ note.text }}</p>
+          </td>
+        </tr>
+      </tbody>
     </table>
     <h2>{{ t.evidence }}</h2>
     <p v-if="!files.length">{{ t.noEvidence }}</p>
     <figure v-for="({ label, file, content }, index) in files" :key="index">
-      <figcaption><strong>{{ label }}</strong><br><code>{{ t.hash(file.sha256) }}</code></figcaption>
+      <figcaption>
+        <strong>{{ label }}</strong>
+        <br />
+        <code>{{ t.hash(file.sha256) }}</code>
+      </figcaption>
       <p v-if="!content">{{ t.lost }}</p>
-      <img v-else-if="file.kind === 'photo'" :src="content" :alt="label">
+      <img v-else-if="file.kind === 'photo'" :src="content" :alt="label" />
       <a v-else :href="content" :download="`${view.number}-${index + 1}`">{{ t.saveFile }}</a>
     </figure>
     <h2>{{ caseWords.seal }}</h2>
     <template v-if="seal">
       <p>{{ caseWords.sealed(formatTimestamp(seal.sealed_at), seal.commitments.length) }}</p>
-      <p><strong>{{ seal.seal }}</strong></p>
+      <p>
+        <strong>{{ seal.seal }}</strong>
+      </p>
       <AfterSealing :seal="seal" />
       <p>{{ caseWords.sealHow }} {{ caseWords.sealPublic }}</p>
       <p>{{ t.sealedText }}</p>
-      <p><code>{{ JSON.stringify({ case_id: seal.case_id, commitments: seal.commitments, number: seal.number }) }}</code></p>
+      <p>
+        <code>{{ JSON.stringify({ case_id: seal.case_id, commitments: seal.commitments, number: seal.number }) }}</code>
+      </p>
     </template>
     <p v-else>{{ t.notSealed }}</p>
   </main>

@@ -31,8 +31,13 @@ const download = () =>
 
 <template>
   <template v-if="canDownload">
-    <button type="button" class="button plain unprinted" :disabled="downloading.busy" @click="download">{{ downloading.busy ? t.making : t.download }}</button>
-    <label class="tick unprinted"><input v-model="withNotes" type="checkbox"><span>{{ t.withNotes }}</span></label>
+    <button type="button" class="button plain unprinted" :disabled="downloading.busy" @click="download">
+      {{ downloading.busy ? t.making : t.download }}
+    </button>
+    <label class="tick unprinted">
+      <input v-model="withNotes" type="checkbox" />
+      <span>{{ t.withNotes }}</span>
+    </label>
   </template>
   <span v-else>{{ t.openInBrowser }}</span>
   <span v-if="downloading.error" class="fault" role="alert">{{ downloading.error }}</span>

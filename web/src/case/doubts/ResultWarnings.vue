@@ -30,7 +30,9 @@ const ratingCorrection = computed(() =>
 
 <template>
   <p v-if="isPhotoReused" class="doubt" role="status">{{ t.photoReused }}</p>
-  <p v-if="pendingTimeClaim" class="doubt">{{ t.timeClaimed(formatDateTime(pendingTimeClaim.done_at), formatDateTime(pendingTimeClaim.received_at)) }}</p>
+  <p v-if="pendingTimeClaim" class="doubt">
+    {{ t.timeClaimed(formatDateTime(pendingTimeClaim.done_at), formatDateTime(pendingTimeClaim.received_at)) }}
+  </p>
   <p v-if="isRatedByStaff" class="doubt">{{ t.ratedForYou }}{{ ratingCorrection ? t.mayCorrect : '' }}</p>
   <Actions v-if="ratingCorrection" :view="ratingCorrection" class="unprinted" @done="emit('done')" />
 </template>

@@ -11,7 +11,9 @@ defineProps<{ seal: SealView }>()
   <div v-if="seal.erased">
     <p>{{ t.afterSealing }}</p>
     <ul>
-      <li v-for="record in seal.erased" :key="record.position">{{ t.document(record.position + 1, t.documents[record.document], formatDate(record.erased_at)) }}</li>
+      <li v-for="record in seal.erased" :key="record.position">
+        {{ t.document(record.position + 1, t.documents[record.document], formatDate(record.erased_at)) }}
+      </li>
     </ul>
   </div>
 </template>

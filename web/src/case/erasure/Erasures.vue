@@ -78,25 +78,54 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
   <section v-if="erasures?.may_propose" ref="section" class="stack">
     <h2 v-if="erasures.items.length">{{ t.title }}</h2>
     <div v-for="erasure in erasures.items" :key="erasure.erasure_id" class="stack">
-      <p><strong>{{ t.states[erasure.state] }}</strong>{{ ' ' }}<span class="soft">{{ describeErasure(erasure) }}</span></p>
+      <p>
+        <strong>{{ t.states[erasure.state] }}</strong>
+        {{ ' ' }}
+        <span class="soft">{{ describeErasure(erasure) }}</span>
+      </p>
       <template v-if="erasure.may_decline">
-        <p v-if="erasure.passage"><mark>{{ erasure.passage }}</mark></p>
+        <p v-if="erasure.passage">
+          <mark>{{ erasure.passage }}</mark>
+        </p>
         <FilePreview :file="findFile(erasure.media_id)" />
         <div class="wrap unprinted">
-          <button v-if="erasure.may_confirm" type="button" class="button" :disabled="deciding.busy" @click="decide(erasure, true)">{{ t.confirm }}</button>
-          <button type="button" class="button plain" :disabled="deciding.busy" @click="decide(erasure, false)">{{ erasure.may_confirm ? t.decline : t.withdraw }}</button>
+          <button
+            v-if="erasure.may_confirm"
+            type="button"
+            class="button"
+            :disabled="deciding.busy"
+            @click="decide(erasure, true)"
+          >
+            {{ t.confirm }}
+          </button>
+          <button type="button" class="button plain" :disabled="deciding.busy" @click="decide(erasure, false)">
+            {{ erasure.may_confirm ? t.decline : t.withdraw }}
+          </button>
         </div>
       </template>
     </div>
-    <p class="unprinted"><button type="button" class="button plain" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ t.propose }}</button></p>
+    <p class="unprinted">
+      <button type="button" class="button plain" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+        {{ t.propose }}
+      </button>
+    </p>
     <AppForm v-if="isOpen" class="unprinted" :form="form" :action="propose" :submit-label="t.send" secondary>
       <p class="soft">{{ t.how }}</p>
       <SelectField v-if="files.length" id="erased-what" v-model="values.media" :label="t.what">
         <option value="">{{ t.aPassage }}</option>
-        <option v-for="(file, index) in files" :key="file.media_id" :value="file.media_id">{{ t.file(index + 1) }} · {{ caseWords.stages[file.stage] }}</option>
+        <option v-for="(file, index) in files" :key="file.media_id" :value="file.media_id">
+          {{ t.file(index + 1) }} · {{ caseWords.stages[file.stage] }}
+        </option>
       </SelectField>
       <FilePreview v-if="selectedFile" :file="selectedFile" />
-      <TextField v-else id="erased-passage" v-model="values.passage" name="passage" :label="t.passage" v-bind="ProposeErasureLimits.passage" />
+      <TextField
+        v-else
+        id="erased-passage"
+        v-model="values.passage"
+        name="passage"
+        :label="t.passage"
+        v-bind="ProposeErasureLimits.passage"
+      />
       <SelectField id="erased-why" v-model="values.cause" :label="t.why">
         <option v-for="cause in CAUSES" :key="cause" :value="cause">{{ t.causes[cause] }}</option>
       </SelectField>

@@ -9,7 +9,7 @@ defineProps<{ file: EvidenceFile | undefined }>()
 <template>
   <p v-if="file?.url">
     <a :href="file.url" target="_blank" rel="noopener">
-      <img v-if="file.kind === 'photo'" :src="file.url" :alt="t.aFile">
+      <img v-if="file.kind === 'photo'" :src="file.url" :alt="t.aFile" />
       <template v-else>{{ t.aFile }}</template>
     </a>
   </p>

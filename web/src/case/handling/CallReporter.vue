@@ -53,7 +53,9 @@ watch(
     <template v-if="contact">
       <p v-if="contact.name">{{ t.name(contact.name) }}</p>
       <a class="button" :href="`tel:${contact.phone}`">{{ t.call(contact.phone) }}</a>
-      <a v-if="contact.stated_phone" class="button" :href="`tel:${contact.stated_phone}`">{{ t.callStated(contact.stated_phone) }}</a>
+      <a v-if="contact.stated_phone" class="button" :href="`tel:${contact.stated_phone}`">
+        {{ t.callStated(contact.stated_phone) }}
+      </a>
     </template>
     <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">{{ t.show }}</button>
     <p v-if="lookup.error" role="alert">{{ lookup.error }}</p>

@@ -10,6 +10,7 @@ defineProps<{ decision: CaseDecision }>()
   <p>
     {{ t.origins[decision.origin] }}
     <template v-if="decision.due_on">{{ t.by(decision.due_on) }}</template>
-    {{ ' ' }}<a v-if="decision.path" :href="decision.path">{{ t.read }}</a>
+    {{ ' ' }}
+    <a v-if="decision.path" :href="decision.path">{{ t.read }}</a>
   </p>
 </template>

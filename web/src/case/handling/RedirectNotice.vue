@@ -13,9 +13,13 @@ const redirect = computed(() => describeRedirect(props.order, props.orders, prop
 
 <template>
   <section v-if="redirect">
-    <p><strong>{{ redirect.title }}</strong></p>
+    <p>
+      <strong>{{ redirect.title }}</strong>
+    </p>
     <p v-if="redirect.reason" class="reason">{{ redirect.reason }}</p>
-    <p v-if="redirect.next"><a :href="`/orders/${redirect.next}`">{{ t.openNext }}</a></p>
+    <p v-if="redirect.next">
+      <a :href="`/orders/${redirect.next}`">{{ t.openNext }}</a>
+    </p>
   </section>
 </template>
 

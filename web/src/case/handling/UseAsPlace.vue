@@ -23,7 +23,16 @@ function onDone() {
 
 <template>
   <div v-if="!view.confidential" class="unprinted">
-    <button v-if="address !== view.address" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.useAsPlace }}</button>
-    <Sheet v-model="isOpen" :title="t.useAsPlace"><ActionForm :view="{ ...view, given: { address }, fixed: { reason: t.placeFromAnswer } }" step="correct_place" is-fixed @done="onDone" /></Sheet>
+    <button v-if="address !== view.address" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">
+      {{ t.useAsPlace }}
+    </button>
+    <Sheet v-model="isOpen" :title="t.useAsPlace">
+      <ActionForm
+        :view="{ ...view, given: { address }, fixed: { reason: t.placeFromAnswer } }"
+        step="correct_place"
+        is-fixed
+        @done="onDone"
+      />
+    </Sheet>
   </div>
 </template>

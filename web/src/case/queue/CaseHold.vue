@@ -31,7 +31,9 @@ onScopeDispose(() => {
 })
 </script>
 
-<template><p v-if="heldBy" role="status">{{ t.heldBy(heldBy) }}</p></template>
+<template>
+  <p v-if="heldBy" role="status">{{ t.heldBy(heldBy) }}</p>
+</template>
 
 <style scoped>
 p {

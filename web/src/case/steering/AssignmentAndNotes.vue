@@ -64,16 +64,35 @@ async function addNote() {
     <h2>{{ t.inside }}</h2>
     <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
-      <SelectField id="assignee" v-model="assignment.assignee" :label="t.assignee" :hint="people.length === 1 ? t.noColleague : ''" @change="saveAssignment">
+      <SelectField
+        id="assignee"
+        v-model="assignment.assignee"
+        :label="t.assignee"
+        :hint="people.length === 1 ? t.noColleague : ''"
+        @change="saveAssignment"
+      >
         <option value="">{{ t.nobody }}</option>
-        <option v-if="assignment.assignee && !colleagueName(assignment.assignee)" :value="assignment.assignee" disabled>{{ t.left }}</option>
-        <option v-for="{ account_id: id, name } in people" :key="id" :value="id">{{ id === callerId() ? t.me(name) : name }}</option>
+        <option v-if="assignment.assignee && !colleagueName(assignment.assignee)" :value="assignment.assignee" disabled>
+          {{ t.left }}
+        </option>
+        <option v-for="{ account_id: id, name } in people" :key="id" :value="id">
+          {{ id === callerId() ? t.me(name) : name }}
+        </option>
       </SelectField>
-      <TextField id="crew" v-model="assignment.crew" :label="t.crew" list="crews" v-bind="AssignOrderLimits.crew" @change="saveAssignment">
+      <TextField
+        id="crew"
+        v-model="assignment.crew"
+        :label="t.crew"
+        list="crews"
+        v-bind="AssignOrderLimits.crew"
+        @change="saveAssignment"
+      >
         <datalist id="crews"><option v-for="crew in notes.answer.value.crews" :key="crew" :value="crew" /></datalist>
       </TextField>
     </div>
-    <p v-else-if="order.assignee || order.crew">{{ t.assignee }} {{ order.assignee && (colleagueName(order.assignee) ?? t.left) }} {{ order.crew }}</p>
+    <p v-else-if="order.assignee || order.crew">
+      {{ t.assignee }} {{ order.assignee && (colleagueName(order.assignee) ?? t.left) }} {{ order.crew }}
+    </p>
     <ErrorMessage v-if="assigning.error" :error="assigning.error" />
     <p v-else-if="isSaved" class="soft" role="status">{{ t.assigned }}</p>
     <div v-for="note in notes.answer.value.items" :key="note.note_id" class="note">
@@ -81,7 +100,15 @@ async function addNote() {
       <p>{{ note.text }}</p>
     </div>
     <AppForm :form="noteForm" :action="addNote" :submit-label="t.addNote" secondary>
-      <TextField id="order-note" v-model="noteForm.values.text" name="text" :label="t.newNote" rows="2" v-bind="AddOrderNoteLimits.text" required />
+      <TextField
+        id="order-note"
+        v-model="noteForm.values.text"
+        name="text"
+        :label="t.newNote"
+        rows="2"
+        v-bind="AddOrderNoteLimits.text"
+        required
+      />
     </AppForm>
   </section>
 </template>

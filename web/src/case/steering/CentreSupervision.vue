@@ -31,14 +31,25 @@ const isLate = computed(() => isPast(endOfDay(supervision.value?.due_on ?? '')))
 </script>
 
 <template>
-  <section v-if="supervision && (supervision.at_centre || entries.length)" class="demands" :class="{ past: !supervision.at_centre }" :aria-label="t.atCentre">
+  <section
+    v-if="supervision && (supervision.at_centre || entries.length)"
+    class="demands"
+    :class="{ past: !supervision.at_centre }"
+    :aria-label="t.atCentre"
+  >
     <template v-if="supervision.at_centre && !hideInstruction">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(supervision.due_on)) }}</strong>
       <p>{{ supervision.text }}</p>
       <p v-if="instruction">{{ t.given(formatAuthor(instruction), formatDateTime(instruction.at)) }}</p>
     </template>
     <p v-if="supervision.at_centre">{{ t.centreAnswers }}</p>
-    <p v-for="(entry, index) in entries" :key="index">{{ entry.due_on ? t.earlier(formatAuthor(entry), formatDateTime(entry.at), formatFullDate(entry.due_on)) : t.progress(formatAuthor(entry), formatDateTime(entry.at)) }}{{ entry.text }}</p>
+    <p v-for="(entry, index) in entries" :key="index">
+      {{
+        entry.due_on
+          ? t.earlier(formatAuthor(entry), formatDateTime(entry.at), formatFullDate(entry.due_on))
+          : t.progress(formatAuthor(entry), formatDateTime(entry.at))
+      }}{{ entry.text }}
+    </p>
     <p v-if="supervision.ended_at">{{ t.endedAt(formatDateTime(supervision.ended_at)) }}</p>
     <ProgressForm v-if="supervision.at_centre && hasRole('dispatcher')" :case-id="caseId" />
   </section>

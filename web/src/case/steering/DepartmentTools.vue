@@ -17,11 +17,15 @@ const showsPhone = ref(false)
 <template>
   <div class="department-tools">
     <button type="button" class="button plain" @click="showsMap = true">{{ t.map }}</button>
-    <button v-if="hasRole('department')" type="button" class="button plain" @click="showsFigures = true">{{ t.figures }}</button>
+    <button v-if="hasRole('department')" type="button" class="button plain" @click="showsFigures = true">
+      {{ t.figures }}
+    </button>
     <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
     <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
     <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>
-    <Sheet v-model="showsPhone" :title="t.dutyPhone"><DutyPhone :unit="dutyUnitCode(ownDepartment(), account?.community)" name="" editable /></Sheet>
+    <Sheet v-model="showsPhone" :title="t.dutyPhone">
+      <DutyPhone :unit="dutyUnitCode(ownDepartment(), account?.community)" name="" editable />
+    </Sheet>
   </div>
 </template>
 

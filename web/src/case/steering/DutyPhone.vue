@@ -23,12 +23,30 @@ async function save() {
 </script>
 
 <template>
-  <AppForm v-if="isEditing" :form="form" :action="save" :submit-label="t.save" secondary class="inline" @cancel="isEditing = false">
-    <TextField v-model="form.values.phone" name="phone" type="tel" :label="t.dutyPhone" hide-label v-bind="SetDutyPhoneLimits.phone" />
+  <AppForm
+    v-if="isEditing"
+    :form="form"
+    :action="save"
+    :submit-label="t.save"
+    secondary
+    class="inline"
+    @cancel="isEditing = false"
+  >
+    <TextField
+      v-model="form.values.phone"
+      name="phone"
+      type="tel"
+      :label="t.dutyPhone"
+      hide-label
+      v-bind="SetDutyPhoneLimits.phone"
+    />
   </AppForm>
   <p v-else-if="phones">
     {{ name }} {{ t.dutyPhone }}
-    <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a><span v-else class="soft">{{ t.noPhone }}</span>
-    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="isEditing = true">{{ phone ? t.edit : t.fillIn }}</button>
+    <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
+    <span v-else class="soft">{{ t.noPhone }}</span>
+    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="isEditing = true">
+      {{ phone ? t.edit : t.fillIn }}
+    </button>
   </p>
 </template>

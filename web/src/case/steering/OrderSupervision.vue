@@ -32,8 +32,13 @@ const canReportProgress = computed(() => {
       <p>{{ t.given(latestSupervisor(orders), formatDateTime(order.supervision.at)) }}</p>
     </template>
     <template v-for="part in urgedParts" :key="part.department">
-      <strong v-if="part.urged_at">{{ t.urged(names.department(part.department, part.urged_at), formatDateTime(part.urged_at)) }}</strong>
-      <p v-if="part.progress_at">{{ t.progress(names.department(part.department, part.progress_at), formatDateTime(part.progress_at)) }}{{ part.progress }}</p>
+      <strong v-if="part.urged_at">
+        {{ t.urged(names.department(part.department, part.urged_at), formatDateTime(part.urged_at)) }}
+      </strong>
+      <p v-if="part.progress_at">
+        {{ t.progress(names.department(part.department, part.progress_at), formatDateTime(part.progress_at))
+        }}{{ part.progress }}
+      </p>
     </template>
     <ProgressForm v-if="canReportProgress" :key="order.order_id" :case-id="order.case_id" :order-id="order.order_id" />
   </section>

@@ -34,8 +34,13 @@ const rates = computed(() =>
     <table>
       <tbody>
         <tr v-for="rate in rates" :key="rate.figure">
-          <th scope="row">{{ t.rates[rate.figure] }}<small class="soft">{{ t.counted[rate.figure] }}</small></th>
-          <td><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></td>
+          <th scope="row">
+            {{ t.rates[rate.figure] }}
+            <small class="soft">{{ t.counted[rate.figure] }}</small>
+          </th>
+          <td>
+            <strong>{{ percent(rate.numerator, rate.denominator) }}</strong>
+          </td>
           <td class="soft">{{ t.outOf(rate.numerator, rate.denominator) }}</td>
         </tr>
       </tbody>

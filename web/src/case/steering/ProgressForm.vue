@@ -22,6 +22,14 @@ async function reportProgress() {
 
 <template>
   <AppForm :form="form" :action="reportProgress" :submit-label="t.report" secondary class="unprinted">
-    <TextField :id="orderId ? 'progress' : 'centre-progress'" v-model="form.values.text" name="text" :label="t.newProgress" rows="2" v-bind="limits.text" required />
+    <TextField
+      :id="orderId ? 'progress' : 'centre-progress'"
+      v-model="form.values.text"
+      name="text"
+      :label="t.newProgress"
+      rows="2"
+      v-bind="limits.text"
+      required
+    />
   </AppForm>
 </template>

@@ -73,15 +73,56 @@ async function supervise() {
 
 <template>
   <div v-if="!hasEnded || supervision" class="steer unprinted">
-    <DutyPhone v-for="part in openParts" :key="dutyUnitCode(part.department, order!.community)" :unit="dutyUnitCode(part.department, order!.community)" :name="names.department(part.department, order!.offered_at)" :editable="hasRole('dispatcher')" />
-    <AppForm v-if="values.isWriting" :form="form" :action="supervise" :submit-label="supervision ? t.save : t.start" @cancel="values.isWriting = false">
-      <TextField id="instruction" v-model="values.text" :label="t.instruction" rows="3" v-bind="SuperviseOrderLimits.text" name="text" required />
-      <TextField id="supervised-until" v-model="values.due_on" :label="t.dueOn" type="date" :min="localDay()" name="due_on" required />
+    <DutyPhone
+      v-for="part in openParts"
+      :key="dutyUnitCode(part.department, order!.community)"
+      :unit="dutyUnitCode(part.department, order!.community)"
+      :name="names.department(part.department, order!.offered_at)"
+      :editable="hasRole('dispatcher')"
+    />
+    <AppForm
+      v-if="values.isWriting"
+      :form="form"
+      :action="supervise"
+      :submit-label="supervision ? t.save : t.start"
+      @cancel="values.isWriting = false"
+    >
+      <TextField
+        id="instruction"
+        v-model="values.text"
+        :label="t.instruction"
+        rows="3"
+        v-bind="SuperviseOrderLimits.text"
+        name="text"
+        required
+      />
+      <TextField
+        id="supervised-until"
+        v-model="values.due_on"
+        :label="t.dueOn"
+        type="date"
+        :min="localDay()"
+        name="due_on"
+        required
+      />
     </AppForm>
     <div v-else class="wrap">
-      <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="sending.run(urge)">{{ t.urge }} <KeyCap of="u" /></button>
-      <button v-if="!hasEnded" type="button" class="button" @click="values.isWriting = true">{{ supervision ? t.change : t.supervise }}</button>
-      <button v-if="supervision" type="button" class="button" :disabled="sending.busy" @click="sending.run(endSupervision)">{{ t.end }}</button>
+      <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="sending.run(urge)">
+        {{ t.urge }}
+        <KeyCap of="u" />
+      </button>
+      <button v-if="!hasEnded" type="button" class="button" @click="values.isWriting = true">
+        {{ supervision ? t.change : t.supervise }}
+      </button>
+      <button
+        v-if="supervision"
+        type="button"
+        class="button"
+        :disabled="sending.busy"
+        @click="sending.run(endSupervision)"
+      >
+        {{ t.end }}
+      </button>
     </div>
     <ErrorMessage v-if="sending.error" :error="sending.error" />
     <p v-else-if="hasUrged" class="soft" role="status">{{ openParts.length ? t.urgedNow : t.urgedCentre }}</p>

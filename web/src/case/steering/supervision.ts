@@ -24,14 +24,12 @@ export function withSupervision(
   story: readonly TimelineLine[],
   supervision: CentreSupervision | undefined,
 ): TimelineLine[] {
-  const added = (supervision?.entries ?? []).map(
-    (entry, index): TimelineLine => ({
-      ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
-      who: formatAuthor(entry),
-      facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],
-      quotes: [{ label: '', text: entry.text }],
-    }),
-  )
+  const added = (supervision?.entries ?? []).map((entry, index): TimelineLine => ({
+    ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
+    who: formatAuthor(entry),
+    facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],
+    quotes: [{ label: '', text: entry.text }],
+  }))
   const endedAt = supervision?.ended_at
   if (endedAt && !story.some(({ step, at }) => step === END_STEP && Date.parse(at) >= Date.parse(endedAt)))
     added.push(createLine(END_STEP, endedAt, 'supervision ended'))

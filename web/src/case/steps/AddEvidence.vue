@@ -27,7 +27,15 @@ const send = () =>
 <template>
   <section :class="{ card: files.evidence.length }">
     <Photos v-model="files.evidence" :label="words.addEvidence" video compact />
-    <button v-if="files.evidence.length" type="button" class="button main" :disabled="filesInProgress > 0" @click="form.submit(send)">{{ words.send }}</button>
+    <button
+      v-if="files.evidence.length"
+      type="button"
+      class="button main"
+      :disabled="filesInProgress > 0"
+      @click="form.submit(send)"
+    >
+      {{ words.send }}
+    </button>
     <ErrorMessage :error="form.error" />
   </section>
 </template>

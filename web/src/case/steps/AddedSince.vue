@@ -7,7 +7,10 @@ defineProps<{ added: Addition[] }>()
 </script>
 
 <template>
-  <p v-for="addition in added" :key="addition.key" class="since">{{ t.addedSince(addition.who) }}<strong>{{ addition.text }}</strong></p>
+  <p v-for="addition in added" :key="addition.key" class="since">
+    {{ t.addedSince(addition.who) }}
+    <strong>{{ addition.text }}</strong>
+  </p>
 </template>
 
 <style scoped>

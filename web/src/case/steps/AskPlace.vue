@@ -51,15 +51,32 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm v-if="isMissing && !isAnswered" class="where" :form="form" :action="submit" :submit-label="t.tellPlace" secondary>
+  <AppForm
+    v-if="isMissing && !isAnswered"
+    class="where"
+    :form="form"
+    :action="submit"
+    :submit-label="t.tellPlace"
+    secondary
+  >
     <FormField id="where" v-slot="{ control }" :label="t.whereExactly">
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
-      <button v-if="flat && !values.place" type="button" class="button" @click="submitHomeAddress">{{ words.atHome }}</button>
-      <input :id="control.id" v-model="values.place" class="input" v-bind="ReportCaseLimits.address" aria-describedby="where-how">
+      <button v-if="flat && !values.place" type="button" class="button" @click="submitHomeAddress">
+        {{ words.atHome }}
+      </button>
+      <input
+        :id="control.id"
+        v-model="values.place"
+        class="input"
+        v-bind="ReportCaseLimits.address"
+        aria-describedby="where-how"
+      />
     </FormField>
     <Recorder v-model="files.sounds" />
   </AppForm>
-  <p v-else-if="submittedPlace" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(submittedPlace) }}</p>
+  <p v-else-if="submittedPlace" class="card" role="status">
+    {{ (isUnsent ? t.placeUnsent : t.placeNoted)(submittedPlace) }}
+  </p>
 </template>
 
 <style scoped>

@@ -92,7 +92,14 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm v-if="!isQueued" class="card" :form="form" :action="submit" :submit-label="words.send" :disabled="values.passes === null">
+  <AppForm
+    v-if="!isQueued"
+    class="card"
+    :form="form"
+    :action="submit"
+    :submit-label="words.send"
+    :disabled="values.passes === null"
+  >
     <h2>{{ t.checkAsk }}</h2>
     <p v-if="directions || mapUrl" class="way">
       <span v-if="directions">{{ directions }}</span>
@@ -101,14 +108,45 @@ async function submit() {
     <Photos v-model="files.evidence" :label="caseWords.checkHow" />
     <AddedSince :added="addedSince" />
     <div class="choice" role="radiogroup" :aria-label="t.checkAsk">
-      <label><input v-model="values.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>
-      <label><input v-model="values.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ t.fails }}</span></label>
+      <label>
+        <input v-model="values.passes" class="unseen" type="radio" name="passes" :value="true" />
+        <span class="button">{{ t.passes }}</span>
+      </label>
+      <label>
+        <input v-model="values.passes" class="unseen" type="radio" name="passes" :value="false" />
+        <span class="button">{{ t.fails }}</span>
+      </label>
     </div>
     <ErrorMessage v-if="isOverruling" :error="t.passDespite" />
-    <TextField v-if="isOverruling" id="why-pass" v-model="values.whyPass" name="whyPass" :label="whyPassLabel" rows="2" v-bind="PassCheckLimits.reason" />
-    <TextField v-if="values.passes === false" id="reason" v-model="values.reason" name="reason" :label="t.whatIsLeft" rows="3" v-bind="FailCheckLimits.reason" />
-    <button v-if="values.afar === null" type="button" class="button plain" @click="values.afar = ''">{{ t.notThere }}</button>
-    <TextField v-else id="afar" v-model="values.afar" :label="position ? t.whyAfar : t.whyNoPosition" rows="2" v-bind="PassCheckLimits.afar_reason" />
+    <TextField
+      v-if="isOverruling"
+      id="why-pass"
+      v-model="values.whyPass"
+      name="whyPass"
+      :label="whyPassLabel"
+      rows="2"
+      v-bind="PassCheckLimits.reason"
+    />
+    <TextField
+      v-if="values.passes === false"
+      id="reason"
+      v-model="values.reason"
+      name="reason"
+      :label="t.whatIsLeft"
+      rows="3"
+      v-bind="FailCheckLimits.reason"
+    />
+    <button v-if="values.afar === null" type="button" class="button plain" @click="values.afar = ''">
+      {{ t.notThere }}
+    </button>
+    <TextField
+      v-else
+      id="afar"
+      v-model="values.afar"
+      :label="position ? t.whyAfar : t.whyNoPosition"
+      rows="2"
+      v-bind="PassCheckLimits.afar_reason"
+    />
   </AppForm>
 </template>
 

@@ -60,7 +60,10 @@ async function complete() {
     <TextField id="result" v-model="values.text" :label="t.completeHow" rows="3" v-bind="CompletionLimits.text" />
     <FormField :label="t.contacted" group>
       <div class="choice">
-        <label v-for="(channel, key) in t.contactChannels" :key="key"><input v-model="values.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
+        <label v-for="(channel, key) in t.contactChannels" :key="key">
+          <input v-model="values.contact" class="unseen" type="radio" name="contact" :value="key" />
+          <span class="button">{{ channel }}</span>
+        </label>
       </div>
     </FormField>
   </AppForm>

@@ -32,7 +32,21 @@ function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', que
 
 <template>
   <template v-if="!isQueued">
-    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="confirmAndSend('confidentiality', t.reallyMark)">{{ words.markConfidential }}</button>
-    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="confirmAndSend('confidentiality/lifting', t.reallyLift)">{{ words.liftConfidentiality }}</button>
+    <button
+      v-if="allows(props.case, 'mark_confidential')"
+      type="button"
+      class="button plain"
+      @click="confirmAndSend('confidentiality', t.reallyMark)"
+    >
+      {{ words.markConfidential }}
+    </button>
+    <button
+      v-if="allows(props.case, 'lift_confidentiality')"
+      type="button"
+      class="button plain"
+      @click="confirmAndSend('confidentiality/lifting', t.reallyLift)"
+    >
+      {{ words.liftConfidentiality }}
+    </button>
   </template>
 </template>

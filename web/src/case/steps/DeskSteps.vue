@@ -37,12 +37,20 @@ const awaitedRole = computed(
   <template v-else-if="!isFormOpen">
     <h3>{{ t.mayNow }}</h3>
     <p v-if="awaitedRole" class="soft">{{ t.waitsFor(awaitedRole) }}</p>
-    <p v-else-if="!view?.actions?.length && !order?.actions?.length && !canSupervise" class="soft">{{ t.nothingLeft }}</p>
+    <p v-else-if="!view?.actions?.length && !order?.actions?.length && !canSupervise" class="soft">
+      {{ t.nothingLeft }}
+    </p>
   </template>
   <p v-if="step === 'classify' && lacksRedaction" class="fault" role="status">
     {{ confidentialWords.noRedaction }}
     <button type="button" class="button" @click="step = 'redact'">{{ confidentialWords.write }}</button>
   </p>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
-  <Actions v-if="view && !order?.sandbox" v-model="step" :view="withInitialValues(view, step)" :secondary="!!(order && primaryStep(order))" @done="emit('done')" />
+  <Actions
+    v-if="view && !order?.sandbox"
+    v-model="step"
+    :view="withInitialValues(view, step)"
+    :secondary="!!(order && primaryStep(order))"
+    @done="emit('done')"
+  />
 </template>

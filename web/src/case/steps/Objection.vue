@@ -37,14 +37,23 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm v-if="values.isOpen" ref="formComponent" tabindex="-1" :form="form" :action="submit" :submit-label="toCentre ? t.tellCentre : t.tellChecker">
+  <AppForm
+    v-if="values.isOpen"
+    ref="formComponent"
+    tabindex="-1"
+    :form="form"
+    :action="submit"
+    :submit-label="toCentre ? t.tellCentre : t.tellChecker"
+  >
     <FormField id="objection" v-slot="{ control }" :label="t.whatIsWrong">
       <Phrases v-model="values.text" :phrases="t.phrases" />
       <textarea :id="control.id" v-model="values.text" class="input" rows="2" v-bind="AnswerQuestionLimits.text" />
     </FormField>
     <Recorder v-model="files.sounds" />
     <Photos v-model="files.evidence" compact />
-    <template #buttons><button type="button" class="button plain" @click="values.isOpen = false">{{ t.neverMind }}</button></template>
+    <template #buttons>
+      <button type="button" class="button plain" @click="values.isOpen = false">{{ t.neverMind }}</button>
+    </template>
   </AppForm>
   <button v-else type="button" class="button" @click="open">{{ label }}</button>
 </template>

@@ -86,12 +86,27 @@ async function withdraw() {
 
 <template>
   <template v-if="order">
-    <button v-if="state === 'offered' && allows(order, 'sign')" type="button" class="button main" @click="sign">{{ words.sign }}</button>
+    <button v-if="state === 'offered' && allows(order, 'sign')" type="button" class="button main" @click="sign">
+      {{ words.sign }}
+    </button>
     <CompletionForm v-if="canComplete" v-show="!step" :order="order" :title="title" :is-part="isPart" />
-    <Actions v-if="state === order.state" v-model="step" :view="order" :without="OFFLINE_ORDER_STEPS" class="steps" @done="emit('done')" />
+    <Actions
+      v-if="state === order.state"
+      v-model="step"
+      :view="order"
+      :without="OFFLINE_ORDER_STEPS"
+      class="steps"
+      @done="emit('done')"
+    />
   </template>
   <template v-if="view && !order?.sandbox">
-    <Actions v-model="step" :view="withInitialValues(view, step)" :without="excludedSteps" class="steps" @done="emit('done')" />
+    <Actions
+      v-model="step"
+      :view="withInitialValues(view, step)"
+      :without="excludedSteps"
+      class="steps"
+      @done="emit('done')"
+    />
     <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
     <div class="wrap">
       <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>

@@ -15,7 +15,16 @@ function toggle(phrase: string) {
 
 <template>
   <div class="wrap">
-    <button v-for="phrase in phrases" :key="phrase" type="button" class="button" :aria-pressed="isSelected(phrase)" @click="toggle(phrase)">{{ phrase }}</button>
+    <button
+      v-for="phrase in phrases"
+      :key="phrase"
+      type="button"
+      class="button"
+      :aria-pressed="isSelected(phrase)"
+      @click="toggle(phrase)"
+    >
+      {{ phrase }}
+    </button>
   </div>
 </template>
 

@@ -99,12 +99,16 @@ function submit() {
 </script>
 
 <template>
-  <p v-if="mode === 'reopen' && !isReopening && !values.text"><button type="button" class="button again" @click="isReopening = true">{{ t.isBack }}</button></p>
+  <p v-if="mode === 'reopen' && !isReopening && !values.text">
+    <button type="button" class="button again" @click="isReopening = true">{{ t.isBack }}</button>
+  </p>
   <AppForm v-else-if="mode" class="card" :form="form" :action="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
-      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handlingWords.answerBy(formatDateTime(props.case.due_at)) }}</p>
+      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">
+        {{ handlingWords.answerBy(formatDateTime(props.case.due_at)) }}
+      </p>
       <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
       <Recorder v-model="files.sounds" @update:model-value="scrollToSubmit" />
       <Photos v-model="files.evidence" />
@@ -112,23 +116,53 @@ function submit() {
     <template v-else-if="mode === 'rate'">
       <h2>{{ t.solvedAsk }}</h2>
       <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="scrollToSubmit">
-        <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
-        <label><input v-model="values.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
+        <label>
+          <input v-model="values.solved" class="unseen" type="radio" name="solved" :value="true" />
+          <span class="button">{{ words.solved }}</span>
+        </label>
+        <label>
+          <input v-model="values.solved" class="unseen" type="radio" name="solved" :value="false" />
+          <span class="button">{{ words.notSolved }}</span>
+        </label>
       </div>
       <UnsentObjection v-if="!values.solved" :case-id="props.case.case_id" class="offer" @taken="reuseObjection" />
       <p v-if="values.solved === null" class="soft">{{ handlingWords.ifUnrated }}</p>
       <FormField v-if="values.solved" :label="words.score" group>
         <div class="scores" @change="scrollToSubmit">
-          <label v-for="(score, index) in words.scores" :key="score"><input v-model="values.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
+          <label v-for="(score, index) in words.scores" :key="score">
+            <input v-model="values.score" class="unseen" type="radio" name="score" :value="index + 1" />
+            <span class="button">{{ score }}</span>
+          </label>
         </div>
       </FormField>
     </template>
-    <TextField v-if="needsText" id="said" v-model="values.text" :label="textLabels[mode]" rows="3" v-bind="AnswerQuestionLimits.text">
-      <Phrases v-if="mode !== 'answer'" v-model="values.text" :phrases="mode === 'reopen' ? handlingWords.phrasesIfBack : handlingWords.phrases" />
-      <button v-for="addition in reusableAdditions" :key="addition.key" type="button" class="button offer" @click="appendText(addition.text)">{{ t.useAdded(addition.text) }}</button>
+    <TextField
+      v-if="needsText"
+      id="said"
+      v-model="values.text"
+      :label="textLabels[mode]"
+      rows="3"
+      v-bind="AnswerQuestionLimits.text"
+    >
+      <Phrases
+        v-if="mode !== 'answer'"
+        v-model="values.text"
+        :phrases="mode === 'reopen' ? handlingWords.phrasesIfBack : handlingWords.phrases"
+      />
+      <button
+        v-for="addition in reusableAdditions"
+        :key="addition.key"
+        type="button"
+        class="button offer"
+        @click="appendText(addition.text)"
+      >
+        {{ t.useAdded(addition.text) }}
+      </button>
     </TextField>
     <template v-if="needsText || values.score" #buttons="{ disabled }">
-      <button ref="submitButton" class="button main" :disabled="disabled">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+      <button ref="submitButton" class="button main" :disabled="disabled">
+        {{ mode === 'reopen' ? words.reopen : words.send }}
+      </button>
     </template>
   </AppForm>
 </template>

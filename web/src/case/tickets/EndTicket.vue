@@ -48,15 +48,38 @@ async function endTicket() {
 
 <template>
   <section v-if="canEnd || isAtTriage || (form.error && view.state !== 'cancelled')" class="ending unprinted">
-    <AppForm v-if="canEnd && ending" :form="form" :action="endTicket" :submit-label="ending.name" @cancel="values.way = form.error = ''">
+    <AppForm
+      v-if="canEnd && ending"
+      :form="form"
+      :action="endTicket"
+      :submit-label="ending.name"
+      @cancel="values.way = form.error = ''"
+    >
       <h3>{{ ending.name }}</h3>
       <p v-if="view.danger" class="fault">{{ t.endsDanger }}</p>
-      <TextField ref="textField" v-model="values.text" name="text" :label="ending.asks" :hint="t.endingHow" rows="3" :maxlength="AddTextLimits.text.maxlength - ending.begins.length" required />
+      <TextField
+        ref="textField"
+        v-model="values.text"
+        name="text"
+        :label="ending.asks"
+        :hint="t.endingHow"
+        rows="3"
+        :maxlength="AddTextLimits.text.maxlength - ending.begins.length"
+        required
+      />
     </AppForm>
     <template v-else-if="canEnd">
       <p>{{ t.mayEnd }}</p>
       <div class="wrap">
-        <button v-for="(option, name) in t.endings" :key="name" type="button" class="button" @click="chooseEnding(name)">{{ option.name }}</button>
+        <button
+          v-for="(option, name) in t.endings"
+          :key="name"
+          type="button"
+          class="button"
+          @click="chooseEnding(name)"
+        >
+          {{ option.name }}
+        </button>
       </div>
     </template>
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>

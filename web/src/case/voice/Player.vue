@@ -26,9 +26,22 @@ function onError() {
 
 <template>
   <div class="player">
-    <span class="soft">{{ t.recording(number) }} · {{ t.seconds(Math.max(1, Math.round((file.duration_ms ?? 0) / 1000))) }}</span>
-    <audio ref="player" class="unprinted" :src="sourceUrl" :aria-label="t.recording(number)" controls preload="metadata" @error="onError" @loadedmetadata="hasFailed = false" />
-    <button v-if="hasFailed" type="button" class="button plain unprinted" @click="player!.load()">{{ t.cannotPlay }}</button>
+    <span class="soft">
+      {{ t.recording(number) }} · {{ t.seconds(Math.max(1, Math.round((file.duration_ms ?? 0) / 1000))) }}
+    </span>
+    <audio
+      ref="player"
+      class="unprinted"
+      :src="sourceUrl"
+      :aria-label="t.recording(number)"
+      controls
+      preload="metadata"
+      @error="onError"
+      @loadedmetadata="hasFailed = false"
+    />
+    <button v-if="hasFailed" type="button" class="button plain unprinted" @click="player!.load()">
+      {{ t.cannotPlay }}
+    </button>
   </div>
 </template>
 

@@ -33,6 +33,13 @@ async function save() {
 
 <template>
   <AppForm v-if="isNeeded" :form="form" :action="save" :submit-label="t.save" secondary class="unprinted">
-    <TextField v-model="form.values.text" name="text" :label="t.line" :hint="view.confidential ? t.lineHowConfidential : t.lineHow" rows="2" v-bind="AddTextLimits.text" />
+    <TextField
+      v-model="form.values.text"
+      name="text"
+      :label="t.line"
+      :hint="view.confidential ? t.lineHowConfidential : t.lineHow"
+      rows="2"
+      v-bind="AddTextLimits.text"
+    />
   </AppForm>
 </template>

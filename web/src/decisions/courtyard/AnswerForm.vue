@@ -28,7 +28,10 @@ async function sendAnswer() {
   <AppForm class="card" :form="form" :action="sendAnswer" :submit-label="isSaved ? undefined : t.send">
     <FormField name="option" :label="t.choose" group>
       <div class="choice">
-        <label v-for="(option, index) in consultation.options" :key="index"><input v-model="form.values.option" class="unseen" type="radio" name="option" required :value="index"><span class="button">{{ option.text }}</span></label>
+        <label v-for="(option, index) in consultation.options" :key="index">
+          <input v-model="form.values.option" class="unseen" type="radio" name="option" required :value="index" />
+          <span class="button">{{ option.text }}</span>
+        </label>
       </div>
     </FormField>
     <p v-if="isSaved" role="status">{{ t.answered }}</p>

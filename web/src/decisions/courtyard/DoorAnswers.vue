@@ -46,17 +46,42 @@ function nextHousehold() {
   <section class="card" :aria-label="t.door">
     <h3>{{ t.door }}</h3>
     <template v-if="home">
-      <p><strong>{{ nameOf(home) }}</strong></p>
-      <p v-if="savedAnswer" role="status">{{ savedAnswer.at_door ? t.entered(consultation.options[savedAnswer.option!]!.text) : t.itself }}</p>
+      <p>
+        <strong>{{ nameOf(home) }}</strong>
+      </p>
+      <p v-if="savedAnswer" role="status">
+        {{ savedAnswer.at_door ? t.entered(consultation.options[savedAnswer.option!]!.text) : t.itself }}
+      </p>
       <template v-if="!savedAnswer || savedAnswer.at_door">
-        <button v-for="(each, index) in consultation.options" :key="index" type="button" class="button" :disabled="sending.busy" @click="recordAnswer(index)">{{ each.text }}</button>
-        <button v-if="savedAnswer" type="button" class="button plain" :disabled="sending.busy" @click="recordAnswer(null)">{{ t.takeBack }}</button>
+        <button
+          v-for="(each, index) in consultation.options"
+          :key="index"
+          type="button"
+          class="button"
+          :disabled="sending.busy"
+          @click="recordAnswer(index)"
+        >
+          {{ each.text }}
+        </button>
+        <button
+          v-if="savedAnswer"
+          type="button"
+          class="button plain"
+          :disabled="sending.busy"
+          @click="recordAnswer(null)"
+        >
+          {{ t.takeBack }}
+        </button>
       </template>
       <ErrorMessage :error="sending.error" />
       <button type="button" class="button main" @click="nextHousehold">{{ t.next }}</button>
     </template>
     <template v-else>
-      <SelectField v-model="building" :label="t.building" :options="buildings.map(each => ({ value: each.code, label: nameOf(each) }))" />
+      <SelectField
+        v-model="building"
+        :label="t.building"
+        :options="buildings.map(each => ({ value: each.code, label: nameOf(each) }))"
+      />
       <HouseholdFinder v-if="building" :key="building" :building="building" @chosen="home = $event" />
     </template>
   </section>

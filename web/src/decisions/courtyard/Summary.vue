@@ -20,8 +20,12 @@ const toPercent = (households: number): number => Math.round((100 * households) 
     <h2 class="title">{{ matter.title }}</h2>
     <p v-if="matter.text">{{ matter.text }}</p>
     <p>{{ t.concerned }} · {{ matter.places.map(nameOf).join(' / ') }}</p>
-    <p v-if="isConsultation(matter)"><strong>{{ t.until(formatDateTime(matter.closes_at)) }}</strong></p>
-    <p v-else><strong>{{ formatDateTime(matter.held_at) }} · {{ matter.venue }}</strong></p>
+    <p v-if="isConsultation(matter)">
+      <strong>{{ t.until(formatDateTime(matter.closes_at)) }}</strong>
+    </p>
+    <p v-else>
+      <strong>{{ formatDateTime(matter.held_at) }} · {{ matter.venue }}</strong>
+    </p>
     <p v-if="matter.reason">{{ matter.reason }}</p>
     <slot />
     <template v-if="isConsultation(matter)">
@@ -42,15 +46,26 @@ const toPercent = (households: number): number => Math.round((100 * households) 
       <p>{{ t.attended(matter.attended) }}</p>
       <h3>{{ t.heard }}</h3>
       <p>{{ matter.heard }}</p>
-      <template v-if="matter.agreement"><h3>{{ t.agreement }}</h3><p>{{ matter.agreement }}</p></template>
+      <template v-if="matter.agreement">
+        <h3>{{ t.agreement }}</h3>
+        <p>{{ matter.agreement }}</p>
+      </template>
       <template v-if="matter.work.length">
         <h3>{{ t.work }}</h3>
-        <ul><li v-for="each in matter.work" :key="each.case_id"><span>{{ each.text }}</span><span class="soft">{{ each.done ? t.done : t.underWay }}</span></li></ul>
+        <ul>
+          <li v-for="each in matter.work" :key="each.case_id">
+            <span>{{ each.text }}</span>
+            <span class="soft">{{ each.done ? t.done : t.underWay }}</span>
+          </li>
+        </ul>
       </template>
     </template>
     <p class="soft">{{ isConsultation(matter) ? t.notAVote : t.notFormal }}</p>
     <details v-for="(each, at) in matter.amendments" :key="at">
-      <summary>{{ t.corrected(formatDateTime(each.at), each.reason) }}<span class="unprinted">{{ t.showEarlier }}</span></summary>
+      <summary>
+        {{ t.corrected(formatDateTime(each.at), each.reason) }}
+        <span class="unprinted">{{ t.showEarlier }}</span>
+      </summary>
       <p v-for="(text, line) in each.earlier.filter(Boolean)" :key="line">{{ text }}</p>
       <p v-if="!each.earlier.length">{{ t.erased }}</p>
       <p>{{ formatDateTime(each.earlier_time) }}</p>

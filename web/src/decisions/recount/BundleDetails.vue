@@ -29,7 +29,10 @@ const facts = computed(() => {
     <summary>{{ t.details }}</summary>
     <p>{{ recount.head.vote.question.text }}</p>
     <dl>
-      <div v-for="(value, name) in facts" :key="name"><dt>{{ t.facts[name] }}</dt><dd>{{ value }}</dd></div>
+      <div v-for="(value, name) in facts" :key="name">
+        <dt>{{ t.facts[name] }}</dt>
+        <dd>{{ value }}</dd>
+      </div>
     </dl>
   </details>
 </template>

@@ -21,9 +21,19 @@ function onFileChange({ target }: Event) {
     <h1>{{ t.title }}</h1>
     <p>{{ t.how }}</p>
     <ErrorMessage :error="error" />
-    <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="onFileChange"><span class="button main">{{ t.chooseFile }}</span></label>
+    <label class="file">
+      <input class="unseen" type="file" accept=".json,application/json" @change="onFileChange" />
+      <span class="button main">{{ t.chooseFile }}</span>
+    </label>
     <AppForm :form="form" :action="() => emit('address', form.values.address)" :submit-label="t.fetch" secondary>
-      <TextField id="address" v-model="form.values.address" :label="t.orAddress" autocapitalize="off" spellcheck="false" required />
+      <TextField
+        id="address"
+        v-model="form.values.address"
+        :label="t.orAddress"
+        autocapitalize="off"
+        spellcheck="false"
+        required
+      />
     </AppForm>
   </div>
 </template>

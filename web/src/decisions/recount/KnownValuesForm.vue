@@ -32,9 +32,27 @@ function compare() {
 <template>
   <AppForm :form="form" :action="compare" :submit-label="t.alsoNow">
     <p class="soft">{{ t.alsoHow }}</p>
-    <TextField v-for="name in HASH_FIELDS" :id="name" :key="name" v-model="values[name]" :label="t.given[name]!" autocapitalize="off" spellcheck="false" />
-    <TextField id="receipt" v-model="values.receipt" :label="t.given.receipt!" rows="2" autocapitalize="off" spellcheck="false">
-      <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="loadReceiptFile"><span class="button">{{ t.receiptFile }}</span></label>
+    <TextField
+      v-for="name in HASH_FIELDS"
+      :id="name"
+      :key="name"
+      v-model="values[name]"
+      :label="t.given[name]!"
+      autocapitalize="off"
+      spellcheck="false"
+    />
+    <TextField
+      id="receipt"
+      v-model="values.receipt"
+      :label="t.given.receipt!"
+      rows="2"
+      autocapitalize="off"
+      spellcheck="false"
+    >
+      <label class="file">
+        <input class="unseen" type="file" accept=".json,application/json" @change="loadReceiptFile" />
+        <span class="button">{{ t.receiptFile }}</span>
+      </label>
     </TextField>
   </AppForm>
 </template>

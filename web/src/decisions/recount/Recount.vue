@@ -77,18 +77,38 @@ onScopeDispose(() => removeEventListener('hashchange', recountFromLocation))
 <template>
   <div class="page">
     <header>
-      <a href="/"><img src="/icon.svg" alt="" width="24" height="24">{{ words.qiaotou }}</a>
-      <button type="button" class="button plain" @click="setElder(!isElder)">{{ isElder ? t.usualText : t.largeText }}</button>
-      <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+      <a href="/">
+        <img src="/icon.svg" alt="" width="24" height="24" />
+        {{ words.qiaotou }}
+      </a>
+      <button type="button" class="button plain" @click="setElder(!isElder)">
+        {{ isElder ? t.usualText : t.largeText }}
+      </button>
+      <button
+        type="button"
+        class="button plain"
+        :lang="inChinese() ? 'en' : 'zh-CN'"
+        @click="setLanguage(inChinese() ? 'en' : 'zh-CN')"
+      >
+        {{ words.otherLanguage }}
+      </button>
       <ManualLink />
     </header>
     <main>
       <section v-if="counting.busy" class="counting" role="status">
         <h1>{{ t.counting }}</h1>
         <progress :value="progress.done" :max="progress.total || 1" :aria-label="t.counting" />
-        <p class="soft">{{ progress.total ? t.counted(progress.done.toLocaleString(), progress.total.toLocaleString()) : t.reading }}</p>
+        <p class="soft">
+          {{ progress.total ? t.counted(progress.done.toLocaleString(), progress.total.toLocaleString()) : t.reading }}
+        </p>
       </section>
-      <Result v-else-if="result" :recount="result" :known="known" @restart="restart" @compare="recountWithKnownValues" />
+      <Result
+        v-else-if="result"
+        :recount="result"
+        :known="known"
+        @restart="restart"
+        @compare="recountWithKnownValues"
+      />
       <BundlePicker v-else :error="counting.error" @file="startRecount" @address="startRecount" />
     </main>
   </div>

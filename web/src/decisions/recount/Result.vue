@@ -63,16 +63,25 @@ function describeFinding({ check, state, why, what }: Finding): string {
       <p v-if="head" class="soft">{{ head.vote.question.title }}</p>
       <h1 :class="{ wrong: failures.length }">{{ headline }}</h1>
       <p>{{ explanation }}</p>
-      <p v-if="head?.vote.candidates.length && !failures.length">{{ t.withdrawals }} <a :href="`/public/votes/${encodeURIComponent(head.vote.id)}`">{{ t.posted }}</a></p>
+      <p v-if="head?.vote.candidates.length && !failures.length">
+        {{ t.withdrawals }}
+        <a :href="`/public/votes/${encodeURIComponent(head.vote.id)}`">{{ t.posted }}</a>
+      </p>
     </header>
     <section class="card">
       <h2>{{ t.checks }}</h2>
       <ul>
         <li v-for="(finding, index) in listedFindings" :key="index" :class="finding.state">
           <span class="sign" role="img" :aria-label="t.states[finding.state]">{{ SIGNS[finding.state] }}</span>
-          <p><strong>{{ t.names[finding.check] }}</strong>{{ describeFinding(finding) }}</p>
+          <p>
+            <strong>{{ t.names[finding.check] }}</strong>
+            {{ describeFinding(finding) }}
+          </p>
         </li>
-        <li v-if="skippedFindings.length" class="skipped"><span class="sign" aria-hidden="true">–</span><p>{{ t.notChecked(checkNames(skippedFindings)) }}</p></li>
+        <li v-if="skippedFindings.length" class="skipped">
+          <span class="sign" aria-hidden="true">–</span>
+          <p>{{ t.notChecked(checkNames(skippedFindings)) }}</p>
+        </li>
       </ul>
     </section>
     <div class="aside">

@@ -24,12 +24,25 @@ const turnout = computed(() => (head.roll.count ? `${toPercent(head.participated
 
 <template>
   <section class="card">
-    <h2>{{ t.tookPart(head.participated.toLocaleString(), head.roll.count.toLocaleString(), head.roll.kind) }} <span class="soft">{{ turnout }}</span></h2>
+    <h2>
+      {{ t.tookPart(head.participated.toLocaleString(), head.roll.count.toLocaleString(), head.roll.kind) }}
+      <span class="soft">{{ turnout }}</span>
+    </h2>
     <p v-if="head.quarantined" class="soft">{{ t.quarantined(head.quarantined) }}</p>
     <table class="table numeric">
-      <thead><tr><th scope="col">{{ t.option }}</th><th scope="col">{{ t.heads }}</th><th v-if="hasArea" scope="col">{{ t.area }} ({{ t.squareMetres }})</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{{ t.option }}</th>
+          <th scope="col">{{ t.heads }}</th>
+          <th v-if="hasArea" scope="col">{{ t.area }} ({{ t.squareMetres }})</th>
+        </tr>
+      </thead>
       <tbody>
-        <tr v-for="{ name, votes } in rows" :key="name"><th scope="row">{{ name }}</th><td>{{ votes?.heads.toLocaleString() }}</td><td v-if="hasArea">{{ formatArea(votes?.area_hundredths_m2) }}</td></tr>
+        <tr v-for="{ name, votes } in rows" :key="name">
+          <th scope="row">{{ name }}</th>
+          <td>{{ votes?.heads.toLocaleString() }}</td>
+          <td v-if="hasArea">{{ formatArea(votes?.area_hundredths_m2) }}</td>
+        </tr>
       </tbody>
     </table>
   </section>

@@ -24,14 +24,23 @@ const correctedCounts = computed(() =>
     <p v-for="each in describeShares(vote, count)" :key="each">{{ each }}</p>
     <p v-if="!count.outcome.valid">{{ vote.candidates.length ? t.electsNobody : t.decidesNothing }}</p>
     <ul>
-      <li v-for="({ name, ballots, mark }, index) in resultRows(vote, count)" :key="index" :class="{ ruled: !hasEffect }">
-        <span>{{ name }} <b v-if="mark">{{ mark }}</b></span>
+      <li
+        v-for="({ name, ballots, mark }, index) in resultRows(vote, count)"
+        :key="index"
+        :class="{ ruled: !hasEffect }"
+      >
+        <span>
+          {{ name }}
+          <b v-if="mark">{{ mark }}</b>
+        </span>
         <strong>{{ t.ballots(ballots) }}</strong>
         <progress v-if="hasEffect" :value="ballots" :max="count.totals.ballots || 1" aria-hidden="true" />
       </li>
     </ul>
     <p v-if="describeNextStep(vote)">{{ describeNextStep(vote) }}</p>
-    <p v-for="({ sentence, reason }, index) in correctedCounts" :key="index" class="soft">{{ sentence }} {{ reason }}</p>
+    <p v-for="({ sentence, reason }, index) in correctedCounts" :key="index" class="soft">
+      {{ sentence }} {{ reason }}
+    </p>
   </div>
 </template>
 

@@ -7,5 +7,8 @@ defineProps<{ vote: VoteView }>()
 </script>
 
 <template>
-  <p v-if="vote.rule_data && !vote.outcome && !vote.void_reason">{{ turnoutNeeded(vote.rule_data, vote.roll_kind, vote.roll?.count) }} {{ supportNeeded(vote.rule_data, vote.roll_kind) }}</p>
+  <p v-if="vote.rule_data && !vote.outcome && !vote.void_reason">
+    {{ turnoutNeeded(vote.rule_data, vote.roll_kind, vote.roll?.count) }}
+    {{ supportNeeded(vote.rule_data, vote.roll_kind) }}
+  </p>
 </template>

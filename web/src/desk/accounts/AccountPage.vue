@@ -48,20 +48,28 @@ function onSaved() {
   <article>
     <header>
       <h2>{{ account.display_name }}</h2>
-      <p class="soft">{{ account.login }} · <span :class="account.state">{{ t.states[account.state] }}</span></p>
+      <p class="soft">
+        {{ account.login }} ·
+        <span :class="account.state">{{ t.states[account.state] }}</span>
+      </p>
       <p v-if="account.state !== 'closed'" class="soft">
-        {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}<template v-if="!isInvited && !account.signed_in"> · {{ t.neverSignedIn }}</template>
+        {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}
+        <template v-if="!isInvited && !account.signed_in">· {{ t.neverSignedIn }}</template>
       </p>
       <p v-if="isInvited" class="mail" :class="account.mail">
         {{ account.mail ? t.mail[account.mail] : t.handedOver }}
-        <button v-if="account.mail" type="button" class="button plain" @click="openDialog = 'reset'">{{ t.inviteAgain }}</button>
+        <button v-if="account.mail" type="button" class="button plain" @click="openDialog = 'reset'">
+          {{ t.inviteAgain }}
+        </button>
       </p>
     </header>
 
     <section v-if="account.state !== 'closed'" class="now">
       <button type="button" class="button" @click="openDialog = 'change'">{{ t.change }}</button>
       <button type="button" class="button" @click="openDialog = 'email'">{{ t.alertEmail }}</button>
-      <button type="button" class="button" @click="openDialog = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
+      <button type="button" class="button" @click="openDialog = 'reset'">
+        {{ isInvited ? t.inviteAgain : t.resetPassword }}
+      </button>
       <button type="button" class="button end" @click="openDialog = 'close'">{{ t.closeAccount }}</button>
     </section>
 
@@ -78,7 +86,10 @@ function onSaved() {
         <h3>{{ t.history }}</h3>
         <ol>
           <li v-for="(each, index) in historyEntries" :key="index">
-            <span>{{ t.actions[each.action] }}<template v-if="staffName(each.other)">{{ words.colon }}{{ staffName(each.other) }}</template></span>
+            <span>
+              {{ t.actions[each.action] }}
+              <template v-if="staffName(each.other)">{{ words.colon }}{{ staffName(each.other) }}</template>
+            </span>
             <span class="soft">{{ staffName(each.by) }}</span>
             <time class="soft" :datetime="each.at">{{ formatDateTime(each.at) }}</time>
           </li>
@@ -86,10 +97,19 @@ function onSaved() {
       </template>
     </section>
 
-    <Sheet :model-value="!!openDialog" :title="openDialog ? DIALOG_TITLES[openDialog]() : ''" @update:model-value="openDialog = ''">
+    <Sheet
+      :model-value="!!openDialog"
+      :title="openDialog ? DIALOG_TITLES[openDialog]() : ''"
+      @update:model-value="openDialog = ''"
+    >
       <EditAccount v-if="openDialog === 'change'" :account="account" @done="onSaved" />
       <AccountEmail v-else-if="openDialog === 'email'" :account="account" @done="onSaved" />
-      <ResetPassword v-else-if="openDialog === 'reset'" :account="account" @changed="emit('changed')" @done="openDialog = ''" />
+      <ResetPassword
+        v-else-if="openDialog === 'reset'"
+        :account="account"
+        @changed="emit('changed')"
+        @done="openDialog = ''"
+      />
       <CloseAccount v-else-if="openDialog === 'close'" :account="account" @done="onSaved" />
     </Sheet>
     <span class="unseen">{{ words.qiaotou }}</span>

@@ -69,10 +69,16 @@ void load()
         </select>
         <div class="count">
           <span class="soft" role="status">{{ staff ? t.people(filteredAccounts.length) : '' }}</span>
-          <label class="soft"><input v-model="showsClosed" type="checkbox"> {{ t.showClosed }}</label>
+          <label class="soft">
+            <input v-model="showsClosed" type="checkbox" />
+            {{ t.showClosed }}
+          </label>
         </div>
       </div>
-      <div v-if="loading.error" class="aside"><ErrorMessage :error="loading.error" /><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.error" class="aside">
+        <ErrorMessage :error="loading.error" />
+        <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
+      </div>
       <p v-else-if="!staff" class="aside">{{ words.loading }}</p>
       <p v-else-if="!filteredAccounts.length" class="aside" data-empty>{{ t.nobodyFound }}</p>
       <Rows v-else :rows="rows" :chosen="selectedId" @choose="choose" />

@@ -45,19 +45,25 @@ const placeOptions = computed(() =>
 <template>
   <fieldset>
     <SelectField v-model="role" :label="t.role" required>
-        <option value="" disabled>{{ t.choosePlace }}</option>
-        <option v-for="each in roleOptions" :key="each" :value="each">{{ formatRoles(each.split(' ')) }}</option>
+      <option value="" disabled>{{ t.choosePlace }}</option>
+      <option v-for="each in roleOptions" :key="each" :value="each">{{ formatRoles(each.split(' ')) }}</option>
     </SelectField>
     <SelectField v-if="placeKind" v-model="place" :label="t.scopes[placeKind]!" required>
-        <option value="" disabled>{{ t.choosePlace }}</option>
-        <template v-if="placeKind === 'grid'">
-          <optgroup v-for="community in communities" :key="community.code" :label="nameOf(community)">
-            <option v-for="each in grids.filter(({ parent }) => parent === community.code)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-          </optgroup>
-        </template>
-        <template v-else>
-          <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-        </template>
+      <option value="" disabled>{{ t.choosePlace }}</option>
+      <template v-if="placeKind === 'grid'">
+        <optgroup v-for="community in communities" :key="community.code" :label="nameOf(community)">
+          <option
+            v-for="each in grids.filter(({ parent }) => parent === community.code)"
+            :key="each.code"
+            :value="each.code"
+          >
+            {{ nameOf(each) }}
+          </option>
+        </optgroup>
+      </template>
+      <template v-else>
+        <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      </template>
     </SelectField>
     <TextField v-else :model-value="t.district" :label="t.scopes.district!" disabled />
     <TextField v-model="firstDay" :label="t.firstDay" type="date" />

@@ -36,9 +36,13 @@ async function closeAccount() {
   <AppForm :form="form" :action="closeAccount" :submit-label="t.closeAccount">
     <p>{{ t.closeAccountHow }}</p>
     <SelectField v-model="values.successor" name="successor" :label="t.successor" required>
-        <option value="" disabled>{{ t.choosePlace }}</option>
-        <option value="nobody">{{ t.noSuccessor }}</option>
-        <option v-for="colleague in candidates" :key="colleague.account_id" :value="colleague.account_id">{{ [colleague.display_name, formatRoles(colleague.roles), workplaceName(colleague)].filter(Boolean).join(' · ') }}</option>
+      <option value="" disabled>{{ t.choosePlace }}</option>
+      <option value="nobody">{{ t.noSuccessor }}</option>
+      <option v-for="colleague in candidates" :key="colleague.account_id" :value="colleague.account_id">
+        {{
+          [colleague.display_name, formatRoles(colleague.roles), workplaceName(colleague)].filter(Boolean).join(' · ')
+        }}
+      </option>
     </SelectField>
   </AppForm>
 </template>

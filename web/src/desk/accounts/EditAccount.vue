@@ -29,12 +29,27 @@ async function save() {
 
 <template>
   <AppForm :form="form" :action="save" :submit-label="t.save">
-    <TextField v-model="values.display_name" name="display_name" :label="t.name" v-bind="ChangeAccountLimits.display_name" required />
+    <TextField
+      v-model="values.display_name"
+      name="display_name"
+      :label="t.name"
+      v-bind="ChangeAccountLimits.display_name"
+      required
+    />
     <div v-for="(_, index) in values.appointments" :key="index" class="row">
       <AppointmentFields v-model="values.appointments[index]!" />
-      <button v-if="values.appointments.length > 1" type="button" class="button plain" @click="values.appointments.splice(index, 1)">{{ t.remove }}</button>
+      <button
+        v-if="values.appointments.length > 1"
+        type="button"
+        class="button plain"
+        @click="values.appointments.splice(index, 1)"
+      >
+        {{ t.remove }}
+      </button>
     </div>
-    <button type="button" class="button plain add" @click="values.appointments.push({ roles: [] })">＋ {{ t.addAppointment }}</button>
+    <button type="button" class="button plain add" @click="values.appointments.push({ roles: [] })">
+      ＋ {{ t.addAppointment }}
+    </button>
   </AppForm>
 </template>
 

@@ -69,7 +69,9 @@ async function accept() {
     </template>
     <AppForm v-else :form="form" :action="accept" :submit-label="t.setAndSignIn">
       <div v-if="invitee" role="status">
-        <p><strong>{{ t.invitee(invitee.display_name, invitee.login) }}</strong></p>
+        <p>
+          <strong>{{ t.invitee(invitee.display_name, invitee.login) }}</strong>
+        </p>
         <p class="soft">{{ t.notInvitee }}</p>
       </div>
       <PasswordField v-model="values.password" :label="t.newPassword" is-new />

@@ -35,11 +35,32 @@ async function invite() {
 </script>
 
 <template>
-  <IssuedInvitation v-if="issued" :account="issued.account" :invitation="issued.invitation" :email="issued.email" @done="emit('done')" />
+  <IssuedInvitation
+    v-if="issued"
+    :account="issued.account"
+    :invitation="issued.invitation"
+    :email="issued.email"
+    @done="emit('done')"
+  />
   <AppForm v-else :form="form" :action="invite" :submit-label="t.sendInvitation">
     <div class="who">
-      <TextField v-model="values.display_name" name="display_name" :label="t.name" v-bind="NewAccountLimits.display_name" required autofocus />
-      <TextField v-model="values.login" name="login" :label="t.login" :hint="t.loginHow" pattern="\s*[A-Za-z0-9][A-Za-z0-9._\-]{2,63}\s*" autocapitalize="off" required />
+      <TextField
+        v-model="values.display_name"
+        name="display_name"
+        :label="t.name"
+        v-bind="NewAccountLimits.display_name"
+        required
+        autofocus
+      />
+      <TextField
+        v-model="values.login"
+        name="login"
+        :label="t.login"
+        :hint="t.loginHow"
+        pattern="\s*[A-Za-z0-9][A-Za-z0-9._\-]{2,63}\s*"
+        autocapitalize="off"
+        required
+      />
     </div>
     <AppointmentFields v-model="values.appointment" />
     <TextField v-model="values.email" name="email" :label="t.email" :hint="t.emailHow" type="email" />

@@ -35,20 +35,27 @@ usePageClass('has-invitation')
           <Letterhead on-paper />
           <p class="soft">{{ words.qiaotou }} · {{ t.slip }}</p>
           <h3>{{ account.display_name }}</h3>
-          <p>{{ t.login }} <strong>{{ account.login }}</strong></p>
+          <p>
+            {{ t.login }}
+            <strong>{{ account.login }}</strong>
+          </p>
           <p class="soft how">{{ t.slipHow }}</p>
           <p class="soft">{{ t.validUntil(formatDateTime(invitation.expires_at)) }}</p>
         </div>
-        <img :src="invitation.qr!" alt="" width="148" height="148">
+        <img :src="invitation.qr!" alt="" width="148" height="148" />
         <p class="link">{{ invitation.link }}</p>
       </section>
     </template>
     <div class="actions">
       <template v-if="invitation.link">
         <PrintButton class="main">{{ t.print }}</PrintButton>
-        <button v-if="canCopy" type="button" class="button" @click="copyLink">{{ isCopied ? t.copied : t.copy }}</button>
+        <button v-if="canCopy" type="button" class="button" @click="copyLink">
+          {{ isCopied ? t.copied : t.copy }}
+        </button>
       </template>
-      <button type="button" class="button" :class="{ main: !invitation.link }" @click="emit('done')">{{ t.done }}</button>
+      <button type="button" class="button" :class="{ main: !invitation.link }" @click="emit('done')">
+        {{ t.done }}
+      </button>
     </div>
   </div>
 </template>
@@ -79,7 +86,11 @@ img {
   background: #fff;
 }
 .link {
-  font: var(--size-s) / 1.5 ui-monospace, Menlo, Consolas, monospace;
+  font:
+    var(--size-s) / 1.5 ui-monospace,
+    Menlo,
+    Consolas,
+    monospace;
   grid-column: 1 / -1;
   overflow-wrap: anywhere;
   user-select: all;

@@ -42,7 +42,16 @@ else form.error = t.notSignedIn
 <template>
   <StandalonePage :title="words.signIn">
     <AppForm v-if="needsCode" :form="form" :action="completeSignIn" :submit-label="words.signIn">
-      <TextField v-model="values.code" name="code" :label="t.enterCode" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus />
+      <TextField
+        v-model="values.code"
+        name="code"
+        :label="t.enterCode"
+        autocomplete="one-time-code"
+        autocapitalize="characters"
+        v-bind="ProviderAnswerLimits.code"
+        required
+        autofocus
+      />
     </AppForm>
     <ErrorMessage v-else-if="form.error" :error="form.error" />
     <p v-else role="status">{{ t.signingIn }}</p>

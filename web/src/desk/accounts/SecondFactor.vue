@@ -65,8 +65,12 @@ function finish() {
   <StandalonePage :title="recoveryCodes ? t.keepCodes : t.secondFactor">
     <template v-if="recoveryCodes">
       <p>{{ t.keepCodesHow }}</p>
-      <ol class="codes"><li v-for="code in recoveryCodes" :key="code">{{ code }}</li></ol>
-      <button v-if="canCopy" type="button" class="button" @click="copyRecoveryCodes">{{ isCopied ? t.copied : t.copyCodes }}</button>
+      <ol class="codes">
+        <li v-for="code in recoveryCodes" :key="code">{{ code }}</li>
+      </ol>
+      <button v-if="canCopy" type="button" class="button" @click="copyRecoveryCodes">
+        {{ isCopied ? t.copied : t.copyCodes }}
+      </button>
       <p v-if="!account" class="soft">{{ t.signInAgain }}</p>
       <button type="button" class="button main" @click="finish">{{ t.keptThem }}</button>
     </template>
@@ -76,18 +80,50 @@ function finish() {
         <h2>{{ t.scan }}</h2>
         <p class="soft">{{ t.scanHow }}</p>
       </div>
-      <img :src="enrolment.qr" alt="" width="200" height="200">
+      <img :src="enrolment.qr" alt="" width="200" height="200" />
       <a :href="enrolment.uri">{{ t.sameDevice }}</a>
-      <p class="soft">{{ t.typeSecret }}<br><code>{{ enrolment.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
-      <TextField v-model="values.code" name="code" :label="t.enterCode" class="code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus />
+      <p class="soft">
+        {{ t.typeSecret }}
+        <br />
+        <code>{{ enrolment.secret.match(/.{1,4}/g)!.join(' ') }}</code>
+      </p>
+      <TextField
+        v-model="values.code"
+        name="code"
+        :label="t.enterCode"
+        class="code"
+        inputmode="numeric"
+        autocomplete="one-time-code"
+        v-bind="SecondFactorCodeLimits.code"
+        required
+        autofocus
+      />
     </AppForm>
 
     <AppForm v-else :form="form" :action="startEnrolment" :submit-label="t.next">
       <p>{{ t.secondFactorHow }}</p>
-      <TextField v-model="values.login" name="login" :label="t.login" autocomplete="username" autocapitalize="off" required />
+      <TextField
+        v-model="values.login"
+        name="login"
+        :label="t.login"
+        autocomplete="username"
+        autocapitalize="off"
+        required
+      />
       <PasswordField v-model="values.password" :label="t.presentPassword" />
-      <TextField v-if="needsCurrentCode" v-model="values.currentCode" name="currentCode" :label="t.presentCode" class="code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required />
-      <template #buttons><a v-if="account" href="/me">{{ t.notNow }}</a></template>
+      <TextField
+        v-if="needsCurrentCode"
+        v-model="values.currentCode"
+        name="currentCode"
+        :label="t.presentCode"
+        class="code"
+        autocomplete="one-time-code"
+        v-bind="OwnCredentialsLimits.code"
+        required
+      />
+      <template #buttons>
+        <a v-if="account" href="/me">{{ t.notNow }}</a>
+      </template>
     </AppForm>
   </StandalonePage>
 </template>
@@ -100,7 +136,11 @@ img {
 }
 code {
   color: var(--ink);
-  font: 1rem / 1.8 ui-monospace, Menlo, Consolas, monospace;
+  font:
+    1rem / 1.8 ui-monospace,
+    Menlo,
+    Consolas,
+    monospace;
   user-select: all;
 }
 .code :deep(input) {
@@ -113,7 +153,11 @@ code {
   padding: var(--gap-4);
   border-radius: var(--rounder);
   background: var(--paper);
-  font: 0.9375rem / 1.6 ui-monospace, Menlo, Consolas, monospace;
+  font:
+    0.9375rem / 1.6 ui-monospace,
+    Menlo,
+    Consolas,
+    monospace;
   user-select: all;
 }
 </style>

@@ -9,7 +9,7 @@ defineProps<{ title: string }>()
   <main>
     <div class="column">
       <header>
-        <img src="/icon.svg" alt="" width="48" height="48">
+        <img src="/icon.svg" alt="" width="48" height="48" />
         <ManualLink />
         <h1>{{ title }}</h1>
       </header>

@@ -29,7 +29,7 @@ export const isLocalhostLink = (link: string): boolean =>
 /** Load all staff accounts. A district has a few hundred. */
 export async function loadStaff(): Promise<void> {
   const accounts: StaffAccount[] = []
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: StaffPage = await api.get(url('/accounts', { closed: true, limit: PAGE_SIZE, cursor: cursor || null }))
     accounts.push(...page.items)
     cursor = page.next_cursor

@@ -24,12 +24,32 @@ async function end() {
   <li class="card">
     <p class="soft">
       <strong :class="{ running: !announcement.ended_at }">{{ announcement.ended_at ? t.over : t.running }}</strong>
-      · {{ [formatDateTime(announcement.made_at), ...announcement.places.map(localized), t.sent(announcement.persons), announcement.public && t.isPublic].filter(Boolean).join(' · ') }}
+      ·
+      {{
+        [
+          formatDateTime(announcement.made_at),
+          ...announcement.places.map(localized),
+          t.sent(announcement.persons),
+          announcement.public && t.isPublic,
+        ]
+          .filter(Boolean)
+          .join(' · ')
+      }}
     </p>
     <p>{{ announcement.text }}</p>
-    <p v-if="announcement.ended_at" class="soft">{{ formatDateTime(announcement.ended_at) }} · {{ announcement.ending }}</p>
+    <p v-if="announcement.ended_at" class="soft">
+      {{ formatDateTime(announcement.ended_at) }} · {{ announcement.ending }}
+    </p>
     <AppForm v-else class="inline" :form="form" :action="end" :submit-label="t.end" secondary>
-      <TextField v-model="form.values.text" name="text" :label="t.ending" hide-label :placeholder="t.ending" v-bind="EndAnnouncementLimits.text" required />
+      <TextField
+        v-model="form.values.text"
+        name="text"
+        :label="t.ending"
+        hide-label
+        :placeholder="t.ending"
+        v-bind="EndAnnouncementLimits.text"
+        required
+      />
     </AppForm>
   </li>
 </template>

@@ -81,7 +81,16 @@ usePageClass('has-sticky-buttons')
         <FormField id="places" name="places" :label="t.places">
           <PickField id="places" v-model="values.places" :label="t.places" :items="placeOptions" several />
         </FormField>
-        <TextField id="text" v-model="values.text" name="text" :label="t.text" :hint="t.textHow" rows="3" v-bind="AnnounceLimits.text" required />
+        <TextField
+          id="text"
+          v-model="values.text"
+          name="text"
+          :label="t.text"
+          :hint="t.textHow"
+          rows="3"
+          v-bind="AnnounceLimits.text"
+          required
+        />
         <CheckboxField v-model="values.danger" :label="t.danger" :hint="t.dangerHow" />
         <CheckboxField v-model="values.public" :label="t.public" :hint="t.publicHow" />
         <div class="last">
@@ -97,18 +106,30 @@ usePageClass('has-sticky-buttons')
           <p v-else class="soft">{{ t.choose }}</p>
           <p v-if="preview?.unreached" class="soft">{{ t.unreached(preview.unreached) }}</p>
         </div>
-        <template v-for="channel in (['sms', 'wechat'] as const)" :key="channel">
-          <div v-if="values.text && preview?.[channel]"><p class="soft">{{ t[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
+        <template v-for="channel in ['sms', 'wechat'] as const" :key="channel">
+          <div v-if="values.text && preview?.[channel]">
+            <p class="soft">{{ t[channel] }}</p>
+            <p class="shown">{{ preview[channel] }}</p>
+          </div>
           <p v-else-if="values.text && preview?.[channel] === '' && preview.hasText">{{ t.fixedWords[channel] }}</p>
         </template>
-        <p v-if="isWarningShortened" role="status"><strong>{{ t.warningShortened }}</strong></p>
+        <p v-if="isWarningShortened" role="status">
+          <strong>{{ t.warningShortened }}</strong>
+        </p>
         <p v-for="change in smsChanges" :key="change" class="soft">{{ t.smsChanges[change] }}</p>
         <p v-if="preview?.not_before">{{ t.notBefore(formatDateTime(preview.not_before)) }}</p>
       </section>
       <section class="history">
         <h3>{{ t.earlier }}</h3>
         <Listing :reading="announcements" :empty="!announcements.answer.value?.items.length" :nothing="t.none">
-          <ul><AnnouncementCard v-for="announcement in announcements.answer.value?.items" :key="announcement.announcement_id" :announcement="announcement" @ended="announcements.refresh" /></ul>
+          <ul>
+            <AnnouncementCard
+              v-for="announcement in announcements.answer.value?.items"
+              :key="announcement.announcement_id"
+              :announcement="announcement"
+              @ended="announcements.refresh"
+            />
+          </ul>
         </Listing>
       </section>
     </article>

@@ -102,7 +102,12 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
 
 <template>
   <Listing :reading="orderQuery" :empty="false" nothing="">
-    <WorkItem v-if="order" :number="order.number" :title="heading" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
+    <WorkItem
+      v-if="order"
+      :number="order.number"
+      :title="heading"
+      :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`"
+    >
       <template #now>
         <CaseHold v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
@@ -110,13 +115,43 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
         <Designation :order="order" />
         <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggestedDepartment)) }}</p>
         <template v-if="!step">
-          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <KeyCap of="y" /></button>
-          <button v-else-if="canFollowSuggestion" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggestedDepartment)) }} <KeyCap of="y" /></button>
-          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <KeyCap of="n" /></button>
-          <button v-if="allowedSteps.has('redirect')" type="button" class="button" :class="{ main: !canFollowSuggestion }" @click="redirect">{{ canFollowSuggestion ? t.other : t.redirect }} <KeyCap of="r" /></button>
+          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">
+            {{ t.grant }}
+            <KeyCap of="y" />
+          </button>
+          <button
+            v-else-if="canFollowSuggestion"
+            type="button"
+            class="button main"
+            :disabled="sending.busy"
+            @click="agree"
+          >
+            {{ t.redirectTo(nameOfCode(suggestedDepartment)) }}
+            <KeyCap of="y" />
+          </button>
+          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">
+            {{ t.deny }}
+            <KeyCap of="n" />
+          </button>
+          <button
+            v-if="allowedSteps.has('redirect')"
+            type="button"
+            class="button"
+            :class="{ main: !canFollowSuggestion }"
+            @click="redirect"
+          >
+            {{ canFollowSuggestion ? t.other : t.redirect }}
+            <KeyCap of="r" />
+          </button>
         </template>
         <ErrorMessage :error="sending.error" />
-        <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : STEPS_WITH_OWN_BUTTON" @done="onStepDone" />
+        <Actions
+          v-if="step || !isDecided"
+          v-model="step"
+          :view="order"
+          :without="step ? [] : STEPS_WITH_OWN_BUTTON"
+          @done="onStepDone"
+        />
       </template>
       <p v-if="reasonText" class="why">{{ reasonText }}</p>
       <DetailList

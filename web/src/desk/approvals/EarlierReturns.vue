@@ -22,7 +22,13 @@ watch(returns, items => emit('loaded', items?.map(each => each.department) ?? []
 <template>
   <section v-for="{ order_id: id, department, ending } in returns" :key="id">
     <h3>{{ t.returnedBefore(nameOfCode(department), formatDateTime(ending!.at)) }}</h3>
-    <DetailList :items="[[t.reason, ending!.text], [t.legalBasis, ending!.legal_basis], [t.suggested, nameOfCode(ending!.suggested)]]" />
+    <DetailList
+      :items="[
+        [t.reason, ending!.text],
+        [t.legalBasis, ending!.legal_basis],
+        [t.suggested, nameOfCode(ending!.suggested)],
+      ]"
+    />
   </section>
 </template>
 

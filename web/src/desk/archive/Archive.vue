@@ -53,15 +53,30 @@ async function archive() {
 <template>
   <Queue :title="t.title" :rows="rows" :queue="queue" :reading="cases" :nothing="t.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
-    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archive(checkedKeys.length) }} <KeyCap of="a" /></button></template>
+    <template #bulk>
+      <button type="button" class="button main" :disabled="sending.busy" @click="archive">
+        {{ t.archive(checkedKeys.length) }}
+        <KeyCap of="a" />
+      </button>
+    </template>
     <CasePane v-if="selectedKey" :id="selectedKey" :key="selectedKey">
       <template #now="{ view }">
         <template v-if="view.actions?.some(({ step }) => step === 'archive') && !checkedKeys.length">
-          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archiveIt }} <KeyCap of="a" /></button>
+          <button type="button" class="button main" :disabled="sending.busy" @click="archive">
+            {{ t.archiveIt }}
+            <KeyCap of="a" />
+          </button>
           <p class="soft">{{ t.how }}</p>
         </template>
       </template>
-      <template #default="{ view }"><DetailList :items="[[t.closure, t.closures[view.closure ?? '']], [t.score, view.score ? `${view.score}/5` : '']]" /></template>
+      <template #default="{ view }">
+        <DetailList
+          :items="[
+            [t.closure, t.closures[view.closure ?? '']],
+            [t.score, view.score ? `${view.score}/5` : ''],
+          ]"
+        />
+      </template>
     </CasePane>
   </Queue>
 </template>

@@ -7,6 +7,12 @@ const setting = read(() => '/automatic-dispatch', { canWait: true }).answer
 </script>
 
 <template>
-  <p v-if="setting?.fell_back" class="fault" role="status">{{ t.fellBack }} <a href="/desk/automatic">{{ t.review }}</a></p>
-  <p v-else-if="setting?.enabled" class="soft"><a href="/desk/automatic">{{ t.title }}</a> · {{ t.on(setting.precision_percent) }}</p>
+  <p v-if="setting?.fell_back" class="fault" role="status">
+    {{ t.fellBack }}
+    <a href="/desk/automatic">{{ t.review }}</a>
+  </p>
+  <p v-else-if="setting?.enabled" class="soft">
+    <a href="/desk/automatic">{{ t.title }}</a>
+    · {{ t.on(setting.precision_percent) }}
+  </p>
 </template>

@@ -28,12 +28,21 @@ function finish() {
 <template>
   <Case v-if="view" :view="view" layout="pane">
     <template #now>
-      <button v-if="canCorrect" type="button" class="button main" @click="isCorrecting = true">{{ t.correct }} <KeyCap of="c" /></button>
+      <button v-if="canCorrect" type="button" class="button main" @click="isCorrecting = true">
+        {{ t.correct }}
+        <KeyCap of="c" />
+      </button>
       <a class="button plain" :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </Case>
   <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
   <Sheet :model-value="isCorrecting && canCorrect" :title="t.title" @update:model-value="isCorrecting = false">
-    <ActionForm v-if="view" :view="{ ...view, given: { category: view.category ?? '', reason: t.reason } }" step="correct_category" @done="finish" @cancel="isCorrecting = false" />
+    <ActionForm
+      v-if="view"
+      :view="{ ...view, given: { category: view.category ?? '', reason: t.reason } }"
+      step="correct_category"
+      @done="finish"
+      @cancel="isCorrecting = false"
+    />
   </Sheet>
 </template>

@@ -39,18 +39,35 @@ async function save(enabled: boolean) {
 
 <template>
   <div v-if="setting" class="stack">
-  <AppForm :form="form" :action="() => save(true)">
-    <h2><span role="status">{{ isEnabledButNotReady ? t.waiting : describeSetting(setting.changes[0]) }}</span></h2>
-    <p class="soft">{{ t.how }}</p>
-    <SelectField id="precision" v-model="values.percent" :label="t.precision" :options="PRECISIONS" />
-    <p role="status">{{ forecast }}</p>
-    <p class="wrap">
-      <button class="button main" :disabled="form.busy || (setting.enabled && values.percent === setting.precision_percent)">{{ setting.enabled ? t.save : t.switchOn }}</button>
-      <button v-if="setting.enabled || setting.fell_back" type="button" class="button" :disabled="form.busy" @click="form.submit(() => save(false))">{{ setting.enabled ? t.switchOff : t.keepOff }}</button>
-    </p>
-  </AppForm>
+    <AppForm :form="form" :action="() => save(true)">
+      <h2>
+        <span role="status">{{ isEnabledButNotReady ? t.waiting : describeSetting(setting.changes[0]) }}</span>
+      </h2>
+      <p class="soft">{{ t.how }}</p>
+      <SelectField id="precision" v-model="values.percent" :label="t.precision" :options="PRECISIONS" />
+      <p role="status">{{ forecast }}</p>
+      <p class="wrap">
+        <button
+          class="button main"
+          :disabled="form.busy || (setting.enabled && values.percent === setting.precision_percent)"
+        >
+          {{ setting.enabled ? t.save : t.switchOn }}
+        </button>
+        <button
+          v-if="setting.enabled || setting.fell_back"
+          type="button"
+          class="button"
+          :disabled="form.busy"
+          @click="form.submit(() => save(false))"
+        >
+          {{ setting.enabled ? t.switchOff : t.keepOff }}
+        </button>
+      </p>
+    </AppForm>
     <h3 v-if="setting.changes.length">{{ t.changes }}</h3>
-    <p v-for="each in setting.changes" :key="each.version" class="soft">{{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}</p>
+    <p v-for="each in setting.changes" :key="each.version" class="soft">
+      {{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}
+    </p>
   </div>
   <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
 </template>

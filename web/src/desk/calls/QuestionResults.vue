@@ -35,11 +35,24 @@ const revealPhone = (question_id: string) => api.post(url('/questions/{question_
         <p>{{ question.text }}</p>
         <p class="soft">{{ t.answered(question.answer) }}</p>
         <p class="soft">
-          {{ [formatDateTime(question.at), question.withdrawn_at ? t.withdrawn : question.shared && t.isShared].filter(Boolean).join(' · ') }}
-          <button v-if="!question.withdrawn_at" type="button" class="button plain" @click="withdraw(question.question_id)">{{ t.withdraw }}</button>
+          {{
+            [formatDateTime(question.at), question.withdrawn_at ? t.withdrawn : question.shared && t.isShared]
+              .filter(Boolean)
+              .join(' · ')
+          }}
+          <button
+            v-if="!question.withdrawn_at"
+            type="button"
+            class="button plain"
+            @click="withdraw(question.question_id)"
+          >
+            {{ t.withdraw }}
+          </button>
         </p>
         <CallBack v-if="question.withdrawn_at" :label="t.ringBack" :reveal="() => revealPhone(question.question_id)" />
-        <p v-if="question.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
+        <p v-if="question.withdrawn_at">
+          <a href="/desk/window">{{ t.answerAnew }}</a>
+        </p>
       </li>
     </ul>
     <ErrorMessage :error="withdrawing.error || results.error.value" />

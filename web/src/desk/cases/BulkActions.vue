@@ -39,11 +39,21 @@ function finish(errors: ErrorsByCase, message: string) {
 </script>
 
 <template>
-  <button v-if="available[0]" type="button" class="button main" @click="open(available[0])">{{ t.steps[available[0].step] }} <KeyCap :of="available[0].key" /></button>
+  <button v-if="available[0]" type="button" class="button main" @click="open(available[0])">
+    {{ t.steps[available[0].step] }}
+    <KeyCap :of="available[0].key" />
+  </button>
   <ActionMenu v-if="available.length > 1">
-    <button v-for="action in available.slice(1)" :key="action.step" type="button" class="button" @click="open(action)">{{ t.steps[action.step] }} <KeyCap :of="action.key" /></button>
+    <button v-for="action in available.slice(1)" :key="action.step" type="button" class="button" @click="open(action)">
+      {{ t.steps[action.step] }}
+      <KeyCap :of="action.key" />
+    </button>
   </ActionMenu>
-  <Sheet :model-value="!!openStep" :title="openStep ? t.steps[openStep] : ''" @update:model-value="openStep = undefined">
+  <Sheet
+    :model-value="!!openStep"
+    :title="openStep ? t.steps[openStep] : ''"
+    @update:model-value="openStep = undefined"
+  >
     <BulkForm v-if="openStep" :step="openStep" :rows="rows" @done="finish" />
   </Sheet>
 </template>

@@ -76,15 +76,35 @@ async function submit() {
       <p>{{ t.mergeInto(targets.length, mainCase.number) }}</p>
       <blockquote>{{ caseTitle(mainCase.excerpt, mainCase.category) }}</blockquote>
       <p v-if="mainCase.address">{{ mainCase.address }}</p>
-      <p v-for="difference in differences(mainCase, targets)" :key="difference" class="fault">{{ stepWords.differs[difference] }}</p>
+      <p v-for="difference in differences(mainCase, targets)" :key="difference" class="fault">
+        {{ stepWords.differs[difference] }}
+      </p>
     </template>
     <p v-else>{{ t.selected(rows.length) }}</p>
     <template v-if="step === 'classify'">
-      <SelectField v-model="values.category" :label="t.columns.category" :options="toOptions(categories.filter(item => item.parent && isOffered(item)))" required autofocus />
-      <SelectField v-model="values.lead" :label="t.columns.department" :options="toOptions(departments.filter(item => !item.removed))"><option value="">{{ t.usualLead }}</option></SelectField>
+      <SelectField
+        v-model="values.category"
+        :label="t.columns.category"
+        :options="toOptions(categories.filter(item => item.parent && isOffered(item)))"
+        required
+        autofocus
+      />
+      <SelectField
+        v-model="values.lead"
+        :label="t.columns.department"
+        :options="toOptions(departments.filter(item => !item.removed))"
+      >
+        <option value="">{{ t.usualLead }}</option>
+      </SelectField>
     </template>
     <template v-if="colleagues">
-      <SelectField v-model="values.to" :label="t.colleague" :options="colleagues.answer.value?.items.map(item => ({ value: item.account_id, label: item.name }))" required autofocus />
+      <SelectField
+        v-model="values.to"
+        :label="t.colleague"
+        :options="colleagues.answer.value?.items.map(item => ({ value: item.account_id, label: item.name }))"
+        required
+        autofocus
+      />
       <ErrorMessage v-if="colleagues.problem.value" :error="errorMessage(colleagues.problem.value)" />
       <TextField v-model="values.note" :label="t.note" rows="3" v-bind="AddNoteLimits.text" required />
     </template>

@@ -23,7 +23,14 @@ defineExpose({ focus: () => field.value?.$el.focus() })
 
 <template>
   <div>
-    <SearchField ref="field" :model-value="filters.q ?? ''" :label="t.find" @update:model-value="setQuery" @keydown.enter="blur" @keydown.esc="blur" />
+    <SearchField
+      ref="field"
+      :model-value="filters.q ?? ''"
+      :label="t.find"
+      @update:model-value="setQuery"
+      @keydown.enter="blur"
+      @keydown.esc="blur"
+    />
     <p v-if="field?.isTooShort" class="soft" role="status">{{ t.findHow }}</p>
   </div>
 </template>

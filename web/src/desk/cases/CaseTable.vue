@@ -122,22 +122,43 @@ useKeys([
       <div class="wrap actions">
         <strong role="status">{{ summary }}</strong>
         <span v-if="page?.related && reading.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
-        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <KeyCap of="escape" /></button>
+        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">
+          {{ t.selected(selected.length) }} · {{ t.clear }}
+          <KeyCap of="escape" />
+        </button>
         <BulkActions :rows="selected" @done="finish" />
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
       <Listing :reading="reading" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
-        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :errors="errorsByCase" :aria-busy="!reading.isCurrent.value" />
+        <Rows
+          v-if="rows.length"
+          v-model="filters"
+          :rows="rows"
+          :selection="selection"
+          :errors="errorsByCase"
+          :aria-busy="!reading.isCurrent.value"
+        />
       </Listing>
       <template v-if="page && !rows.length && filters.q && hasRole('clerk')">
-        <p><a href="/desk/window">{{ t.byPhone }}</a></p>
-        <p>{{ t.elsewhere }} <DistrictPhones /></p>
+        <p>
+          <a href="/desk/window">{{ t.byPhone }}</a>
+        </p>
+        <p>
+          {{ t.elsewhere }}
+          <DistrictPhones />
+        </p>
       </template>
       <nav v-if="rowCount > PAGE_SIZE" class="wrap pages" :aria-label="t.pages">
-        <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">{{ t.previousPage }} <KeyCap of="p" /></button>
+        <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">
+          {{ t.previousPage }}
+          <KeyCap of="p" />
+        </button>
         <span>{{ t.pageOf(offset / PAGE_SIZE + 1, Math.ceil(rowCount / PAGE_SIZE)) }}</span>
-        <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">{{ t.nextPage }} <KeyCap of="n" /></button>
+        <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">
+          {{ t.nextPage }}
+          <KeyCap of="n" />
+        </button>
       </nav>
       <DecidedWork :search="filters.q ?? ''" />
       <HistoricalResults :search="filters.q ?? ''" />

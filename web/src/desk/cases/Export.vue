@@ -40,7 +40,10 @@ if (canDownload) useKeys([{ keys: ['e'], name: () => t.export, does: () => void 
     </template>
     <span role="status">{{ notice }}</span>
     <span v-if="!canDownload" class="soft">{{ t.exportInBrowser }}</span>
-    <button v-else-if="!exporting.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <KeyCap of="e" /></button>
+    <button v-else-if="!exporting.busy" type="button" class="button" @click="start">
+      {{ selected.length ? t.exportSelected : t.export }}
+      <KeyCap of="e" />
+    </button>
   </div>
 </template>
 

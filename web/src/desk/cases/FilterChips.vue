@@ -35,7 +35,16 @@ const formula = computed(() => {
 
 <template>
   <p v-if="chips.length || formula" class="wrap">
-    <button v-for="{ label, removal } in chips" :key="label" type="button" class="button" :aria-label="t.drop(label)" @click="filters = mergeFilters(filters, removal)">{{ label }} ×</button>
+    <button
+      v-for="{ label, removal } in chips"
+      :key="label"
+      type="button"
+      class="button"
+      :aria-label="t.drop(label)"
+      @click="filters = mergeFilters(filters, removal)"
+    >
+      {{ label }} ×
+    </button>
     <span class="soft">{{ formula }}</span>
   </p>
 </template>

@@ -53,9 +53,23 @@ function setDay(name: 'since' | 'until', event: Event) {
 
 <template>
   <div class="filters">
-    <SelectField v-for="{ name, label, options } in dropdowns" :id="`filter-${name}`" :key="name" :model-value="filters[name] ?? ''" :label="label" :options="options" @update:model-value="setFilter(name, $event)"><option value="">{{ t.any }}</option></SelectField>
-    <FormField id="filter-since" v-slot="{ control }" :label="filters.work ? t.firstDay : t.since"><input v-bind="control" class="input" type="date" :value="filters.since" @change="setDay('since', $event)"></FormField>
-    <FormField id="filter-until" v-slot="{ control }" :label="filters.work ? t.lastDay : t.until"><input v-bind="control" class="input" type="date" :value="lastDay" @change="setDay('until', $event)"></FormField>
+    <SelectField
+      v-for="{ name, label, options } in dropdowns"
+      :id="`filter-${name}`"
+      :key="name"
+      :model-value="filters[name] ?? ''"
+      :label="label"
+      :options="options"
+      @update:model-value="setFilter(name, $event)"
+    >
+      <option value="">{{ t.any }}</option>
+    </SelectField>
+    <FormField id="filter-since" v-slot="{ control }" :label="filters.work ? t.firstDay : t.since">
+      <input v-bind="control" class="input" type="date" :value="filters.since" @change="setDay('since', $event)" />
+    </FormField>
+    <FormField id="filter-until" v-slot="{ control }" :label="filters.work ? t.lastDay : t.until">
+      <input v-bind="control" class="input" type="date" :value="lastDay" @change="setDay('until', $event)" />
+    </FormField>
   </div>
 </template>
 

@@ -11,7 +11,13 @@ defineProps<{ found: Pick<CaseSummary, 'excerpt' | 'category' | 'matches' | 'rel
 
 <template>
   <StatusLabel v-if="found.related" tone="neutral" class="related">{{ t.isRelated }}</StatusLabel>
-  <template v-for="(piece, at) in splitAtMatches(caseTitle(found.excerpt, found.category), found.matches ?? [])" :key="at"><mark v-if="piece.isMatch">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template>
+  <template
+    v-for="(piece, at) in splitAtMatches(caseTitle(found.excerpt, found.category), found.matches ?? [])"
+    :key="at"
+  >
+    <mark v-if="piece.isMatch">{{ piece.text }}</mark>
+    <template v-else>{{ piece.text }}</template>
+  </template>
 </template>
 
 <style scoped>

@@ -53,25 +53,69 @@ function subtitle({ number, confidential, counts }: TableRow): string {
     <table class="table results">
       <thead>
         <tr>
-          <th scope="col"><label><input type="checkbox" :checked="!rows[0]?.related && rows.every(row => row.related || selection.ids.has(row.case_id))" :disabled="!!rows[0]?.related" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
+          <th scope="col">
+            <label>
+              <input
+                type="checkbox"
+                :checked="!rows[0]?.related && rows.every(row => row.related || selection.ids.has(row.case_id))"
+                :disabled="!!rows[0]?.related"
+                @change="selection.toggleAll()"
+              />
+              <span class="unseen">{{ t.selectPage }}</span>
+            </label>
+          </th>
           <th scope="col" class="matter">{{ t.columns.text }}</th>
-          <th v-for="column in SORTABLE_COLUMNS" :key="column" scope="col" :aria-sort="sortDirection(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ sortArrow(column) }}</span></button></th>
+          <th v-for="column in SORTABLE_COLUMNS" :key="column" scope="col" :aria-sort="sortDirection(column)">
+            <button type="button" @click="sortBy(column)">
+              {{ t.columns[column] }}
+              <span aria-hidden="true">{{ sortArrow(column) }}</span>
+            </button>
+          </th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="row in rows" :key="row.case_id" :data-case="row.case_id" :class="{ selected: selection.ids.has(row.case_id) }">
-          <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
+        <tr
+          v-for="row in rows"
+          :key="row.case_id"
+          :data-case="row.case_id"
+          :class="{ selected: selection.ids.has(row.case_id) }"
+        >
+          <td>
+            <label>
+              <input
+                type="checkbox"
+                :checked="selection.ids.has(row.case_id)"
+                :aria-label="`${t.select} ${row.number}`"
+                @click="selection.toggle(row.case_id, $event.shiftKey)"
+              />
+            </label>
+          </td>
           <td class="matter">
             <a :href="rowUrl(row)"><HighlightedTitle :found="row" /></a>
-            <small class="soft">{{ subtitle(row) }} <StatusLabel v-if="row.danger && row.step && row.step < 4" tone="danger">{{ t.danger }}</StatusLabel></small>
+            <small class="soft">
+              {{ subtitle(row) }}
+              <StatusLabel v-if="row.danger && row.step && row.step < 4" tone="danger">{{ t.danger }}</StatusLabel>
+            </small>
             <p v-if="errors.has(row.case_id)" class="late">{{ errors.get(row.case_id) }}</p>
           </td>
-          <td :class="{ late: describeDue(row.due_at)?.isLate }" :title="row.due_at ? formatDateTime(row.due_at) : undefined">{{ describeDue(row.due_at)?.text }}</td>
-          <td class="state"><StatusLabel :tone="stateTone(row)">{{ caseStateLabel(row) }}</StatusLabel></td>
+          <td
+            :class="{ late: describeDue(row.due_at)?.isLate }"
+            :title="row.due_at ? formatDateTime(row.due_at) : undefined"
+          >
+            {{ describeDue(row.due_at)?.text }}
+          </td>
+          <td class="state">
+            <StatusLabel :tone="stateTone(row)">{{ caseStateLabel(row) }}</StatusLabel>
+          </td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ nameOfCode(row.category) }}</td>
-          <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>
-          <td><time :datetime="row.reported_at">{{ formatDateTime(row.reported_at) }}</time></td>
+          <td class="name">
+            {{ nameOfCode(row.grid) }}
+            <small class="soft">{{ row.address }}</small>
+          </td>
+          <td>
+            <time :datetime="row.reported_at">{{ formatDateTime(row.reported_at) }}</time>
+          </td>
         </tr>
       </tbody>
     </table>

@@ -55,15 +55,43 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => applyVie
 
 <template>
   <div class="views wrap" role="group" :aria-label="t.views">
-    <button v-for="(preset, label) in presets" :key="label" type="button" class="button plain" :aria-pressed="areFiltersEqual(preset, filters)" @click="filters = preset">{{ label }}</button>
-    <button v-for="(view, index) in savedViews" :key="view.name" type="button" class="button plain" :aria-pressed="areFiltersEqual(toFilters(view), filters)" @click="applyView(view)">{{ view.name }} <KeyCap v-if="index < 3" :of="`${index + 1}`" /></button>
+    <button
+      v-for="(preset, label) in presets"
+      :key="label"
+      type="button"
+      class="button plain"
+      :aria-pressed="areFiltersEqual(preset, filters)"
+      @click="filters = preset"
+    >
+      {{ label }}
+    </button>
+    <button
+      v-for="(view, index) in savedViews"
+      :key="view.name"
+      type="button"
+      class="button plain"
+      :aria-pressed="areFiltersEqual(toFilters(view), filters)"
+      @click="applyView(view)"
+    >
+      {{ view.name }}
+      <KeyCap v-if="index < 3" :of="`${index + 1}`" />
+    </button>
     <ActionMenu v-if="canSave || savedViews.length" :label="t.manageViews">
       <button v-if="canSave" type="button" class="button" @click="isDialogOpen = true">{{ t.save }}</button>
-      <button v-for="{ name } in savedViews" :key="name" type="button" class="button" @click="deleteView(name)">{{ t.remove(name) }}</button>
+      <button v-for="{ name } in savedViews" :key="name" type="button" class="button" @click="deleteView(name)">
+        {{ t.remove(name) }}
+      </button>
     </ActionMenu>
     <Sheet v-model="isDialogOpen" :title="t.save">
       <AppForm :form="form" :action="saveView" :submit-label="t.save">
-        <TextField v-model="form.values.name" :label="t.name" :hint="filters.q && t.nameHow" v-bind="SavedFilterLimits.name" required autofocus />
+        <TextField
+          v-model="form.values.name"
+          :label="t.name"
+          :hint="filters.q && t.nameHow"
+          v-bind="SavedFilterLimits.name"
+          required
+          autofocus
+        />
       </AppForm>
     </Sheet>
   </div>

@@ -18,13 +18,22 @@ const rows = computed(() =>
 
 <template>
   <table class="table numeric">
-    <thead><tr><th scope="col">{{ t.community }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{{ t.community }}</th>
+        <th scope="col">{{ t.open }}</th>
+        <th scope="col">{{ t.late }}</th>
+        <th scope="col" colspan="2">{{ t.completion }}</th>
+      </tr>
+    </thead>
     <tbody>
       <tr v-for="{ code, count, rate } in rows" :key="code">
         <th scope="row">{{ shortName(code) }}</th>
         <td>{{ count?.open }}</td>
         <td :class="{ late: count?.late }">{{ count?.late }}</td>
-        <td class="soft"><template v-if="rate?.denominator">{{ rate.numerator }}/{{ rate.denominator }}</template></td>
+        <td class="soft">
+          <template v-if="rate?.denominator">{{ rate.numerator }}/{{ rate.denominator }}</template>
+        </td>
         <td>{{ rate ? percent(rate.numerator, rate.denominator) : '—' }}</td>
       </tr>
     </tbody>

@@ -65,13 +65,21 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
               <summary>{{ t.asTable }}</summary>
               <div><GridTable :overview="overview" /></div>
             </details>
-            <p class="soft">{{ wide.matches ? t.mapHow : t.gridsHow }}<template v-if="isFictional"> · {{ t.invented }}</template></p>
+            <p class="soft">
+              {{ wide.matches ? t.mapHow : t.gridsHow }}
+              <template v-if="isFictional">· {{ t.invented }}</template>
+            </p>
           </section>
           <RankingTable :overview="overview" groups="communities" class="card half" />
           <RankingTable :overview="overview" groups="departments" class="card half" />
-          <p class="soft whole">{{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}</p>
+          <p class="soft whole">
+            {{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}
+          </p>
           <section class="card half"><MonthlyTable :months="overview.months" /></section>
-          <section class="card half"><h2>{{ t.moved }}</h2><RecentActivity :moved="overview.moved" /></section>
+          <section class="card half">
+            <h2>{{ t.moved }}</h2>
+            <RecentActivity :moved="overview.moved" />
+          </section>
         </template>
       </Listing>
     </div>

@@ -7,7 +7,9 @@ const VIEWS = { now: '/cockpit', review: '/cockpit/review', recurring: '/cockpit
 
 <template>
   <nav class="unprinted" :aria-label="t.title">
-    <a v-for="(to, name) in VIEWS" :key="to" :href="to" :aria-current="to === path ? 'page' : undefined">{{ t.views[name] }}</a>
+    <a v-for="(to, name) in VIEWS" :key="to" :href="to" :aria-current="to === path ? 'page' : undefined">
+      {{ t.views[name] }}
+    </a>
   </nav>
 </template>
 

@@ -21,15 +21,54 @@ const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).ge
   <section>
     <h2>{{ t.days }}</h2>
     <div class="columns" aria-hidden="true">
-      <div v-for="day in days" :key="day.since" :title="tooltip(day)" @click="openCases(day)"><i :class="{ weekend: isWeekend(day) }" :style="{ height: `${(100 * day.reported) / maxReported}%` }" /></div>
+      <div v-for="day in days" :key="day.since" :title="tooltip(day)" @click="openCases(day)">
+        <i :class="{ weekend: isWeekend(day) }" :style="{ height: `${(100 * day.reported) / maxReported}%` }" />
+      </div>
     </div>
-    <p class="ends soft" aria-hidden="true"><span>{{ formatShortDate(days[0]!.since) }}</span><span>{{ t.mostInADay(formatCount(maxReported)) }}</span><span>{{ formatShortDate(days[days.length - 1]!.since) }}</span></p>
+    <p class="ends soft" aria-hidden="true">
+      <span>{{ formatShortDate(days[0]!.since) }}</span>
+      <span>{{ t.mostInADay(formatCount(maxReported)) }}</span>
+      <span>{{ formatShortDate(days[days.length - 1]!.since) }}</span>
+    </p>
     <details>
       <summary>{{ t.asTable }}</summary>
       <table class="table numeric">
-        <thead><tr><th scope="col">{{ t.day }}</th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.headline }}</th><th scope="col">{{ t.headlineClosed }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{{ t.day }}</th>
+            <th scope="col">{{ t.reported }}</th>
+            <th scope="col">{{ t.headline }}</th>
+            <th scope="col">{{ t.headlineClosed }}</th>
+          </tr>
+        </thead>
         <tbody>
-          <tr v-for="day in [...days].reverse()" :key="day.since"><th scope="row">{{ formatShortDate(day.since) }}</th><td><FigureLink :value="day.reported" :label="`${formatShortDate(day.since)} ${t.reported}`" :formula="t.formulas.reported" :href="caseTableUrl(day)" /></td><td><FigureLink :value="day.headline" :label="`${formatShortDate(day.since)} ${t.headline}`" :formula="t.formulas.completion" :href="caseTableUrl(day, 'completion')" /></td><td><FigureLink :value="day.headline_closed" :label="`${formatShortDate(day.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :href="caseTableUrl(day, 'completion', true)" /></td></tr>
+          <tr v-for="day in [...days].reverse()" :key="day.since">
+            <th scope="row">{{ formatShortDate(day.since) }}</th>
+            <td>
+              <FigureLink
+                :value="day.reported"
+                :label="`${formatShortDate(day.since)} ${t.reported}`"
+                :formula="t.formulas.reported"
+                :href="caseTableUrl(day)"
+              />
+            </td>
+            <td>
+              <FigureLink
+                :value="day.headline"
+                :label="`${formatShortDate(day.since)} ${t.headline}`"
+                :formula="t.formulas.completion"
+                :href="caseTableUrl(day, 'completion')"
+              />
+            </td>
+            <td>
+              <FigureLink
+                :value="day.headline_closed"
+                :label="`${formatShortDate(day.since)} ${t.headlineClosed}`"
+                :formula="t.formulas.completion"
+                :href="caseTableUrl(day, 'completion', true)"
+              />
+            </td>
+          </tr>
         </tbody>
       </table>
     </details>

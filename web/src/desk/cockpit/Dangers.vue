@@ -32,7 +32,11 @@ const describeDanger = (danger: LiveDanger): string =>
   <section class="dangers" :class="{ fixed: isWall }" :aria-label="t.dangers(dangers.length)">
     <h2>{{ t.dangers(dangers.length) }}</h2>
     <p v-if="isWall">{{ dangers.slice(0, MAX_ON_WALL).map(describeDanger).join(' ｜ ') }}</p>
-    <ul v-else><li v-for="danger in dangers" :key="danger.case_id"><a :href="`/cases/${danger.case_id}`">{{ describeDanger(danger) }}</a></li></ul>
+    <ul v-else>
+      <li v-for="danger in dangers" :key="danger.case_id">
+        <a :href="`/cases/${danger.case_id}`">{{ describeDanger(danger) }}</a>
+      </li>
+    </ul>
   </section>
 </template>
 

@@ -83,13 +83,35 @@ function openCases(count: GroupCount) {
 
 <template>
   <div ref="map" class="district" :class="{ fixed: isWall }" :style="{ '--shape': WIDTH / drawing.height }">
-    <svg :viewBox="`0 0 ${WIDTH} ${drawing.height}`" role="img" :aria-label="t.mapOf(formatTotal('open'), formatTotal('late'))">
-      <path v-for="{ shape, count } in shapes" :key="shape.code" :d="shape.path" :data-tone="getShade(count)" :class="{ late: count.late }" @click="openCases(count)"><title>{{ describeCounts(count) }}</title></path>
+    <svg
+      :viewBox="`0 0 ${WIDTH} ${drawing.height}`"
+      role="img"
+      :aria-label="t.mapOf(formatTotal('open'), formatTotal('late'))"
+    >
+      <path
+        v-for="{ shape, count } in shapes"
+        :key="shape.code"
+        :d="shape.path"
+        :data-tone="getShade(count)"
+        :class="{ late: count.late }"
+        @click="openCases(count)"
+      >
+        <title>{{ describeCounts(count) }}</title>
+      </path>
       <path v-for="shape in isByGrid ? drawing.communities : []" :key="shape.code" :d="shape.path" class="border" />
     </svg>
     <div aria-hidden="true">
-      <span v-for="label in nameLabels" :key="label.code" class="name" :style="positionStyle(label)">{{ label.name }}</span>
-      <span v-for="{ shape, count } in shapesWithCount" :key="shape.code" :class="count.late ? 'late' : 'open'" :style="positionStyle(shape)">{{ count.late || count.open }}</span>
+      <span v-for="label in nameLabels" :key="label.code" class="name" :style="positionStyle(label)">
+        {{ label.name }}
+      </span>
+      <span
+        v-for="{ shape, count } in shapesWithCount"
+        :key="shape.code"
+        :class="count.late ? 'late' : 'open'"
+        :style="positionStyle(shape)"
+      >
+        {{ count.late || count.open }}
+      </span>
     </div>
   </div>
 </template>
@@ -149,7 +171,10 @@ span {
 }
 .name {
   color: var(--ink-soft);
-  text-shadow: 0 0 3px var(--paper), 0 0 3px var(--paper), 0 0 3px var(--paper);
+  text-shadow:
+    0 0 3px var(--paper),
+    0 0 3px var(--paper),
+    0 0 3px var(--paper);
 }
 .fixed .name {
   color: var(--ink);

@@ -21,9 +21,19 @@ const sections = computed(() =>
   <section class="needs">
     <div v-for="{ due, cases, holders } in sections" :key="due" :class="[due, { none: !cases }]">
       <h2>{{ t[due] }}</h2>
-      <p class="count"><FigureLink :value="cases" :label="t[due]" :formula="t.formulas[due]" :href="currentCasesUrl({ due })" /></p>
+      <p class="count">
+        <FigureLink :value="cases" :label="t[due]" :formula="t.formulas[due]" :href="currentCasesUrl({ due })" />
+      </p>
       <ul>
-        <li v-for="holder in holders" :key="holder.name"><span>{{ holder.name }}</span><FigureLink :value="holder.cases" :label="`${holder.name} ${t[due]}`" :formula="t.formulas[due]" :href="holder.path" /></li>
+        <li v-for="holder in holders" :key="holder.name">
+          <span>{{ holder.name }}</span>
+          <FigureLink
+            :value="holder.cases"
+            :label="`${holder.name} ${t[due]}`"
+            :formula="t.formulas[due]"
+            :href="holder.path"
+          />
+        </li>
       </ul>
     </div>
   </section>

@@ -9,8 +9,13 @@ const isWall = inject(IS_WALL, false)
 </script>
 
 <template>
-  <span v-if="isWall"><slot>{{ formatCount(value) }}</slot></span>
-  <a v-else :href="href" :title="formula"><span class="unseen">{{ label }} </span><slot>{{ formatCount(value) }}</slot></a>
+  <span v-if="isWall">
+    <slot>{{ formatCount(value) }}</slot>
+  </span>
+  <a v-else :href="href" :title="formula">
+    <span class="unseen">{{ label }}</span>
+    <slot>{{ formatCount(value) }}</slot>
+  </a>
 </template>
 
 <style scoped>

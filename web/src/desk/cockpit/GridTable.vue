@@ -11,12 +11,33 @@ defineProps<{ overview: Overview }>()
 
 <template>
   <table class="table numeric">
-    <thead><tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{{ t.grid }}</th>
+        <th scope="col">{{ t.open }}</th>
+        <th scope="col">{{ t.late }}</th>
+      </tr>
+    </thead>
     <tbody>
       <tr v-for="{ group, open, late } in overview.grids" :key="group">
         <th scope="row">{{ nameOfCode(group) }}</th>
-        <td><FigureLink :value="open" :label="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :href="currentCasesUrl({ grid: group })" /></td>
-        <td :class="{ late }"><FigureLink v-if="late" :value="late" :label="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :href="currentCasesUrl({ grid: group, due: 'late' })" /></td>
+        <td>
+          <FigureLink
+            :value="open"
+            :label="`${nameOfCode(group)} ${t.open}`"
+            :formula="t.formulas.open"
+            :href="currentCasesUrl({ grid: group })"
+          />
+        </td>
+        <td :class="{ late }">
+          <FigureLink
+            v-if="late"
+            :value="late"
+            :label="`${nameOfCode(group)} ${t.late}`"
+            :formula="t.formulas.late"
+            :href="currentCasesUrl({ grid: group, due: 'late' })"
+          />
+        </td>
       </tr>
     </tbody>
   </table>

@@ -32,11 +32,31 @@ const rows = computed(() =>
     <li v-for="{ community, grids, rate } in rows" :key="community">
       <h3>{{ shortName(community) }}</h3>
       <ul class="tiles">
-        <li v-for="grid in grids" :key="grid.group" :data-tone="getShade(grid)" :class="{ late: grid.late }" :title="describeCounts(grid)">
-          <FigureLink :value="grid.open" :label="describeCounts(grid)" :formula="t.formulas.open" :href="currentCasesUrl({ grid: grid.group })"><b v-if="grid.late">{{ grid.late }}</b><span v-else /></FigureLink>
+        <li
+          v-for="grid in grids"
+          :key="grid.group"
+          :data-tone="getShade(grid)"
+          :class="{ late: grid.late }"
+          :title="describeCounts(grid)"
+        >
+          <FigureLink
+            :value="grid.open"
+            :label="describeCounts(grid)"
+            :formula="t.formulas.open"
+            :href="currentCasesUrl({ grid: grid.group })"
+          >
+            <b v-if="grid.late">{{ grid.late }}</b>
+            <span v-else />
+          </FigureLink>
         </li>
       </ul>
-      <p class="rate"><template v-if="rate?.denominator"><span class="unseen">{{ t.completion }} </span><span>{{ rate.numerator }}/{{ rate.denominator }}</span><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></template></p>
+      <p class="rate">
+        <template v-if="rate?.denominator">
+          <span class="unseen">{{ t.completion }}</span>
+          <span>{{ rate.numerator }}/{{ rate.denominator }}</span>
+          <strong>{{ percent(rate.numerator, rate.denominator) }}</strong>
+        </template>
+      </p>
     </li>
   </ul>
 </template>

@@ -24,13 +24,36 @@ const formatYearMonth = (day: string) => formatAs(day, { year: 'numeric', month:
 <template>
   <table class="table numeric">
     <caption>{{ t.months }}</caption>
-    <thead><tr><th scope="col">{{ t.month }}</th><th scope="col" colspan="2" class="wide">{{ t.reported }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{{ t.month }}</th>
+        <th scope="col" colspan="2" class="wide">{{ t.reported }}</th>
+        <th scope="col" colspan="2">{{ t.completion }}</th>
+      </tr>
+    </thead>
     <tbody>
       <tr v-for="month in visibleMonths" :key="month.since">
         <th scope="row" :title="formatYearMonth(month.since)">{{ formatMonth(month.since) }}</th>
         <td class="wide"><i :style="{ width: `${(100 * month.reported) / maxReported}%` }" /></td>
-        <td><FigureLink :value="month.reported" :label="`${formatYearMonth(month.since)} ${t.reported}`" :formula="t.formulas.reported" :href="caseTableUrl(month, 'reported')" /></td>
-        <td class="soft of"><FigureLink v-if="month.headline" :value="month.headline" :label="`${formatYearMonth(month.since)} ${t.completion}`" :formula="t.formulas.completion" :href="caseTableUrl(month)">{{ formatCount(month.headline_closed) }}/{{ formatCount(month.headline) }}</FigureLink></td>
+        <td>
+          <FigureLink
+            :value="month.reported"
+            :label="`${formatYearMonth(month.since)} ${t.reported}`"
+            :formula="t.formulas.reported"
+            :href="caseTableUrl(month, 'reported')"
+          />
+        </td>
+        <td class="soft of">
+          <FigureLink
+            v-if="month.headline"
+            :value="month.headline"
+            :label="`${formatYearMonth(month.since)} ${t.completion}`"
+            :formula="t.formulas.completion"
+            :href="caseTableUrl(month)"
+          >
+            {{ formatCount(month.headline_closed) }}/{{ formatCount(month.headline) }}
+          </FigureLink>
+        </td>
         <td>{{ percent(month.headline_closed, month.headline) }}</td>
       </tr>
     </tbody>

@@ -38,24 +38,67 @@ const caseTableUrl = (group: string) =>
     <table class="table numeric">
       <caption>{{ t[groups] }}</caption>
       <thead>
-        <tr><th scope="col">{{ t.rank }}</th><th scope="col" class="name">{{ t.group }}</th><th scope="col" colspan="2">{{ kind.name() }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr>
+        <tr>
+          <th scope="col">{{ t.rank }}</th>
+          <th scope="col" class="name">{{ t.group }}</th>
+          <th scope="col" colspan="2">{{ kind.name() }}</th>
+          <th scope="col">{{ t.open }}</th>
+          <th scope="col">{{ t.late }}</th>
+        </tr>
       </thead>
       <tbody>
         <tr v-for="{ group, open, late, rate } in visibleRows" :key="group">
           <td>{{ (hasRanks && rate?.rank) || '—' }}</td>
-          <th scope="row" class="name" :title="nameOfCode(group)">{{ groups === 'communities' ? shortName(group) : nameOfCode(group) }}</th>
+          <th scope="row" class="name" :title="nameOfCode(group)">
+            {{ groups === 'communities' ? shortName(group) : nameOfCode(group) }}
+          </th>
           <td class="soft">
-            <FigureLink v-if="rate?.denominator" :value="rate.denominator" :label="`${nameOfCode(group)} ${kind.name()}`" :formula="t.formulas[kind.figure]" :href="caseTableUrl(group)">{{ formatCount(rate.numerator) }}/{{ formatCount(rate.denominator) }}</FigureLink>
+            <FigureLink
+              v-if="rate?.denominator"
+              :value="rate.denominator"
+              :label="`${nameOfCode(group)} ${kind.name()}`"
+              :formula="t.formulas[kind.figure]"
+              :href="caseTableUrl(group)"
+            >
+              {{ formatCount(rate.numerator) }}/{{ formatCount(rate.denominator) }}
+            </FigureLink>
           </td>
-          <td><span v-if="rate?.few && rate.denominator" class="few">{{ t.few }}</span><strong v-else-if="rate?.denominator">{{ percent(rate.numerator, rate.denominator) }}</strong></td>
-          <td><FigureLink :value="open" :label="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :href="currentCasesUrl({ [kind.scope]: group })" /></td>
-          <td :class="{ late }"><FigureLink :value="late" :label="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :href="currentCasesUrl({ [kind.scope]: group, due: 'late' })" /></td>
+          <td>
+            <span v-if="rate?.few && rate.denominator" class="few">{{ t.few }}</span>
+            <strong v-else-if="rate?.denominator">{{ percent(rate.numerator, rate.denominator) }}</strong>
+          </td>
+          <td>
+            <FigureLink
+              :value="open"
+              :label="`${nameOfCode(group)} ${t.open}`"
+              :formula="t.formulas.open"
+              :href="currentCasesUrl({ [kind.scope]: group })"
+            />
+          </td>
+          <td :class="{ late }">
+            <FigureLink
+              :value="late"
+              :label="`${nameOfCode(group)} ${t.late}`"
+              :formula="t.formulas.late"
+              :href="currentCasesUrl({ [kind.scope]: group, due: 'late' })"
+            />
+          </td>
         </tr>
       </tbody>
     </table>
     <p v-if="groups === 'communities'" class="soft">{{ t.completionHow }}</p>
-    <p v-if="visibleRows.some(({ rate }) => rate?.few && rate.denominator)" class="soft">{{ t.fewHow(MINIMUM_VOLUME) }}</p>
-    <button v-if="rows.length > COLLAPSED_ROWS" type="button" class="button plain" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">{{ isExpanded ? t.showFewer : t.showAll(rows.length) }}</button>
+    <p v-if="visibleRows.some(({ rate }) => rate?.few && rate.denominator)" class="soft">
+      {{ t.fewHow(MINIMUM_VOLUME) }}
+    </p>
+    <button
+      v-if="rows.length > COLLAPSED_ROWS"
+      type="button"
+      class="button plain"
+      :aria-expanded="isExpanded"
+      @click="isExpanded = !isExpanded"
+    >
+      {{ isExpanded ? t.showFewer : t.showAll(rows.length) }}
+    </button>
   </section>
 </template>
 

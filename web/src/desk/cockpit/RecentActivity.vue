@@ -15,8 +15,12 @@ const timeOrDate = (at: string): string => (toLocalDay(at) === localDay() ? form
 <template>
   <ul :aria-label="t.moved">
     <li v-for="movement in moved" :key="movement.case_id">
-      <time :datetime="movement.at">{{ timeOrDate(movement.at) }}</time><strong :class="{ done: movement.step > 3 }">{{ t.step(movement.step) }}</strong>
-      <component :is="isWall ? 'span' : 'a'" :href="isWall ? undefined : `/cases/${movement.case_id}`">{{ nameOfCode(movement.category) || t.unsorted }}</component> · {{ shortName(movement.community) }}
+      <time :datetime="movement.at">{{ timeOrDate(movement.at) }}</time>
+      <strong :class="{ done: movement.step > 3 }">{{ t.step(movement.step) }}</strong>
+      <component :is="isWall ? 'span' : 'a'" :href="isWall ? undefined : `/cases/${movement.case_id}`">
+        {{ nameOfCode(movement.category) || t.unsorted }}
+      </component>
+      · {{ shortName(movement.community) }}
     </li>
   </ul>
 </template>

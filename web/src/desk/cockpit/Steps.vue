@@ -22,8 +22,21 @@ const caption = ({ step, reached }: { step: number; reached: number }) =>
     <ol>
       <li v-for="stage in steps" :key="stage.step" :data-step="stage.step">
         <h2>{{ t.stepIs(stage.step) }}</h2>
-        <p class="here"><FigureLink :value="stage.cases" :label="t.stepIs(stage.step)" :formula="t.formulas.step(stage.step, formatCount(stage.reached))" :href="currentCasesUrl({ step: stage.step })" /></p>
-        <Pile v-if="stage.step <= LAST_ACTIVE_STEP" class="pile" :cases="stage.cases" :late="stage.late" v-bind="scale" />
+        <p class="here">
+          <FigureLink
+            :value="stage.cases"
+            :label="t.stepIs(stage.step)"
+            :formula="t.formulas.step(stage.step, formatCount(stage.reached))"
+            :href="currentCasesUrl({ step: stage.step })"
+          />
+        </p>
+        <Pile
+          v-if="stage.step <= LAST_ACTIVE_STEP"
+          class="pile"
+          :cases="stage.cases"
+          :late="stage.late"
+          v-bind="scale"
+        />
         <p class="how">{{ caption(stage) }}</p>
       </li>
     </ol>

@@ -39,7 +39,9 @@ onUnmounted(() => delete document.documentElement.dataset.room)
       <h1 :class="{ unseen: overview.dangers?.length }">{{ t.wallTitle }}</h1>
       <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" />
       <p v-else>{{ formatDay(overview.at) }}</p>
-      <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}</p>
+      <p class="as-of" :class="{ stale: problem }" role="status">
+        {{ problem ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}
+      </p>
     </header>
     <Steps :steps="steps" class="steps" />
     <DueCases :overview="overview" :late="late" :today="today" :max-holders="MAX_HOLDERS" class="needs" />
@@ -56,12 +58,17 @@ onUnmounted(() => delete document.documentElement.dataset.room)
       <section class="grids">
         <h2>{{ t.busiest }}</h2>
         <BusiestCommunities :overview="overview" :communities="busiest" />
-        <p class="soft">{{ t.gridsHow }}<template v-if="isFictional"> · {{ t.invented }}</template></p>
+        <p class="soft">
+          {{ t.gridsHow }}
+          <template v-if="isFictional">· {{ t.invented }}</template>
+        </p>
       </section>
     </template>
     <RecentActivity :moved="overview.moved.slice(0, MAX_MOVEMENTS)" is-wall class="moved" />
   </main>
-  <main v-else class="waiting"><p role="status">{{ problem ? words.unreachable : words.loading }}</p></main>
+  <main v-else class="waiting">
+    <p role="status">{{ problem ? words.unreachable : words.loading }}</p>
+  </main>
 </template>
 
 <style scoped>

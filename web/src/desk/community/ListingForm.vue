@@ -69,11 +69,23 @@ async function remove() {
       <template v-if="sort === 'facility'">
         <div class="choice">
           <SelectField v-model="values.facility.kind" :label="t.kind" :options="care.kinds" />
-          <TextField v-model="values.facility.hours" name="hours" :label="t.hours" v-bind="FacilityGivenLimits.hours" required />
+          <TextField
+            v-model="values.facility.hours"
+            name="hours"
+            :label="t.hours"
+            v-bind="FacilityGivenLimits.hours"
+            required
+          />
         </div>
         <CheckboxField v-model="values.facility.step_free" :label="care.stepFree" />
         <p class="soft">{{ words.mapHow }}</p>
-        <PlaceMap v-if="mapStart" :point="mapStart.point" :grid="community" chooses @moved="values.facility.point = $event" />
+        <PlaceMap
+          v-if="mapStart"
+          :point="mapStart.point"
+          :grid="community"
+          chooses
+          @moved="values.facility.point = $event"
+        />
       </template>
       <div v-else-if="sort === 'premises'" class="choice">
         <SelectField v-model="values.premises.use" :label="t.use" :options="care.uses" />
@@ -84,13 +96,40 @@ async function remove() {
         <CheckboxField v-model="values.premises.planned" :label="t.planned" />
       </div>
       <template v-else>
-        <TextField v-model="values.provider.credit_code" name="credit_code" :label="t.code" v-bind="ProviderGivenLimits.credit_code" required />
-        <TextField v-model="values.provider.services" name="services" :label="t.services" v-bind="ProviderGivenLimits.services" required />
-        <TextField v-model="values.provider.phone" name="phone" :label="t.phone" type="tel" v-bind="ProviderGivenLimits.phone" required />
+        <TextField
+          v-model="values.provider.credit_code"
+          name="credit_code"
+          :label="t.code"
+          v-bind="ProviderGivenLimits.credit_code"
+          required
+        />
+        <TextField
+          v-model="values.provider.services"
+          name="services"
+          :label="t.services"
+          v-bind="ProviderGivenLimits.services"
+          required
+        />
+        <TextField
+          v-model="values.provider.phone"
+          name="phone"
+          :label="t.phone"
+          type="tel"
+          v-bind="ProviderGivenLimits.phone"
+          required
+        />
       </template>
     </AppForm>
     <AppForm v-if="entry" class="inline" :form="removalForm" :action="remove" :submit-label="t.remove" secondary>
-      <TextField v-model="removalForm.values.reason" name="reason" :label="t.why" hide-label :placeholder="t.why" v-bind="RemoveListingLimits.reason" required />
+      <TextField
+        v-model="removalForm.values.reason"
+        name="reason"
+        :label="t.why"
+        hide-label
+        :placeholder="t.why"
+        v-bind="RemoveListingLimits.reason"
+        required
+      />
     </AppForm>
   </div>
 </template>

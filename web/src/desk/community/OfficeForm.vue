@@ -21,8 +21,20 @@ async function save() {
 
 <template>
   <AppForm :form="form" :action="save" :submit-label="t.saveOffice">
-    <TextField v-model="values.number" name="number" :label="t.officeNumber" type="tel" v-bind="SaveOfficeLimits.number" />
-    <TextField v-model="values.hours" name="hours" :label="t.officeHours" v-bind="SaveOfficeLimits.hours" :placeholder="t.officeHoursHow" />
+    <TextField
+      v-model="values.number"
+      name="number"
+      :label="t.officeNumber"
+      type="tel"
+      v-bind="SaveOfficeLimits.number"
+    />
+    <TextField
+      v-model="values.hours"
+      name="hours"
+      :label="t.officeHours"
+      v-bind="SaveOfficeLimits.hours"
+      :placeholder="t.officeHoursHow"
+    />
     <TextField v-model="values.location" name="location" :label="t.officeLocation" v-bind="SaveOfficeLimits.location" />
     <p class="soft">{{ t.officesHow }}</p>
   </AppForm>

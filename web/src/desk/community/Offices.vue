@@ -26,15 +26,26 @@ function onSaved() {
 
 <template>
   <section class="card" :aria-label="t.offices">
-    <div><h3>{{ t.offices }}</h3><p class="soft">{{ t.officesHow }}</p></div>
+    <div>
+      <h3>{{ t.offices }}</h3>
+      <p class="soft">{{ t.officesHow }}</p>
+    </div>
     <ul>
       <li v-for="office in offices" :key="office.code">
-        <button v-if="hasRole('clerk')" type="button" class="button plain" @click="editedOffice = office">{{ officeTitle(office) }}</button>
+        <button v-if="hasRole('clerk')" type="button" class="button plain" @click="editedOffice = office">
+          {{ officeTitle(office) }}
+        </button>
         <p v-else class="label">{{ officeTitle(office) }}</p>
-        <p class="soft">{{ [office.number || t.noNumber, office.hours, office.location].filter(Boolean).join(' · ') }}</p>
+        <p class="soft">
+          {{ [office.number || t.noNumber, office.hours, office.location].filter(Boolean).join(' · ') }}
+        </p>
       </li>
     </ul>
-    <Sheet :model-value="!!editedOffice" :title="editedOffice ? officeTitle(editedOffice) : ''" @update:model-value="editedOffice = null">
+    <Sheet
+      :model-value="!!editedOffice"
+      :title="editedOffice ? officeTitle(editedOffice) : ''"
+      @update:model-value="editedOffice = null"
+    >
       <OfficeForm v-if="editedOffice" :office="editedOffice" @saved="onSaved" />
     </Sheet>
   </section>

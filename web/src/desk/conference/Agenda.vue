@@ -21,16 +21,40 @@ const visibleCount = ref(PAGE_SIZE)
 <template>
   <ol>
     <li v-for="item in items.slice(0, visibleCount)" :key="item.item_id">
-      <CaseBrief v-if="expandedId === item.item_id || item.excerpt == null" :id="item.case_id" :short="expandedId !== item.item_id" />
+      <CaseBrief
+        v-if="expandedId === item.item_id || item.excerpt == null"
+        :id="item.case_id"
+        :short="expandedId !== item.item_id"
+      />
       <h3 v-else>{{ caseTitle(item.excerpt, item.category) }}</h3>
-      <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, t.escalated(formatRelative(Date.parse(item.escalated_at)))].join(' · ') }}</p>
-      <p v-if="item.outcome" class="outcome">{{ item.lead ? t.adopted(nameOfCode(item.lead), formatFullDate(item.due_on!)) : t.declined }}</p>
+      <p class="soft">
+        {{
+          [
+            nameOfCode(item.category),
+            nameOfCode(item.community),
+            item.number,
+            t.escalated(formatRelative(Date.parse(item.escalated_at))),
+          ].join(' · ')
+        }}
+      </p>
+      <p v-if="item.outcome" class="outcome">
+        {{ item.lead ? t.adopted(nameOfCode(item.lead), formatFullDate(item.due_on!)) : t.declined }}
+      </p>
       <p v-if="item.text">{{ item.text }}</p>
-      <button type="button" class="button plain see" :aria-expanded="expandedId === item.item_id" @click="expandedId = expandedId === item.item_id ? '' : item.item_id">{{ expandedId === item.item_id ? t.hide : t.seeCase }}</button>
+      <button
+        type="button"
+        class="button plain see"
+        :aria-expanded="expandedId === item.item_id"
+        @click="expandedId = expandedId === item.item_id ? '' : item.item_id"
+      >
+        {{ expandedId === item.item_id ? t.hide : t.seeCase }}
+      </button>
       <slot :item="item" />
     </li>
   </ol>
-  <button v-if="items.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">{{ words.showMore }}</button>
+  <button v-if="items.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">
+    {{ words.showMore }}
+  </button>
 </template>
 
 <style scoped>

@@ -49,12 +49,27 @@ const countDecided = ({ items }: MeetingView): number => items.filter(({ outcome
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <div class="tools"><p class="soft">{{ t.why }}</p></div>
-      <Listing :reading="agendaQuery" :empty="false" nothing=""><Rows v-if="agenda" :rows="rows" :chosen="highlightedKey" @choose="choose" /></Listing>
+      <div class="tools">
+        <p class="soft">{{ t.why }}</p>
+      </div>
+      <Listing :reading="agendaQuery" :empty="false" nothing="">
+        <Rows v-if="agenda" :rows="rows" :chosen="highlightedKey" @choose="choose" />
+      </Listing>
     </template>
     <template v-if="agenda">
-      <Meeting v-if="selectedMeeting" :key="selectedMeeting.meeting_id" :meeting="selectedMeeting" :problems="problems" @changed="refresh" />
-      <WaitingItems v-else :items="agenda.waiting" :problems="problems" @convened="id => agendaQuery.refresh().then(() => choose(id))" />
+      <Meeting
+        v-if="selectedMeeting"
+        :key="selectedMeeting.meeting_id"
+        :meeting="selectedMeeting"
+        :problems="problems"
+        @changed="refresh"
+      />
+      <WaitingItems
+        v-else
+        :items="agenda.waiting"
+        :problems="problems"
+        @convened="id => agendaQuery.refresh().then(() => choose(id))"
+      />
     </template>
   </Panes>
 </template>

@@ -50,53 +50,133 @@ function onDone() {
 </script>
 
 <template>
-  <WorkItem :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')" :title="meeting.title" :about="attendanceSummary">
+  <WorkItem
+    :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')"
+    :title="meeting.title"
+    :about="attendanceSummary"
+  >
     <template #now>
       <p v-if="hasAttendance && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
-      <ActionForm v-if="openForm.step && !openForm.item" :key="openForm.step" :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }" :step="openForm.step" @done="onDone" @cancel="openForm.step = ''" />
+      <ActionForm
+        v-if="openForm.step && !openForm.item"
+        :key="openForm.step"
+        :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }"
+        :step="openForm.step"
+        @done="onDone"
+        @cancel="openForm.step = ''"
+      />
       <template v-else-if="meeting.closed_at">
-        <p><strong>{{ meetingStatus(meeting) }}</strong>{{ ' ' }}<span class="soft">{{ formatDateTime(meeting.closed_at) }}</span></p>
+        <p>
+          <strong>{{ meetingStatus(meeting) }}</strong>
+          {{ ' ' }}
+          <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span>
+        </p>
         <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
-        <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">{{ t.published }}</a>
-        <button v-if="isChair && meeting.quorum" type="button" class="button plain" @click="openMeetingForm('certify_resolution')">{{ t.certify }}</button>
+        <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">
+          {{ t.published }}
+        </a>
+        <button
+          v-if="isChair && meeting.quorum"
+          type="button"
+          class="button plain"
+          @click="openMeetingForm('certify_resolution')"
+        >
+          {{ t.certify }}
+        </button>
       </template>
       <template v-else-if="isChair">
-        <button v-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">{{ t.attendance }}</button>
-        <button v-else-if="meeting.quorum" type="button" class="button" @click="openMeetingForm('certify_resolution')">{{ t.certify }}</button>
-        <button v-if="wasHeld(meeting)" type="button" class="button" :class="{ main: isAllDecided || !meeting.quorum }" @click="openMeetingForm('close_meeting')">{{ t.close }}</button>
-        <button v-else type="button" class="button plain" @click="openMeetingForm('close_meeting')">{{ t.callOff }}</button>
-        <button type="button" class="button plain" @click="openMeetingForm('correct_meeting')">{{ t.correctNotice }}</button>
+        <button v-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
+          {{ t.attendance }}
+        </button>
+        <button v-else-if="meeting.quorum" type="button" class="button" @click="openMeetingForm('certify_resolution')">
+          {{ t.certify }}
+        </button>
+        <button
+          v-if="wasHeld(meeting)"
+          type="button"
+          class="button"
+          :class="{ main: isAllDecided || !meeting.quorum }"
+          @click="openMeetingForm('close_meeting')"
+        >
+          {{ t.close }}
+        </button>
+        <button v-else type="button" class="button plain" @click="openMeetingForm('close_meeting')">
+          {{ t.callOff }}
+        </button>
+        <button type="button" class="button plain" @click="openMeetingForm('correct_meeting')">
+          {{ t.correctNotice }}
+        </button>
       </template>
-      <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !hasReplied(meeting) }" @click="openMeetingForm('reply_to_meeting')">{{ hasReplied(meeting) ? t.replyAgain : t.reply }}</button>
-      <button v-if="isChair && hasAttendance && !openForm.step" type="button" class="button plain" @click="openMeetingForm('correct_attendance')">{{ t.correctAttendance }}</button>
+      <button
+        v-else-if="hasRole('committee')"
+        type="button"
+        class="button"
+        :class="{ main: !hasReplied(meeting) }"
+        @click="openMeetingForm('reply_to_meeting')"
+      >
+        {{ hasReplied(meeting) ? t.replyAgain : t.reply }}
+      </button>
+      <button
+        v-if="isChair && hasAttendance && !openForm.step"
+        type="button"
+        class="button plain"
+        @click="openMeetingForm('correct_attendance')"
+      >
+        {{ t.correctAttendance }}
+      </button>
     </template>
     <p v-if="meeting.invited?.length" class="soft">{{ t.invited(meeting.invited.map(nameOfCode).join(' / ')) }}</p>
     <section v-if="meeting.notes?.length">
       <h3>{{ t.notes }}</h3>
       <ul>
         <li v-for="(each, index) in meeting.notes" :key="index">
-          <span class="soft">{{ formatDateTime(each.at) }} · {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}</span>
+          <span class="soft">
+            {{ formatDateTime(each.at) }} ·
+            {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}
+          </span>
           <span class="user-text">{{ each.text }}</span>
         </li>
       </ul>
     </section>
     <Agenda :items="meeting.items">
       <template #default="{ item }">
-        <ActionForm v-if="openForm.item === item.item_id" :key="openForm.step" :view="{ meeting_id: meeting.meeting_id, item_id: item.item_id }" :step="openForm.step" @done="onDone" @cancel="openForm = { step: '', item: '' }" />
+        <ActionForm
+          v-if="openForm.item === item.item_id"
+          :key="openForm.step"
+          :view="{ meeting_id: meeting.meeting_id, item_id: item.item_id }"
+          :step="openForm.step"
+          @done="onDone"
+          @cancel="openForm = { step: '', item: '' }"
+        />
         <div v-else-if="isChair && meeting.quorum && !item.outcome" class="ways">
-          <button type="button" class="button" @click="openForm = { step: 'adopt_resolution', item: item.item_id }">{{ t.adopt }}</button>
-          <button type="button" class="button" @click="openForm = { step: 'decline_item', item: item.item_id }">{{ t.decline }}</button>
+          <button type="button" class="button" @click="openForm = { step: 'adopt_resolution', item: item.item_id }">
+            {{ t.adopt }}
+          </button>
+          <button type="button" class="button" @click="openForm = { step: 'decline_item', item: item.item_id }">
+            {{ t.decline }}
+          </button>
         </div>
       </template>
     </Agenda>
-    <Referred v-if="problems.length && !meeting.closed_at" :problems="problems" :meeting-id="isChair && meeting.quorum ? meeting.meeting_id : ''" @changed="onDone" />
+    <Referred
+      v-if="problems.length && !meeting.closed_at"
+      :problems="problems"
+      :meeting-id="isChair && meeting.quorum ? meeting.meeting_id : ''"
+      @changed="onDone"
+    />
     <section v-if="meeting.certified?.length">
       <h3>{{ t.others }}</h3>
       <ul>
         <li v-for="each in meeting.certified" :key="each.resolution_id">
           <a v-if="canOpenCasesIn(each.grid)" :href="`/cases/${each.case_id}`">{{ each.text }}</a>
           <span v-else>{{ each.text }}</span>
-          <span class="soft">{{ [nameOfCode(each.grid), nameOfCode(each.category), each.due_on && formatFullDate(each.due_on)].filter(Boolean).join(' · ') }}</span>
+          <span class="soft">
+            {{
+              [nameOfCode(each.grid), nameOfCode(each.category), each.due_on && formatFullDate(each.due_on)]
+                .filter(Boolean)
+                .join(' · ')
+            }}
+          </span>
         </li>
       </ul>
     </section>

@@ -18,7 +18,13 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
 <template>
   <WorkItem :number="t.items(items.length + problems.length)" :title="t.waiting">
     <template #now>
-      <ActionForm v-if="isConvening" :view="{}" step="convene_meeting" @done="onConvened" @cancel="isConvening = false" />
+      <ActionForm
+        v-if="isConvening"
+        :view="{}"
+        step="convene_meeting"
+        @done="onConvened"
+        @cancel="isConvening = false"
+      />
       <template v-else-if="hasRole('dispatcher')">
         <button type="button" class="button main" @click="isConvening = true">{{ t.convene }}</button>
         <p class="soft">{{ t.conveneHow }}</p>

@@ -54,11 +54,26 @@ defineExpose({ openRedaction, markConfidential })
 </script>
 
 <template>
-      <ConfidentialNotice v-if="view?.confidential" :view="view">
-      <button type="button" class="button" @click="openRedaction()">{{ view.redaction ? t.correct : t.write }} <KeyCap of="w" /></button>
-      <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
-    </ConfidentialNotice>
-    <ErrorMessage :error="sending.error" />
-    <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="withInitialValues(view, 'name_accused')" step="name_accused" @done="finishExclusion" @cancel="isExcluding = false" /></Sheet>
-    <Sheet v-model="isWriting" :title="t.dialogTitle"><RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" /></Sheet>
+  <ConfidentialNotice v-if="view?.confidential" :view="view">
+    <button type="button" class="button" @click="openRedaction()">
+      {{ view.redaction ? t.correct : t.write }}
+      <KeyCap of="w" />
+    </button>
+    <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">
+      {{ t.exclude }}
+    </button>
+  </ConfidentialNotice>
+  <ErrorMessage :error="sending.error" />
+  <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude">
+    <ActionForm
+      v-if="isExcluding"
+      :view="withInitialValues(view, 'name_accused')"
+      step="name_accused"
+      @done="finishExclusion"
+      @cancel="isExcluding = false"
+    />
+  </Sheet>
+  <Sheet v-model="isWriting" :title="t.dialogTitle">
+    <RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" />
+  </Sheet>
 </template>

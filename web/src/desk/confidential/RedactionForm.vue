@@ -21,12 +21,24 @@ const view = reading.answer
   <Listing :reading="reading" :empty="false" nothing="">
     <div v-if="view" class="redact stack">
       <blockquote>
-        <p v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)" :key="each!">{{ each }}</p>
+        <p
+          v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)"
+          :key="each!"
+        >
+          {{ each }}
+        </p>
         <p v-if="view.address" class="soft">{{ view.address }}</p>
       </blockquote>
       <Recordings v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
       <p class="soft">{{ stepWords.outcomes.redact }}</p>
-      <ActionForm :key="view.redaction?.text ?? ''" :view="withInitialValues(view, 'redact')" step="redact" is-fixed :submit-label="t.save" @done="emit('done', $event as CaseReceipt)" />
+      <ActionForm
+        :key="view.redaction?.text ?? ''"
+        :view="withInitialValues(view, 'redact')"
+        step="redact"
+        is-fixed
+        :submit-label="t.save"
+        @done="emit('done', $event as CaseReceipt)"
+      />
     </div>
   </Listing>
 </template>

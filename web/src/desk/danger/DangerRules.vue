@@ -124,14 +124,22 @@ async function loadVersion() {
         <p class="soft">{{ t.rulesHow }}</p>
         <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
       </div>
-      <p v-if="!edited" class="aside" role="status">{{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}</p>
+      <p v-if="!edited" class="aside" role="status">
+        {{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}
+      </p>
       <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
 
     <article v-if="edited" class="rules stack">
       <div class="trial card">
         <AppForm :form="trialForm" :action="trySentence" :submit-label="t.tryIt" secondary class="inline">
-          <TextField id="sentence" v-model="trialForm.values.sentence" :label="t.trial" :placeholder="t.trialHow" required />
+          <TextField
+            id="sentence"
+            v-model="trialForm.values.sentence"
+            :label="t.trial"
+            :placeholder="t.trialHow"
+            required
+          />
         </AppForm>
         <strong role="status">{{ trialResult }}</strong>
       </div>
@@ -140,21 +148,52 @@ async function loadVersion() {
         <fieldset class="stack" :disabled="!canSave">
           <template v-if="rule">
             <TextField id="name" v-model="rule.name" :label="t.name" />
-            <FormField id="category" :label="t.category"><PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" /></FormField>
+            <FormField id="category" :label="t.category">
+              <PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" />
+            </FormField>
             <TextField id="lines" v-model="rule.lines" :label="t.lines" rows="12" aria-describedby="lines-how">
-              <ul id="lines-how" class="soft"><li v-for="tip in t.linesHow" :key="tip">{{ tip }}</li><li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li></ul>
+              <ul id="lines-how" class="soft">
+                <li v-for="tip in t.linesHow" :key="tip">{{ tip }}</li>
+                <li>{{ t.listsKnown(parseRulesForm(edited).lists.map(({ name }) => name)) }}</li>
+              </ul>
             </TextField>
-            <div><button type="button" class="button" @click="edited.rules.splice(Number(currentKey) - 1, 1)">{{ t.remove }}</button></div>
+            <div>
+              <button type="button" class="button" @click="edited.rules.splice(Number(currentKey) - 1, 1)">
+                {{ t.remove }}
+              </button>
+            </div>
           </template>
-          <TextField v-else-if="currentKey === 'lists' || currentKey === 'misspellings'" id="words" v-model="edited[currentKey]" :label="t.sections[currentKey]" :hint="t.sectionsHow[currentKey]" rows="18" />
+          <TextField
+            v-else-if="currentKey === 'lists' || currentKey === 'misspellings'"
+            id="words"
+            v-model="edited[currentKey]"
+            :label="t.sections[currentKey]"
+            :hint="t.sectionsHow[currentKey]"
+            rows="18"
+          />
           <template v-else-if="currentKey === 'context'">
-            <TextField v-for="(label, name) in t.context" :id="name" :key="name" v-model="edited.context[name]" :label="label" rows="3" />
+            <TextField
+              v-for="(label, name) in t.context"
+              :id="name"
+              :key="name"
+              v-model="edited.context[name]"
+              :label="label"
+              rows="3"
+            />
           </template>
           <template v-else>
             <CheckboxField v-model="edited.examples" :label="t.examples" :hint="t.examplesHow" />
-            <FormField id="other" :label="t.otherCategory"><PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" /></FormField>
-            <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier"><option v-for="version in saved.answer.value?.latest" :key="version" :value="version">{{ t.version(version) }}</option></SelectField>
-            <div><button type="button" class="button" @click="form.submit(loadVersion)">{{ t.load }}</button></div>
+            <FormField id="other" :label="t.otherCategory">
+              <PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" />
+            </FormField>
+            <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier">
+              <option v-for="version in saved.answer.value?.latest" :key="version" :value="version">
+                {{ t.version(version) }}
+              </option>
+            </SelectField>
+            <div>
+              <button type="button" class="button" @click="form.submit(loadVersion)">{{ t.load }}</button>
+            </div>
           </template>
         </fieldset>
         <template #buttons>

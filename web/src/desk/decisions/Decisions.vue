@@ -84,7 +84,7 @@ function rank({ state, isRunning }: Entry): number {
   if (ENDED_STATES.has(state)) return 2
   return isRunning ? 1 : 0
 }
-const itemsIn = <Item>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
+const itemsIn = <Item,>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
 const allHearings = computed(() => [...itemsIn(hearingDrafts), ...itemsIn(hearings)])
 
 /** An admitted topic waits for its committee only until its hearing has been drafted. */
@@ -187,7 +187,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
     <template #list>
       <div class="tools">
         <div v-if="hasRole('committee')" class="wrap">
-          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW)">{{ t.start }}</button>
+          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW)">
+            {{ t.start }}
+          </button>
           <ActionMenu :label="t.otherLists">
             <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
             <button type="button" class="button" @click="choose(REGISTER)">{{ assemblyWords.register }}</button>
@@ -195,7 +197,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </div>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
-      <Listing :reading="{ ...votes, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="{ ...votes, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing">
+        <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
+      </Listing>
     </template>
     <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
       <h2>{{ t.toDo }}</h2>
@@ -203,18 +207,52 @@ async function openNewMatter(procedure: Procedure, id: string) {
         <ul v-if="tasks.length" class="ruled-list">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">
             <strong>{{ task }}</strong>
-            <p><RowLink :to="key">{{ name }}</RowLink>{{ ' ' }}<span class="soft">{{ hint }}</span></p>
+            <p>
+              <RowLink :to="key">{{ name }}</RowLink>
+              {{ ' ' }}
+              <span class="soft">{{ hint }}</span>
+            </p>
           </li>
         </ul>
       </Listing>
     </section>
     <NewMatter v-else-if="hasRole('committee') && chosen === NEW" class="new" @started="openNewMatter" />
     <Representatives v-else-if="chosen === REGISTER" class="new" />
-    <Assembly v-else-if="chosen.startsWith(ASSEMBLY_PREFIX)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY_PREFIX.length)" @changed="refresh" />
-    <Topic v-else-if="selectedTopic" :key="chosen" :topic="selectedTopic" @changed="refresh" @drafted="openHearing" @started="openNewMatter" />
-    <Hearing v-else-if="chosen.startsWith(HEARING_PREFIX)" :key="chosen" :hearing-id="chosen.slice(HEARING_PREFIX.length)" @changed="refresh" @topic="choose(TOPIC_PREFIX + $event)" />
-    <SmallMatter v-else-if="selectedSmallMatter" :id="selectedSmallMatter.id" :key="chosen" class="new" :matter="selectedSmallMatter.view" @changed="refresh" />
-    <Vote v-else-if="!chosen.startsWith(TOPIC_PREFIX) && !chosen.startsWith(SMALL_PREFIX)" :key="chosen" :vote-id="chosen" @changed="refresh" />
+    <Assembly
+      v-else-if="chosen.startsWith(ASSEMBLY_PREFIX)"
+      :key="chosen"
+      :assembly-id="chosen.slice(ASSEMBLY_PREFIX.length)"
+      @changed="refresh"
+    />
+    <Topic
+      v-else-if="selectedTopic"
+      :key="chosen"
+      :topic="selectedTopic"
+      @changed="refresh"
+      @drafted="openHearing"
+      @started="openNewMatter"
+    />
+    <Hearing
+      v-else-if="chosen.startsWith(HEARING_PREFIX)"
+      :key="chosen"
+      :hearing-id="chosen.slice(HEARING_PREFIX.length)"
+      @changed="refresh"
+      @topic="choose(TOPIC_PREFIX + $event)"
+    />
+    <SmallMatter
+      v-else-if="selectedSmallMatter"
+      :id="selectedSmallMatter.id"
+      :key="chosen"
+      class="new"
+      :matter="selectedSmallMatter.view"
+      @changed="refresh"
+    />
+    <Vote
+      v-else-if="!chosen.startsWith(TOPIC_PREFIX) && !chosen.startsWith(SMALL_PREFIX)"
+      :key="chosen"
+      :vote-id="chosen"
+      @changed="refresh"
+    />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

@@ -130,25 +130,49 @@ const startFollowUp = () =>
       <p v-if="hearing?.held_at">{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
-      <p v-if="nextStep === 'dispatch' && !hearing?.led_to"><strong>{{ t.needsDecision }}</strong></p>
-      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ decidingProceeding || hearing.led_to ? t.openTopic : t.toTopic }}</button></p>
+      <p v-if="nextStep === 'dispatch' && !hearing?.led_to">
+        <strong>{{ t.needsDecision }}</strong>
+      </p>
+      <p v-if="hearing?.report && hearing.led_to !== 'no_action'">
+        <button type="button" class="button" @click="emit('topic', hearing.topic_id)">
+          {{ decidingProceeding || hearing.led_to ? t.openTopic : t.toTopic }}
+        </button>
+      </p>
       <Floor v-if="workflow.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="reload" />
-      <section v-if="waitingMessage" class="next" :aria-label="t.next"><h3>{{ waitingMessage.title }}</h3><p v-for="line in waitingMessage.lines" :key="line">{{ line }}</p></section>
+      <section v-if="waitingMessage" class="next" :aria-label="t.next">
+        <h3>{{ waitingMessage.title }}</h3>
+        <p v-for="line in waitingMessage.lines" :key="line">{{ line }}</p>
+      </section>
       <section v-else-if="decidingProceeding && nextStep === 'to_assembly'" class="next" :aria-label="t.next">
         <h3>{{ t.decidedBy(decidingProceeding.title) }}</h3>
         <ErrorMessage :error="sending.error" />
-        <button type="button" class="button main" :disabled="sending.busy" @click="startFollowUp">{{ t.followUp }}</button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="startFollowUp">
+          {{ t.followUp }}
+        </button>
       </section>
-      <NextStep v-else-if="nextAction" :key="nextAction.step" :action="nextAction" :form="`hearing.${nextAction.step}`" :view="nextStepView" @done="finishStep" />
-      <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[workflow.state] }}</h3></section>
-      <p v-if="hearing && nextAction?.step === 'lock_seats' && !waitingMessage">{{ hearingWords.drawnBy(hearing.draw_source) }}</p>
+      <NextStep
+        v-else-if="nextAction"
+        :key="nextAction.step"
+        :action="nextAction"
+        :form="`hearing.${nextAction.step}`"
+        :view="nextStepView"
+        @done="finishStep"
+      />
+      <section v-else class="next" :aria-label="t.next">
+        <h3>{{ t.hearingStates[workflow.state] }}</h3>
+      </section>
+      <p v-if="hearing && nextAction?.step === 'lock_seats' && !waitingMessage">
+        {{ hearingWords.drawnBy(hearing.draw_source) }}
+      </p>
       <TopicHistory v-if="hearing?.report" :topic-id="hearing.topic_id" :exclude-id="hearingId" />
       <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
       <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="reload" />
       <Opinions v-if="hearing" :hearing="hearing" :people="people.panel" @answered="finishStep" />
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
-        <ul><li v-for="each in hearing.work" :key="each.case_id"><WorkLine :work="each" /></li></ul>
+        <ul>
+          <li v-for="each in hearing.work" :key="each.case_id"><WorkLine :work="each" /></li>
+        </ul>
       </section>
       <details v-if="otherStepsView.actions?.length">
         <summary>{{ t.others }}</summary>

@@ -21,9 +21,20 @@ const isBlocked = computed(() => !!props.action.lacks?.length || (!!props.action
   <section class="next" :aria-label="t.next">
     <p class="soft">{{ t.next }}</p>
     <h3>{{ stepWords.steps[form] }}</h3>
-    <p v-if="action.not_before" class="day">{{ isNotice ? t.noticeFor[form]?.(formatDateTime(action.not_before)) : t.from(formatDateTime(action.not_before)) }}</p>
+    <p v-if="action.not_before" class="day">
+      {{
+        isNotice ? t.noticeFor[form]?.(formatDateTime(action.not_before)) : t.from(formatDateTime(action.not_before))
+      }}
+    </p>
     <UnmetRequirements v-if="action.lacks?.length" :lacks="action.lacks" />
     <p class="soft">{{ stepWords.outcomes[form] }}</p>
-    <ActionForm v-if="!isBlocked" :key="`${form} ${view.version}`" :view="view" :step="form" is-fixed @done="emit('done')" />
+    <ActionForm
+      v-if="!isBlocked"
+      :key="`${form} ${view.version}`"
+      :view="view"
+      :step="form"
+      is-fixed
+      @done="emit('done')"
+    />
   </section>
 </template>

@@ -34,12 +34,26 @@ async function finish() {
     <ul class="ruled-list">
       <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
-        <p class="soft">{{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /><template v-if="each.in_person"> · {{ t.inPerson }}</template></p>
+        <p class="soft">
+          {{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}
+          <Objector v-if="each.objector_id" :id="each.objector_id" />
+          <template v-if="each.in_person">· {{ t.inPerson }}</template>
+        </p>
         <p v-if="each.due_at && !each.answered_at" class="soft">{{ t.answerBy(formatDateTime(each.due_at)) }}</p>
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
         <p v-else-if="!hasRole('committee')">{{ t.awaitsAnswer }}</p>
-        <ActionForm v-else-if="answeringId === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="answeringId = ''" />
-        <div v-else><button type="button" class="button" @click="answeringId = each.objection_id">{{ stepWords.steps.answer_objection }}</button></div>
+        <ActionForm
+          v-else-if="answeringId === each.objection_id"
+          :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }"
+          step="answer_objection"
+          @done="finish"
+          @cancel="answeringId = ''"
+        />
+        <div v-else>
+          <button type="button" class="button" @click="answeringId = each.objection_id">
+            {{ stepWords.steps.answer_objection }}
+          </button>
+        </div>
       </li>
     </ul>
   </section>

@@ -8,5 +8,8 @@ const person = read(() => url('/people/{person_id}', { person_id: props.id })).a
 </script>
 
 <template>
-  <template v-if="person"> · <a :href="`/people#${id}`">{{ person.name }}</a></template>
+  <template v-if="person">
+    ·
+    <a :href="`/people#${id}`">{{ person.name }}</a>
+  </template>
 </template>

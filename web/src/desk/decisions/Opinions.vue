@@ -39,19 +39,51 @@ function finish() {
     <h3 class="subheading">{{ t.opinions }}</h3>
     <ul class="ruled-list">
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
-        <p><span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span><span>{{ hearingWords.wording(each.text, each.earlier) }}</span></p>
+        <p>
+          <span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>
+          <span>{{ hearingWords.wording(each.text, each.earlier) }}</span>
+        </p>
         <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
-        <ActionForm v-if="openFormKey === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="openFormKey = ''" />
-        <ActionForm v-else-if="openFormKey === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="openFormKey = ''" />
+        <ActionForm
+          v-if="openFormKey === each.opinion_id"
+          :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }"
+          :step="ANSWER"
+          @done="finish"
+          @cancel="openFormKey = ''"
+        />
+        <ActionForm
+          v-else-if="openFormKey === CORRECT + each.opinion_id"
+          :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }"
+          :step="CORRECT"
+          @done="finish"
+          @cancel="openFormKey = ''"
+        />
         <div v-else-if="isEditable" class="wrap">
-          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="openFormKey = each.opinion_id">{{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}</button>
-          <button type="button" class="button plain" @click="openFormKey = CORRECT + each.opinion_id">{{ stepWords.steps[CORRECT] }}</button>
+          <button
+            v-if="hearing.state === 'minutes_signed'"
+            type="button"
+            class="button"
+            @click="openFormKey = each.opinion_id"
+          >
+            {{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}
+          </button>
+          <button type="button" class="button plain" @click="openFormKey = CORRECT + each.opinion_id">
+            {{ stepWords.steps[CORRECT] }}
+          </button>
         </div>
       </li>
     </ul>
     <template v-if="isEditable">
-      <ActionForm v-if="openFormKey === RECORD" :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: defaults }" :step="RECORD" @done="finish" @cancel="openFormKey = ''" />
-      <div v-else><button type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button></div>
+      <ActionForm
+        v-if="openFormKey === RECORD"
+        :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: defaults }"
+        :step="RECORD"
+        @done="finish"
+        @cancel="openFormKey = ''"
+      />
+      <div v-else>
+        <button type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button>
+      </div>
     </template>
   </section>
 </template>

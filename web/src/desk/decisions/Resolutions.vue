@@ -12,5 +12,7 @@ const points = computed(() => assembly.value?.agenda.filter(each => each.topic_i
 </script>
 
 <template>
-  <p v-for="each in points" :key="each.point_id">{{ each.resolution }} {{ t.owner(each.owner!, formatFullDate(each.due_on!)) }}</p>
+  <p v-for="each in points" :key="each.point_id">
+    {{ each.resolution }} {{ t.owner(each.owner!, formatFullDate(each.due_on!)) }}
+  </p>
 </template>

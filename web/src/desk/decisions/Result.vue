@@ -48,7 +48,13 @@ async function loadDigest(tries = 15): Promise<void> {
           <p>{{ t.votedOn(formatFullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <SheetFooter :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote))) : t.scanResult }}</SheetFooter>
+          <SheetFooter :vote="vote" :digest="vote.void_reason ? '' : digest">
+            {{
+              vote.state === 'published'
+                ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote)))
+                : t.scanResult
+            }}
+          </SheetFooter>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>

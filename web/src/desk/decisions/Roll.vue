@@ -60,8 +60,24 @@ watch(building, () => loading.run(loadBuilding))
   <section class="stack">
     <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, formatDate(vote.roll!.as_of)) }}</p>
     <div v-if="!isShort" class="ways">
-      <AppForm v-if="hasRole('committee') || hasRole('clerk')" class="inline" role="search" :form="form" :action="() => loading.run(search)" :submit-label="t.find" secondary>
-        <TextField v-model="form.values.query" type="search" :label="t.findOnRoll" hide-label :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" required />
+      <AppForm
+        v-if="hasRole('committee') || hasRole('clerk')"
+        class="inline"
+        role="search"
+        :form="form"
+        :action="() => loading.run(search)"
+        :submit-label="t.find"
+        secondary
+      >
+        <TextField
+          v-model="form.values.query"
+          type="search"
+          :label="t.findOnRoll"
+          hide-label
+          :placeholder="t.findOnRoll"
+          v-bind="HomeSearchLimits.address"
+          required
+        />
       </AppForm>
       <select v-model="building" class="input" :aria-label="t.building">
         <option value="">{{ t.building }}</option>
@@ -73,15 +89,32 @@ watch(building, () => loading.run(loadBuilding))
     <p v-else-if="rows && !rows.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
     <table v-else-if="rows?.length" class="table">
       <caption class="soft">{{ t.entries(rows.length) }}</caption>
-      <thead class="unseen"><tr><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
-      <tbody><tr v-for="each in rows" :key="each.id"><th scope="row">{{ each.name }}</th><td>{{ each.electors }}</td></tr></tbody>
+      <thead class="unseen">
+        <tr>
+          <th>{{ t.flat }}</th>
+          <th>{{ t.electors }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="each in rows" :key="each.id">
+          <th scope="row">{{ each.name }}</th>
+          <td>{{ each.electors }}</td>
+        </tr>
+      </tbody>
     </table>
     <p v-if="hasMore" class="soft">{{ t.moreOnRoll }}</p>
     <template v-if="vote.candidates.length">
       <h3 class="subheading">{{ t.candidates }}</h3>
-      <ul><li v-for="each in vote.candidates" :key="each.code">{{ each.name }}<span v-if="each.withdrawn" class="soft"> {{ t.withdrawn }}</span></li></ul>
+      <ul>
+        <li v-for="each in vote.candidates" :key="each.code">
+          {{ each.name }}
+          <span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span>
+        </li>
+      </ul>
       <h3 class="subheading">{{ t.mandates }}</h3>
-      <ul v-if="mandates?.items.length"><li v-for="each in mandates.items" :key="each.giver + each.holder">{{ t.mandate(each.giver, each.holder) }}</li></ul>
+      <ul v-if="mandates?.items.length">
+        <li v-for="each in mandates.items" :key="each.giver + each.holder">{{ t.mandate(each.giver, each.holder) }}</li>
+      </ul>
       <p v-else class="soft">{{ t.noMandates }}</p>
     </template>
   </section>

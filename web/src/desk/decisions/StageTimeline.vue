@@ -11,7 +11,12 @@ const currentIndex = computed(() => (props.isOver ? -1 : props.stages.findIndex(
 
 <template>
   <ol :aria-label="t.path">
-    <li v-for="({ stage, at }, index) in stages" :key="stage" :class="{ done: at, current: index === currentIndex }" :aria-current="index === currentIndex ? 'step' : undefined">
+    <li
+      v-for="({ stage, at }, index) in stages"
+      :key="stage"
+      :class="{ done: at, current: index === currentIndex }"
+      :aria-current="index === currentIndex ? 'step' : undefined"
+    >
       <span>{{ t.stages[stage] }}</span>
       <time v-if="at" :datetime="at">{{ formatDate(at) }}</time>
       <span v-else-if="index === currentIndex" class="soft">{{ t.now }}</span>

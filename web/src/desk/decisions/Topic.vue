@@ -49,13 +49,21 @@ async function refresh() {
       <p v-else-if="topic.reason" class="soft">{{ t.committeeNote(topic.reason) }}</p>
     </header>
     <div class="now">
-      <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
+      <p class="tally">
+        <strong>{{ topic.supporters }}</strong>
+        {{ t.supporters }}
+      </p>
       <TopicHistory :topic-id="topic.topic_id" />
       <section v-if="steps.length" class="next" :aria-label="t.next">
         <p class="soft">{{ t.next }}</p>
         <h3>{{ needsHearing ? t.prepare : t.judge }}</h3>
         <NewHearing v-if="needsHearing" :topic="topic" @done="receipt => emit('drafted', receipt)" />
-        <Actions v-else v-model="selectedStep" :view="{ topic_id: topic.topic_id, actions: reviewActions }" @done="refresh" />
+        <Actions
+          v-else
+          v-model="selectedStep"
+          :view="{ topic_id: topic.topic_id, actions: reviewActions }"
+          @done="refresh"
+        />
       </section>
       <section v-else-if="topic.may_be_decided && hasRole('committee')" class="next" :aria-label="t.next">
         <h3>{{ t.decide }}</h3>
@@ -64,7 +72,11 @@ async function refresh() {
       <details v-if="isAdmitted && hasRole('committee')">
         <summary>{{ t.correctTopic }}</summary>
         <p class="soft">{{ t.declineLater }}</p>
-        <Actions v-model="selectedCorrection" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }" @done="refresh" />
+        <Actions
+          v-model="selectedCorrection"
+          :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }"
+          @done="refresh"
+        />
       </details>
     </div>
   </article>

@@ -23,11 +23,19 @@ const outcomeLabel = (adopted: boolean | null): string => (adopted ? topicWords.
     <h3>{{ topicWords.course }}</h3>
     <div v-for="({ kind, about, title, cancelled, adopted }, index) in proceedings" :key="index">
       <p>
-        <RowLink :to="`${HASH_PREFIXES[kind] ?? 'small-'}${about}`">{{ kind === 'assembly' ? assemblyWords.kind : topicWords.proceedings[kind] }} · {{ title }}</RowLink>
-        {{ ' ' }}<strong v-if="cancelled || adopted !== null">{{ cancelled ? topicWords.calledOff : outcomeLabel(adopted) }}</strong>
+        <RowLink :to="`${HASH_PREFIXES[kind] ?? 'small-'}${about}`">
+          {{ kind === 'assembly' ? assemblyWords.kind : topicWords.proceedings[kind] }} · {{ title }}
+        </RowLink>
+        {{ ' ' }}
+        <strong v-if="cancelled || adopted !== null">
+          {{ cancelled ? topicWords.calledOff : outcomeLabel(adopted) }}
+        </strong>
       </p>
       <Resolutions v-if="kind === 'assembly' && adopted" :assembly-id="about" :topic-id="topicId" />
     </div>
-    <p v-for="each in work" :key="each.case_id">{{ t.work }} · <WorkLine :work="each" /></p>
+    <p v-for="each in work" :key="each.case_id">
+      {{ t.work }} ·
+      <WorkLine :work="each" />
+    </p>
   </section>
 </template>

@@ -9,8 +9,13 @@ defineProps<{ lacks: DecisionLack[] }>()
 <template>
   <ul class="ruled-list caution" :aria-label="t.lacking">
     <li v-for="{ code, there, needed } in lacks" :key="code">
-      <p class="wrap"><span>{{ t.lacks[code] ?? code }}</span>
-      <span v-if="needed != null && there != null" class="at-end"><strong>{{ there }}</strong> / {{ needed }} {{ t.missing(needed - there) }}</span></p>
+      <p class="wrap">
+        <span>{{ t.lacks[code] ?? code }}</span>
+        <span v-if="needed != null && there != null" class="at-end">
+          <strong>{{ there }}</strong>
+          / {{ needed }} {{ t.missing(needed - there) }}
+        </span>
+      </p>
     </li>
   </ul>
 </template>

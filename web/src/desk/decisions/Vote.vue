@@ -113,7 +113,9 @@ async function refresh() {
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <VoteScope :vote="vote" />
       <VoteThresholds :vote="vote" />
-      <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
+      <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">
+        {{ t.electionDay(formatFullDate(vote.roll.as_of)) }}
+      </p>
       <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
@@ -121,24 +123,56 @@ async function refresh() {
     <div class="now">
       <template v-if="clarifyAction">
         <p>{{ t.nameSubject }}</p>
-        <NextStep :action="clarifyAction" form="edit" :view="{ ...nextStepView, given: correctionDefaults('edit', vote), fixed: preservedFields }" @done="refresh" />
+        <NextStep
+          :action="clarifyAction"
+          form="edit"
+          :view="{ ...nextStepView, given: correctionDefaults('edit', vote), fixed: preservedFields }"
+          @done="refresh"
+        />
       </template>
       <template v-else-if="newRollAction">
-        <p>{{ t.correctRegister }} <a href="/people">{{ t.openRegister }}</a></p>
-        <NextStep :action="newRollAction" form="request_roll" :view="{ ...nextStepView, given: voteStepDefaults(newRollAction, vote) }" @done="refresh" />
+        <p>
+          {{ t.correctRegister }}
+          <a href="/people">{{ t.openRegister }}</a>
+        </p>
+        <NextStep
+          :action="newRollAction"
+          form="request_roll"
+          :view="{ ...nextStepView, given: voteStepDefaults(newRollAction, vote) }"
+          @done="refresh"
+        />
       </template>
       <NextStep v-else-if="recountAction" :action="recountAction" form="recount" :view="nextStepView" @done="refresh" />
-      <NextStep v-else-if="nextAction && findFormSchema(nextAction.step)" :action="nextAction" :form="nextAction.step" :view="nextStepView" @done="refresh" />
-      <section v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
+      <NextStep
+        v-else-if="nextAction && findFormSchema(nextAction.step)"
+        :action="nextAction"
+        :form="nextAction.step"
+        :view="nextStepView"
+        @done="refresh"
+      />
+      <section
+        v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)"
+        class="next"
+        :aria-label="t.next"
+      >
         <h3>{{ t.waiting[vote.state] ?? voteStateLabel(vote) }}</h3>
         <p v-if="scheduleText" class="day">{{ scheduleText }}</p>
-        <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong> / {{ vote.roll.count }} {{ t.participated }}</p>
+        <p v-if="vote.roll?.count && vote.opens_at" class="tally">
+          <strong>{{ vote.participated }}</strong>
+          / {{ vote.roll.count }} {{ t.participated }}
+        </p>
       </section>
       <p v-if="nextAction?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
-      <p v-if="vote.followed_by"><RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink></p>
-      <RepeatVote v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')" :vote="vote" @started="emit('changed')" />
+      <p v-if="vote.followed_by">
+        <RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink>
+      </p>
+      <RepeatVote
+        v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && hasRole('committee')"
+        :vote="vote"
+        @started="emit('changed')"
+      />
       <PaperBallotCounts v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="workflow?.actions ?? []" @changed="refresh" />
@@ -163,4 +197,3 @@ async function refresh() {
     <StageTimeline class="path" :stages="voteStages(vote)" :is-over="isOver" />
   </article>
 </template>
-

@@ -22,7 +22,10 @@ const objectionDeadline = computed(() =>
   <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
   <article v-else class="stack">
     <h2>{{ vote.title }}</h2>
-    <p v-if="objectionDeadline">{{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }} <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
+    <p v-if="objectionDeadline">
+      {{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }}
+      <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a>
+    </p>
     <ObjectionForm :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
     <Objections :vote="vote" />
   </article>

@@ -7,5 +7,9 @@ defineProps<{ work: WorkView }>()
 </script>
 
 <template>
-  <a :href="`/cases/${work.case_id}`">{{ work.text }}</a>{{ ' ' }}<strong>{{ t.workEnds[work.case_state ?? ''] ?? t.workOpen }}</strong>{{ ' ' }}<span class="soft">{{ work.number }}</span>
+  <a :href="`/cases/${work.case_id}`">{{ work.text }}</a>
+  {{ ' ' }}
+  <strong>{{ t.workEnds[work.case_state ?? ''] ?? t.workOpen }}</strong>
+  {{ ' ' }}
+  <span class="soft">{{ work.number }}</span>
 </template>

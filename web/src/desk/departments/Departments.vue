@@ -107,20 +107,49 @@ const restore = ({ code }: DepartmentView) =>
 <template>
   <article class="departments">
     <h2>{{ t.title }}</h2>
-    <p>{{ t.how }} <a v-if="canDownload" :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>{{ t.template }}</a></p>
+    <p>
+      {{ t.how }}
+      <a v-if="canDownload" :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>
+        {{ t.template }}
+      </a>
+    </p>
     <AppForm :form="form" :action="addDepartment" :submit-label="t.add" class="inline">
       <TextField v-model="values.name" :label="t.newName" v-bind="AddDepartmentLimits.name_zh" required />
     </AppForm>
     <ErrorMessage :error="restoring.error" />
-    <p v-if="suspectedDuplicate === values.name"><button type="button" class="button" @click="addAnyway">{{ t.addDistinct }}</button></p>
+    <p v-if="suspectedDuplicate === values.name">
+      <button type="button" class="button" @click="addAnyway">{{ t.addDistinct }}</button>
+    </p>
     <p v-if="notice" role="status">{{ notice }}</p>
-    <div v-if="loading.error"><ErrorMessage :error="loading.error" /><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+    <div v-if="loading.error">
+      <ErrorMessage :error="loading.error" />
+      <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
+    </div>
     <p v-else-if="!usages">{{ words.loading }}</p>
     <ul>
       <li v-for="each in activeDepartments" :key="each.department.code">
-        <p><strong>{{ nameOf(each.department) }}</strong>{{ ' ' }}<span class="soft">{{ usageSummary(each) }}</span></p>
-        <button v-if="!each.needed" type="button" class="button plain" :aria-label="t.removing(nameOf(each.department))" @click="openDialog('remove', each.department)">{{ t.remove }}</button>
-        <button type="button" class="button plain" :aria-label="`${t.rename} ${nameOf(each.department)}`" @click="openDialog('rename', each.department)">{{ t.rename }}</button>
+        <p>
+          <strong>{{ nameOf(each.department) }}</strong>
+          {{ ' ' }}
+          <span class="soft">{{ usageSummary(each) }}</span>
+        </p>
+        <button
+          v-if="!each.needed"
+          type="button"
+          class="button plain"
+          :aria-label="t.removing(nameOf(each.department))"
+          @click="openDialog('remove', each.department)"
+        >
+          {{ t.remove }}
+        </button>
+        <button
+          type="button"
+          class="button plain"
+          :aria-label="`${t.rename} ${nameOf(each.department)}`"
+          @click="openDialog('rename', each.department)"
+        >
+          {{ t.rename }}
+        </button>
       </li>
     </ul>
     <section v-if="removedDepartments.length">
@@ -128,13 +157,29 @@ const restore = ({ code }: DepartmentView) =>
       <ul>
         <li v-for="each in removedDepartments" :key="each.code">
           <p>{{ nameOf(each) }}</p>
-          <button type="button" class="button plain" :aria-label="`${t.restore} ${nameOf(each)}`" :disabled="restoring.busy" @click="restore(each)">{{ t.restore }}</button>
+          <button
+            type="button"
+            class="button plain"
+            :aria-label="`${t.restore} ${nameOf(each)}`"
+            :disabled="restoring.busy"
+            @click="restore(each)"
+          >
+            {{ t.restore }}
+          </button>
         </li>
       </ul>
     </section>
     <Sheet v-model="isDialogOpen" :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selected?.department))">
       <Rename v-if="selected && dialog === 'rename'" :department="selected.department" @done="onDone" />
-      <RemoveDepartment v-else-if="selected" :usage="selected" :categories="categoryNames(selected)" :others="otherDepartments" :staff-count="countStaff(selected.department)" @moved="onChanged" @done="onDone" />
+      <RemoveDepartment
+        v-else-if="selected"
+        :usage="selected"
+        :categories="categoryNames(selected)"
+        :others="otherDepartments"
+        :staff-count="countStaff(selected.department)"
+        @moved="onChanged"
+        @done="onDone"
+      />
     </Sheet>
   </article>
 </template>

@@ -38,7 +38,7 @@ async function remove() {
       <p>{{ t.stillResponsible }}</p>
       <p class="soft">{{ categories.join(inChinese() ? '、' : ', ') }}</p>
       <SelectField v-model="values.department" name="department" :label="t.heir" required>
-          <option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        <option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </SelectField>
     </AppForm>
     <AppForm v-else-if="!usage.open_orders" :form="form" :action="remove" :submit-label="t.reallyRemove">

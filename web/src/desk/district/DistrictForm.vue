@@ -87,24 +87,59 @@ async function save() {
 </script>
 
 <template>
-  <AppForm v-if="isLoaded" :form="form" :action="save" :submit-label="t.save" class="district" :disabled="resizing.busy" @input="isSaved = false">
+  <AppForm
+    v-if="isLoaded"
+    :form="form"
+    :action="save"
+    :submit-label="t.save"
+    class="district"
+    :disabled="resizing.busy"
+    @input="isSaved = false"
+  >
     <p class="soft">{{ t.how }}</p>
     <TextField v-model="values.name_zh" name="name_zh" :label="t.name" v-bind="NameDistrictLimits.name_zh" required />
-    <TextField v-model="values.code" name="code" :label="t.code" :hint="formerCode ? t.codeChanges(formerCode) : t.codeHow" inputmode="numeric" required />
+    <TextField
+      v-model="values.code"
+      name="code"
+      :label="t.code"
+      :hint="formerCode ? t.codeChanges(formerCode) : t.codeHow"
+      inputmode="numeric"
+      required
+    />
     <TextField v-model="values.name_en" name="name_en" :label="t.nameEn" v-bind="NameDistrictLimits.name_en" />
     <fieldset>
       <legend>{{ t.phones }}</legend>
       <div v-for="(phone, index) in values.phones" :key="index" class="phone">
         <TextField v-model="phone.label" :label="t.label" v-bind="PhoneEntryLimits.label" :required="!!phone.number" />
         <TextField v-model="phone.number" :label="t.number" type="tel" v-bind="PhoneEntryLimits.number" />
-        <button type="button" class="button plain" :aria-label="t.removePhone(phone.label)" @click="values.phones.splice(index, 1)">{{ t.remove }}</button>
+        <button
+          type="button"
+          class="button plain"
+          :aria-label="t.removePhone(phone.label)"
+          @click="values.phones.splice(index, 1)"
+        >
+          {{ t.remove }}
+        </button>
       </div>
-      <button v-if="values.phones.length < MAX_PHONES" type="button" class="button" @click="values.phones.push({ label: '', number: '' })">{{ t.addPhone }}</button>
+      <button
+        v-if="values.phones.length < MAX_PHONES"
+        type="button"
+        class="button"
+        @click="values.phones.push({ label: '', number: '' })"
+      >
+        {{ t.addPhone }}
+      </button>
     </fieldset>
     <FormField v-slot="{ control }" :label="t.emblem" :hint="t.emblemHow">
-      <input v-bind="control" class="input" type="file" accept="image/png,image/jpeg,image/webp" @change="onPictureSelected">
+      <input
+        v-bind="control"
+        class="input"
+        type="file"
+        accept="image/png,image/jpeg,image/webp"
+        @change="onPictureSelected"
+      />
       <div v-if="emblemPreview" class="emblem">
-        <img :src="emblemPreview" :alt="t.chosenEmblem" width="72" height="72">
+        <img :src="emblemPreview" :alt="t.chosenEmblem" width="72" height="72" />
         <button type="button" class="button plain" @click="setNewEmblem(null)">{{ t.removeEmblem }}</button>
       </div>
     </FormField>

@@ -15,7 +15,9 @@ watch(answer, page => {
 
 <template>
   <a href="/messages" :aria-label="t.bell(unreadCount)" :title="t.bell(unreadCount)">
-    <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true"><path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" /></svg>
+    <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true">
+      <path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" />
+    </svg>
     <span v-if="unreadCount" aria-hidden="true">{{ unreadCount > MAX_COUNT ? t.over(MAX_COUNT) : unreadCount }}</span>
   </a>
 </template>

@@ -32,7 +32,9 @@ async function markAllRead() {
 <template>
   <Frame :title="words.messages">
     <div class="messages">
-      <button v-if="unreadCount" type="button" class="button" :disabled="marking.busy" @click="markAllRead">{{ t.markAll }}</button>
+      <button v-if="unreadCount" type="button" class="button" :disabled="marking.busy" @click="markAllRead">
+        {{ t.markAll }}
+      </button>
       <ErrorMessage :error="marking.error" />
       <slot />
     </div>

@@ -74,32 +74,66 @@ function onStandInSaved(message: string) {
           <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ t.onlyVacant }}</label>
-        <p class="soft" role="status">{{ notice || [t.count(filteredGrids.length), vacantCount && t.vacant(vacantCount)].filter(Boolean).join(' · ') }}</p>
+        <label class="tick">
+          <input v-model="onlyVacant" type="checkbox" />
+          {{ t.onlyVacant }}
+        </label>
+        <p class="soft" role="status">
+          {{
+            notice || [t.count(filteredGrids.length), vacantCount && t.vacant(vacantCount)].filter(Boolean).join(' · ')
+          }}
+        </p>
       </div>
       <Listing :reading="grids" :empty="!filteredGrids.length" :nothing="t.nothing">
         <table v-if="filteredGrids.length" class="table">
           <thead>
-            <tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.inCharge }}</th><th scope="col">{{ t.standIn }}</th></tr>
+            <tr>
+              <th scope="col">{{ t.grid }}</th>
+              <th scope="col">{{ t.inCharge }}</th>
+              <th scope="col">{{ t.standIn }}</th>
+            </tr>
           </thead>
           <tbody v-for="group in groups" :key="group.code">
-            <tr class="community"><th colspan="3" scope="rowgroup">{{ nameOfCode(group.code) }} <span class="soft">{{ t.count(group.grids.length) }}</span></th></tr>
+            <tr class="community">
+              <th colspan="3" scope="rowgroup">
+                {{ nameOfCode(group.code) }}
+                <span class="soft">{{ t.count(group.grids.length) }}</span>
+              </th>
+            </tr>
             <tr v-for="grid in group.grids" :key="grid.code">
               <th scope="row">{{ nameOf(grid) }}</th>
               <td>
-                <p v-for="each in regularWorkers(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ formatPeriod(each) }}</span></p>
+                <p v-for="each in regularWorkers(grid)" :key="each.account_id + each.first_day">
+                  {{ each.name }}
+                  <span class="soft">{{ formatPeriod(each) }}</span>
+                </p>
                 <p v-if="isVacant(grid)" class="vacant">{{ t.nobody }}</p>
               </td>
               <td>
-                <p v-for="each in standIns(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ formatPeriod(each) }}</span></p>
-                <button v-if="hasRole('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="gridToCover = grid">{{ t.arrange }}</button>
+                <p v-for="each in standIns(grid)" :key="each.account_id + each.first_day">
+                  {{ each.name }}
+                  <span class="soft">{{ formatPeriod(each) }}</span>
+                </p>
+                <button
+                  v-if="hasRole('operator')"
+                  type="button"
+                  class="button plain"
+                  :aria-label="t.arrangeFor(nameOf(grid))"
+                  @click="gridToCover = grid"
+                >
+                  {{ t.arrange }}
+                </button>
               </td>
             </tr>
           </tbody>
         </table>
       </Listing>
     </div>
-    <Sheet :model-value="!!gridToCover" :title="gridToCover ? t.arrangeFor(nameOf(gridToCover)) : ''" @update:model-value="gridToCover = undefined">
+    <Sheet
+      :model-value="!!gridToCover"
+      :title="gridToCover ? t.arrangeFor(nameOf(gridToCover)) : ''"
+      @update:model-value="gridToCover = undefined"
+    >
       <StandInForm v-if="gridToCover" :grid="gridToCover" :grids="allGrids" @done="onStandInSaved" />
     </Sheet>
   </Frame>

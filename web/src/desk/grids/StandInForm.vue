@@ -49,14 +49,21 @@ async function appointStandIn() {
   <AppForm :form="form" :action="appointStandIn" :submit-label="t.save">
     <p class="soft">{{ t.arrangeHow }}</p>
     <SelectField v-model="values.account_id" name="account_id" :label="t.who" required autofocus>
-        <option value="" disabled>{{ t.choose }}</option>
-        <optgroup v-for="[community, people] in colleaguesByCommunity" :key="community" :label="nameOfCode(community)">
-          <option v-for="worker in people" :key="worker.id" :value="worker.id">{{ worker.name }}</option>
-        </optgroup>
+      <option value="" disabled>{{ t.choose }}</option>
+      <optgroup v-for="[community, people] in colleaguesByCommunity" :key="community" :label="nameOfCode(community)">
+        <option v-for="worker in people" :key="worker.id" :value="worker.id">{{ worker.name }}</option>
+      </optgroup>
     </SelectField>
     <div class="days">
       <TextField v-model="values.first_day" name="first_day" :label="t.first" type="date" required />
-      <TextField v-model="values.last_day" name="last_day" :label="t.last" type="date" :min="values.first_day" required />
+      <TextField
+        v-model="values.last_day"
+        name="last_day"
+        :label="t.last"
+        type="date"
+        :min="values.first_day"
+        required
+      />
     </div>
   </AppForm>
 </template>

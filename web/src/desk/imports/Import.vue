@@ -80,21 +80,41 @@ function startOver() {
     </header>
     <p v-if="!isReady">{{ words.loading }}</p>
     <section v-else-if="runningState" class="way">
-      <div role="status"><h3>{{ t.states[runningState] }}</h3></div>
+      <div role="status">
+        <h3>{{ t.states[runningState] }}</h3>
+      </div>
       <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[runningState]" />
       <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
       <p v-if="isPollingFailing" class="fault">{{ t.lost }}</p>
       <p class="soft">{{ t.leave }}</p>
     </section>
-    <ImportResult v-else-if="job" :job="job" :file="checkedFile?.file.name" :busy="importing.busy" :is-unanswered="isUnanswered" :error="importing.error" @confirm="importing.run(importCheckedFile)" @restart="startOver" />
+    <ImportResult
+      v-else-if="job"
+      :job="job"
+      :file="checkedFile?.file.name"
+      :busy="importing.busy"
+      :is-unanswered="isUnanswered"
+      :error="importing.error"
+      @confirm="importing.run(importCheckedFile)"
+      @restart="startOver"
+    />
     <AppForm v-else :form="form" :action="checkFile" :submit-label="form.busy ? t.sending : t.check">
       <ChoiceField v-model="values.kind" :label="t.kind" :options="t.kinds" />
       <FormField v-slot="{ control }" :label="t.file" :hint="`${t.fileHow} ${t.needed[values.kind]}`">
-        <input v-bind="control" class="input" type="file" required @change="onFileSelected">
+        <input v-bind="control" class="input" type="file" required @change="onFileSelected" />
       </FormField>
-      <p v-if="canDownload"><a :href="href(url('/people/import-samples/{kind}', { kind: values.kind }))" download>{{ t.sample }}</a></p>
-      <CheckboxField v-if="values.kind === 'persons' && (hasRole('clerk') || hasRole('committee'))" v-model="values.correct" :label="t.correct" :hint="t.correctHow" />
-      <template #buttons><p class="soft">{{ t.checkHow }}</p></template>
+      <p v-if="canDownload">
+        <a :href="href(url('/people/import-samples/{kind}', { kind: values.kind }))" download>{{ t.sample }}</a>
+      </p>
+      <CheckboxField
+        v-if="values.kind === 'persons' && (hasRole('clerk') || hasRole('committee'))"
+        v-model="values.correct"
+        :label="t.correct"
+        :hint="t.correctHow"
+      />
+      <template #buttons>
+        <p class="soft">{{ t.checkHow }}</p>
+      </template>
     </AppForm>
   </article>
 </template>

@@ -55,30 +55,53 @@ const skippedRows = computed(
       <h3 class="heading">{{ heading }}</h3>
       <p v-if="file" class="soft name">{{ file }}</p>
       <p v-if="isUnanswered">{{ busy ? t.stay : t.unansweredHow }}</p>
-      <p v-else-if="job.dry_run && job.state === 'done'">{{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !file ? t.chooseAgain : '' }}</p>
+      <p v-else-if="job.dry_run && job.state === 'done'">
+        {{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !file ? t.chooseAgain : '' }}
+      </p>
       <p v-for="each in missing" :key="each" class="fault">{{ t.missing[each] }}</p>
       <p v-if="canImport && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
-      <div v-for="each in visibleCounters" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
+      <div v-for="each in visibleCounters" :key="each">
+        <dt class="soft">{{ t.counts[each] }}</dt>
+        <dd>{{ job[each] }}</dd>
+      </div>
     </dl>
-    <p v-if="job.other_phones?.length">{{ t.otherPhones(job.other_phones.length, formatRows(job.other_phones.slice(0, MAX_LISTED_ROWS))) }}</p>
+    <p v-if="job.other_phones?.length">
+      {{ t.otherPhones(job.other_phones.length, formatRows(job.other_phones.slice(0, MAX_LISTED_ROWS))) }}
+    </p>
     <ErrorMessage :error="error" />
     <div class="actions">
-      <button v-if="canImport && file" type="button" class="button main" :disabled="busy" @click="emit('confirm')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>
+      <button v-if="canImport && file" type="button" class="button main" :disabled="busy" @click="emit('confirm')">
+        {{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}
+      </button>
       <button type="button" class="button" :disabled="busy" @click="emit('restart')">{{ t.another }}</button>
     </div>
 
     <template v-if="rowsByError.size">
       <div class="save">
-        <a v-if="canDownload" class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
+        <a v-if="canDownload" class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>
+          {{ t.download }}
+        </a>
         <p class="soft">{{ canDownload ? t.downloadHow : frameWords.openInBrowser }}</p>
       </div>
       <table class="table">
         <caption>{{ t.faults }}</caption>
-        <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
-        <tbody><tr v-for="[text, rows] in rowsByError" :key="text"><td>{{ formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) }}{{ rows.length > MAX_ROWS_PER_ERROR ? '…' : '' }}</td><td>{{ text }}</td></tr></tbody>
+        <thead>
+          <tr>
+            <th scope="col">{{ t.row }}</th>
+            <th scope="col">{{ t.wrong }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="[text, rows] in rowsByError" :key="text">
+            <td>
+              {{ formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) }}{{ rows.length > MAX_ROWS_PER_ERROR ? '…' : '' }}
+            </td>
+            <td>{{ text }}</td>
+          </tr>
+        </tbody>
       </table>
       <p v-if="hasMoreErrors">{{ t.more }}</p>
     </template>
@@ -87,7 +110,12 @@ const skippedRows = computed(
   <section v-if="job.columns.length" class="beside">
     <h3>{{ t.columns }}</h3>
     <dl class="columns">
-      <div v-for="(each, index) in job.columns" :key="index"><dt>{{ each.heading }}</dt><dd :class="{ soft: !each.read_as }">{{ each.read_as ? (t.fields[each.read_as] ?? each.read_as) : t.ignored }}</dd></div>
+      <div v-for="(each, index) in job.columns" :key="index">
+        <dt>{{ each.heading }}</dt>
+        <dd :class="{ soft: !each.read_as }">
+          {{ each.read_as ? (t.fields[each.read_as] ?? each.read_as) : t.ignored }}
+        </dd>
+      </div>
     </dl>
     <p v-if="skippedRows" class="soft">{{ t.passedOver(skippedRows) }}</p>
   </section>

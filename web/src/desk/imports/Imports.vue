@@ -7,7 +7,9 @@ import { t } from './words'
 
 <template>
   <Frame :title="t.title">
-    <p v-if="hasRole('operator')" class="other"><a class="button plain" href="/desk/history">{{ t.history }}</a></p>
+    <p v-if="hasRole('operator')" class="other">
+      <a class="button plain" href="/desk/history">{{ t.history }}</a>
+    </p>
     <Import class="import" />
   </Frame>
 </template>

@@ -22,16 +22,28 @@ const unlistedHomeCount = computed(() =>
     <h3>{{ t.newPlaces(isSaved, places.buildings, places.homes) }}</h3>
     <p v-if="!isSaved" class="soft">{{ t.newPlacesHow }}</p>
     <table class="table">
-      <thead><tr><th scope="col">{{ t.fields.building }}</th><th scope="col">{{ t.fields.grid }}</th><th scope="col">{{ t.newHomes }}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{{ t.fields.building }}</th>
+          <th scope="col">{{ t.fields.grid }}</th>
+          <th scope="col">{{ t.newHomes }}</th>
+        </tr>
+      </thead>
       <tbody>
         <tr v-for="(building, index) in visibleBuildings" :key="index">
-          <td>{{ building.name }} <span v-if="!building.is_new" class="soft">{{ t.knownBuilding }}</span><p v-if="building.resembles" class="fault">{{ t.resembles(building.resembles) }}</p></td>
+          <td>
+            {{ building.name }}
+            <span v-if="!building.is_new" class="soft">{{ t.knownBuilding }}</span>
+            <p v-if="building.resembles" class="fault">{{ t.resembles(building.resembles) }}</p>
+          </td>
           <td>{{ gridWithCommunity(building) }}</td>
           <td>{{ building.homes }}</td>
         </tr>
       </tbody>
     </table>
-    <p v-if="visibleBuildings.length < places.items.length"><button type="button" class="button" @click="showsAll = true">{{ t.allBuildings(places.items.length) }}</button></p>
+    <p v-if="visibleBuildings.length < places.items.length">
+      <button type="button" class="button" @click="showsAll = true">{{ t.allBuildings(places.items.length) }}</button>
+    </p>
     <p v-else-if="unlistedHomeCount" class="soft">{{ t.unlisted(unlistedHomeCount) }}</p>
   </section>
 </template>

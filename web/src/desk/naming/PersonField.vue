@@ -58,15 +58,44 @@ function searchOnEnter(event: KeyboardEvent) {
   <div class="field">
     <label :for="id">{{ label }}</label>
     <div class="search">
-      <input :id="id" ref="input" v-model="query" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.how" :readonly="request.busy" @keydown.enter="searchOnEnter">
+      <input
+        :id="id"
+        ref="input"
+        v-model="query"
+        class="input"
+        type="search"
+        :maxlength="limits.name.maxlength"
+        autocomplete="off"
+        :placeholder="t.how"
+        :readonly="request.busy"
+        @keydown.enter="searchOnEnter"
+      />
       <button type="button" class="button" :disabled="request.busy" @click="search">{{ t.find }}</button>
     </div>
     <ErrorMessage :error="request.error" />
     <template v-if="results">
-      <p v-if="results.hasMore || results.items.length > NARROWING_HINT_THRESHOLD" role="status">{{ results.hasMore ? t.more : '' }} {{ t.narrow }}</p>
+      <p v-if="results.hasMore || results.items.length > NARROWING_HINT_THRESHOLD" role="status">
+        {{ results.hasMore ? t.more : '' }} {{ t.narrow }}
+      </p>
       <p v-else-if="!results.items.length" role="status">{{ results.emptyMessage }}</p>
-      <button v-for="resident in results.items" :key="resident.account" type="button" class="button" :disabled="request.busy" @click="pickAndClear(() => pick(resident))">{{ t.person(resident.name, resident.home, resident.bornIn) }}</button>
-      <button v-if="outsider && results.outsiderName" type="button" class="button" @click="pickAndClear(() => outsider!.pick(results!.outsiderName))">{{ outsider.label(results.outsiderName) }}</button>
+      <button
+        v-for="resident in results.items"
+        :key="resident.account"
+        type="button"
+        class="button"
+        :disabled="request.busy"
+        @click="pickAndClear(() => pick(resident))"
+      >
+        {{ t.person(resident.name, resident.home, resident.bornIn) }}
+      </button>
+      <button
+        v-if="outsider && results.outsiderName"
+        type="button"
+        class="button"
+        @click="pickAndClear(() => outsider!.pick(results!.outsiderName))"
+      >
+        {{ outsider.label(results.outsiderName) }}
+      </button>
     </template>
   </div>
 </template>

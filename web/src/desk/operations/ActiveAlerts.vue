@@ -19,7 +19,10 @@ function formatSince(since: string): string {
 <template>
   <ul class="problems">
     <li v-for="problem in state.problems" :key="problem.alert" class="card" :class="problem.urgency">
-      <h3><span class="urgency">{{ t.urgencies[problem.urgency] }}</span>{{ localized(problem.title) }}</h3>
+      <h3>
+        <span class="urgency">{{ t.urgencies[problem.urgency] }}</span>
+        {{ localized(problem.title) }}
+      </h3>
       <ul class="affected">
         <li v-for="part in problem.affected" :key="part.code">
           <strong v-if="part.code">{{ named(state.names, part.code) }}</strong>
@@ -27,8 +30,18 @@ function formatSince(since: string): string {
           <span v-if="localized(part.figure)">{{ localized(part.figure) }}</span>
         </li>
       </ul>
-      <p><strong>{{ t.whatToDo }}</strong> {{ localized(problem.advice) }}</p>
-      <button type="button" class="button" :aria-label="t.runbookOf(localized(problem.title))" @click="emit('open', problem.page)">{{ t.runbook }}</button>
+      <p>
+        <strong>{{ t.whatToDo }}</strong>
+        {{ localized(problem.advice) }}
+      </p>
+      <button
+        type="button"
+        class="button"
+        :aria-label="t.runbookOf(localized(problem.title))"
+        @click="emit('open', problem.page)"
+      >
+        {{ t.runbook }}
+      </button>
     </li>
   </ul>
 </template>

@@ -49,11 +49,19 @@ function describeHandling(message: TracedMessage, { service, state: progress, at
       <li v-for="message in trace.items" :key="message.id">
         <time :datetime="message.created_at">{{ formatExactTime(message.created_at) }}</time>
         <div>
-          <strong>{{ displayName(message.service) }}</strong>{{ ' ' }}<code>{{ message.type }}</code>
+          <strong>{{ displayName(message.service) }}</strong>
+          {{ ' ' }}
+          <code>{{ message.type }}</code>
           <p v-if="!message.sent_at" class="held">{{ t.notSent }}</p>
           <p v-else-if="message.department" class="soft">{{ t.toDepartment(displayName(message.department)) }}</p>
           <ul v-else>
-            <li v-for="handling in message.received" :key="handling.service" :class="handling.state === 'applied' ? 'soft' : 'held'">{{ describeHandling(message, handling) }}</li>
+            <li
+              v-for="handling in message.received"
+              :key="handling.service"
+              :class="handling.state === 'applied' ? 'soft' : 'held'"
+            >
+              {{ describeHandling(message, handling) }}
+            </li>
           </ul>
         </div>
       </li>

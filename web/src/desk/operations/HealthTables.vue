@@ -29,12 +29,20 @@ function processStatus({ up, failing }: ProcessView): string {
     <section class="card">
       <h2>{{ t.departments }}</h2>
       <table v-if="withBacklog.length" class="table">
-        <thead><tr><th scope="col">{{ t.department }}</th><th scope="col" class="number">{{ t.inQueue }}</th><th scope="col">{{ t.reader }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{{ t.department }}</th>
+            <th scope="col" class="number">{{ t.inQueue }}</th>
+            <th scope="col">{{ t.reader }}</th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="department in withBacklog" :key="department.code">
             <th scope="row">{{ displayName(department.code) }}</th>
             <td class="number">{{ department.messages }}</td>
-            <td :class="{ gone: !department.consumers }">{{ department.consumers ? t.reads : t.readsNothing(formatDateTime(department.unread_since!)) }}</td>
+            <td :class="{ gone: !department.consumers }">
+              {{ department.consumers ? t.reads : t.readsNothing(formatDateTime(department.unread_since!)) }}
+            </td>
           </tr>
         </tbody>
       </table>
@@ -45,7 +53,14 @@ function processStatus({ up, failing }: ProcessView): string {
     <section class="card tall">
       <h2>{{ t.processes }}</h2>
       <table class="table">
-        <thead><tr><th scope="col">{{ t.process }}</th><th scope="col">{{ t.state }}</th><th scope="col">{{ t.running }}</th><th scope="col" class="spare">{{ t.version }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{{ t.process }}</th>
+            <th scope="col">{{ t.state }}</th>
+            <th scope="col">{{ t.running }}</th>
+            <th scope="col" class="spare">{{ t.version }}</th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="process in state.processes" :key="process.code">
             <th scope="row">{{ displayName(process.code) }}</th>
@@ -59,11 +74,24 @@ function processStatus({ up, failing }: ProcessView): string {
     <section class="card">
       <h2>{{ t.messages }}</h2>
       <table class="table">
-        <thead><tr><th scope="col">{{ t.process }}</th><th v-for="heading in [t.queued, t.unsent, t.waiting, t.parked]" :key="heading" scope="col" class="number">{{ heading }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{{ t.process }}</th>
+            <th v-for="heading in [t.queued, t.unsent, t.waiting, t.parked]" :key="heading" scope="col" class="number">
+              {{ heading }}
+            </th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="service in state.services" :key="service.code">
             <th scope="row">{{ displayName(service.code) }}</th>
-            <td v-for="(count, column) in [service.messages, service.unsent, service.waiting, service.parked]" :key="column" class="number">{{ count ?? '?' }}</td>
+            <td
+              v-for="(count, column) in [service.messages, service.unsent, service.waiting, service.parked]"
+              :key="column"
+              class="number"
+            >
+              {{ count ?? '?' }}
+            </td>
           </tr>
         </tbody>
       </table>
@@ -72,9 +100,18 @@ function processStatus({ up, failing }: ProcessView): string {
       <h2>{{ t.storage }}</h2>
       <table class="table">
         <tbody>
-          <tr v-for="disk in state.disks" :key="disk.code"><th scope="row">{{ displayName(disk.code) }}</th><td>{{ t.free((disk.free_bytes / GB).toFixed(1)) }}</td></tr>
-          <tr><th scope="row">{{ t.backup }}</th><td>{{ state.backed_up_at ? formatDateTime(state.backed_up_at) : t.noBackup }}</td></tr>
-          <tr v-if="state.certificate_until"><th scope="row">{{ t.certificate }}</th><td>{{ formatDate(state.certificate_until) }}</td></tr>
+          <tr v-for="disk in state.disks" :key="disk.code">
+            <th scope="row">{{ displayName(disk.code) }}</th>
+            <td>{{ t.free((disk.free_bytes / GB).toFixed(1)) }}</td>
+          </tr>
+          <tr>
+            <th scope="row">{{ t.backup }}</th>
+            <td>{{ state.backed_up_at ? formatDateTime(state.backed_up_at) : t.noBackup }}</td>
+          </tr>
+          <tr v-if="state.certificate_until">
+            <th scope="row">{{ t.certificate }}</th>
+            <td>{{ formatDate(state.certificate_until) }}</td>
+          </tr>
         </tbody>
       </table>
     </section>
@@ -83,7 +120,9 @@ function processStatus({ up, failing }: ProcessView): string {
       <p class="soft">{{ t.alertsHow }}</p>
       <ul>
         <li v-for="alert in state.alerts" :key="alert.alert">
-          <button type="button" class="button plain" @click="emit('open', alert.page)">{{ localized(alert.fires ? alert.title : alert.subject) }}</button>
+          <button type="button" class="button plain" @click="emit('open', alert.page)">
+            {{ localized(alert.fires ? alert.title : alert.subject) }}
+          </button>
           <span :class="alert.fires ? 'bad' : 'soft'">{{ alert.fires ? t.fires : t.quiet }}</span>
         </li>
       </ul>

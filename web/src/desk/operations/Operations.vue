@@ -36,7 +36,9 @@ const runbookPage = ref('')
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="state">
           <header>
-            <h2 :class="highestUrgency"><span role="status">{{ headline }}</span></h2>
+            <h2 :class="highestUrgency">
+              <span role="status">{{ headline }}</span>
+            </h2>
             <p class="soft">{{ t.asOf(formatTime(state.at)) }}</p>
           </header>
           <ActiveAlerts :state="state" @open="runbookPage = $event" />
@@ -49,7 +51,9 @@ const runbookPage = ref('')
         </template>
       </Listing>
     </div>
-    <Sheet :model-value="!!runbookPage" :title="t.runbook" @update:model-value="runbookPage = ''"><Runbook v-if="runbookPage" v-model="runbookPage" /></Sheet>
+    <Sheet :model-value="!!runbookPage" :title="t.runbook" @update:model-value="runbookPage = ''">
+      <Runbook v-if="runbookPage" v-model="runbookPage" />
+    </Sheet>
   </Frame>
 </template>
 

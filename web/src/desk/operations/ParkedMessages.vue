@@ -43,17 +43,33 @@ function onReplayed() {
       <ul>
         <li v-for="message in reading.answer.value?.items" :key="message.service + message.key">
           <div>
-            <strong>{{ named(state.names, message.service) }}</strong> {{ localized(message.title) }}
-            <span class="soft">{{ [formatDateTime(message.parked_at), t.waitFor(message.waiting), message.type].filter(Boolean).join(' · ') }}</span>
-            <p v-if="message.obstacle && t.obstacles[message.obstacle]" class="soft">{{ t.obstacles[message.obstacle] }}</p>
+            <strong>{{ named(state.names, message.service) }}</strong>
+            {{ localized(message.title) }}
+            <span class="soft">
+              {{
+                [formatDateTime(message.parked_at), t.waitFor(message.waiting), message.type]
+                  .filter(Boolean)
+                  .join(' · ')
+              }}
+            </span>
+            <p v-if="message.obstacle && t.obstacles[message.obstacle]" class="soft">
+              {{ t.obstacles[message.obstacle] }}
+            </p>
           </div>
-          <button v-if="!message.obstacle" type="button" class="button" @click="startReplay(message)">{{ t.replay }}</button>
+          <button v-if="!message.obstacle" type="button" class="button" @click="startReplay(message)">
+            {{ t.replay }}
+          </button>
         </li>
       </ul>
       <p v-if="unreachableServices.length" role="status">{{ t.silent(unreachableServices.join(t.and)) }}</p>
     </Listing>
     <Sheet :model-value="!!selectedMessage" :title="t.replay" @update:model-value="selectedMessage = undefined">
-      <ReplayForm v-if="selectedMessage" :message="selectedMessage" :service-name="named(state.names, selectedMessage.service)" @done="onReplayed" />
+      <ReplayForm
+        v-if="selectedMessage"
+        :message="selectedMessage"
+        :service-name="named(state.names, selectedMessage.service)"
+        @done="onReplayed"
+      />
     </Sheet>
   </section>
 </template>

@@ -24,7 +24,17 @@ async function replay() {
 
 <template>
   <AppForm :form="form" :action="replay" :submit-label="t.replay">
-    <p>{{ serviceName }}: {{ localized(message.title) }} <span class="soft">{{ message.reason }}</span></p>
-    <TextField v-model="form.values.reason" name="because" :label="t.because" :hint="t.becauseHow" v-bind="ReplayParkedLimits.because" required />
+    <p>
+      {{ serviceName }}: {{ localized(message.title) }}
+      <span class="soft">{{ message.reason }}</span>
+    </p>
+    <TextField
+      v-model="form.values.reason"
+      name="because"
+      :label="t.because"
+      :hint="t.becauseHow"
+      v-bind="ReplayParkedLimits.because"
+      required
+    />
   </AppForm>
 </template>

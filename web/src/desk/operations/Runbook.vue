@@ -29,7 +29,11 @@ watch(
   <p v-else-if="!markdown" role="status">{{ words.loading }}</p>
   <article v-else lang="en">
     <component :is="TAGS[block.kind]" v-for="(block, blockIndex) in blocks" :key="blockIndex">
-      <component :is="block.kind === 'ul' || block.kind === 'ol' ? 'li' : 'span'" v-for="(line, lineIndex) in block.lines" :key="lineIndex">
+      <component
+        :is="block.kind === 'ul' || block.kind === 'ol' ? 'li' : 'span'"
+        v-for="(line, lineIndex) in block.lines"
+        :key="lineIndex"
+      >
         <template v-for="(span, spanIndex) in line" :key="spanIndex">
           <strong v-if="span.kind === 'strong'">{{ span.text }}</strong>
           <code v-else-if="span.kind === 'code'">{{ span.text }}</code>

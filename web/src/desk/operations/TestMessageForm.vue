@@ -41,13 +41,21 @@ async function send() {
       <SelectField v-model="values.channel" :label="t.trialChannel">
         <option v-for="channel in channels" :key="channel" :value="channel">{{ t.channels[channel] }}</option>
       </SelectField>
-      <TextField v-if="!isToSelf" v-model="values.to" :label="values.channel === 'email' ? t.trialAddress : t.trialPhone" required />
+      <TextField
+        v-if="!isToSelf"
+        v-model="values.to"
+        :label="values.channel === 'email' ? t.trialAddress : t.trialPhone"
+        required
+      />
       <button class="button" :disabled="form.busy">{{ t.trialSend }}</button>
     </div>
     <CheckboxField v-if="hasTemplates" v-model="values.asWarning" :label="t.trialWarning" :hint="t.trialWarningHow" />
     <p v-if="isToSelf" class="soft">{{ t.trialToSelf }}</p>
     <p v-else-if="values.channel === 'sms' && !isWarning" class="soft">{{ t.trialCode }}</p>
-    <p v-if="outcome" role="status">{{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }} <code>{{ outcome.reason || outcome.receipt }}</code></p>
+    <p v-if="outcome" role="status">
+      {{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }}
+      <code>{{ outcome.reason || outcome.receipt }}</code>
+    </p>
   </AppForm>
 </template>
 

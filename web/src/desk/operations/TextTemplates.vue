@@ -19,8 +19,15 @@ const load = () => loading.run(async () => (texts.value ??= await api.get('/oper
       <ErrorMessage :error="loading.error" />
       <ul>
         <li v-for="preview in texts?.items" :key="preview.template">
-          <p class="soft"><code>{{ preview.template }}</code><br>{{ preview.kind ? t.textKinds[preview.kind] : t.textKinds.stays }}</p>
-          <div><p lang="zh-CN">{{ preview.text_zh }}</p><p lang="en" class="soft">{{ preview.text_en }}</p></div>
+          <p class="soft">
+            <code>{{ preview.template }}</code>
+            <br />
+            {{ preview.kind ? t.textKinds[preview.kind] : t.textKinds.stays }}
+          </p>
+          <div>
+            <p lang="zh-CN">{{ preview.text_zh }}</p>
+            <p lang="en" class="soft">{{ preview.text_en }}</p>
+          </div>
         </li>
       </ul>
     </details>

@@ -15,10 +15,22 @@ const reading = read(() => '/operations/undelivered')
       <li v-for="failure in reading.answer.value.items" :key="failure.channel + failure.state + failure.reason">
         <strong class="count">{{ t.times(failure.count) }}</strong>
         <div>
-          <p><b>{{ t.channels[failure.channel] }}</b> {{ t.outcomes[failure.state] }}</p>
-          <p>{{ t.vendors[failure.reason] }} <code>{{ failure.reason }}</code></p>
+          <p>
+            <b>{{ t.channels[failure.channel] }}</b>
+            {{ t.outcomes[failure.state] }}
+          </p>
+          <p>
+            {{ t.vendors[failure.reason] }}
+            <code>{{ failure.reason }}</code>
+          </p>
         </div>
-        <p class="soft"><time :datetime="failure.last_at">{{ formatDateTime(failure.last_at) }}</time><template v-if="failure.case_number"><br>{{ t.lastCase(failure.case_number) }}</template></p>
+        <p class="soft">
+          <time :datetime="failure.last_at">{{ formatDateTime(failure.last_at) }}</time>
+          <template v-if="failure.case_number">
+            <br />
+            {{ t.lastCase(failure.case_number) }}
+          </template>
+        </p>
       </li>
     </ul>
   </section>

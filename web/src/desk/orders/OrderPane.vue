@@ -44,10 +44,16 @@ async function onStepDone(receipt: unknown) {
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
         <CaseHold v-if="isActive" :id="order.case_id" />
-        <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <KeyCap of="s" /></button>
+        <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">
+          {{ t.sign }}
+          <KeyCap of="s" />
+        </button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="onStepDone" />
         <Actions v-if="order.case && !order.sandbox" v-model="step" :view="order.case" @done="refreshAll" />
-        <PrintButton class="plain">{{ t.print }} <KeyCap of="p" /></PrintButton>
+        <PrintButton class="plain">
+          {{ t.print }}
+          <KeyCap of="p" />
+        </PrintButton>
       </template>
       <template #default="{ lines }"><OrderSlip :order="order" :place="place" :lines="lines" /></template>
     </Case>

@@ -57,18 +57,55 @@ usePageClass('has-slip')
       </header>
       <table>
         <tbody>
-          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }} {{ order.crew }}</td><th>{{ timeCell.label }}</th><td><strong>{{ timeCell.text }}</strong></td></tr>
-          <tr><th>{{ queueWords.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td></tr>
-          <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
-          <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
-          <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
-          <tr v-if="additions"><th>{{ t.added }}</th><td colspan="3">{{ additions }}</td></tr>
-          <tr v-if="order.cycle > 1"><th>{{ words.rework(order.cycle) }}</th><td colspan="3"><strong>{{ reworkReason }}</strong></td></tr>
-          <tr class="room"><th>{{ t.done }}</th><td colspan="3">{{ truncate(order.result_text ?? '', MAX_NOTE_LENGTH) }}</td></tr>
+          <tr>
+            <th>{{ t.responsible }}</th>
+            <td>{{ nameOfCode(order.department) }} {{ order.crew }}</td>
+            <th>{{ timeCell.label }}</th>
+            <td>
+              <strong>{{ timeCell.text }}</strong>
+            </td>
+          </tr>
+          <tr>
+            <th>{{ queueWords.category }}</th>
+            <td>{{ nameOfCode(order.category) }}</td>
+            <th>{{ t.reportedAt }}</th>
+            <td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td>
+          </tr>
+          <tr v-if="order.co_handlers.length">
+            <th>{{ t.coHandlers }}</th>
+            <td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td>
+          </tr>
+          <tr>
+            <th>{{ t.where }}</th>
+            <td colspan="3">
+              <strong>{{ place }}</strong>
+            </td>
+          </tr>
+          <tr class="matter">
+            <th>{{ t.matter }}</th>
+            <td colspan="3">{{ text }}</td>
+          </tr>
+          <tr v-if="additions">
+            <th>{{ t.added }}</th>
+            <td colspan="3">{{ additions }}</td>
+          </tr>
+          <tr v-if="order.cycle > 1">
+            <th>{{ words.rework(order.cycle) }}</th>
+            <td colspan="3">
+              <strong>{{ reworkReason }}</strong>
+            </td>
+          </tr>
+          <tr class="room">
+            <th>{{ t.done }}</th>
+            <td colspan="3">{{ truncate(order.result_text ?? '', MAX_NOTE_LENGTH) }}</td>
+          </tr>
         </tbody>
       </table>
       <div class="signed">
-        <p v-for="each in SIGNATORIES" :key="each"><span>{{ t[each] }}</span><span class="day">{{ t.day }}</span></p>
+        <p v-for="each in SIGNATORIES" :key="each">
+          <span>{{ t[each] }}</span>
+          <span class="day">{{ t.day }}</span>
+        </p>
       </div>
       <p class="end">{{ t.printedAt(formatDateTime(now())) }}</p>
     </section>

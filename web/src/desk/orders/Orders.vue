@@ -116,15 +116,37 @@ function onDone(message: string) {
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="orders" :nothing="search ? t.notFound : t.nothing" can-pick>
+  <Queue
+    :title="t.title"
+    :rows="rows"
+    :queue="queue"
+    :reading="orders"
+    :nothing="search ? t.notFound : t.nothing"
+    can-pick
+  >
     <template #tools>
       <SearchField ref="searchField" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
       <DepartmentTools />
       <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
-      <p v-if="lastCompletedId" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompletedId}`">{{ t.openIt }}</a></p>
+      <p v-if="lastCompletedId" class="soft">
+        {{ t.lastCompleted }}
+        <a :href="`/orders/${lastCompletedId}`">{{ t.openIt }}</a>
+      </p>
     </template>
-    <template #bulk><button type="button" class="button main" :disabled="!idsToSign.length" @click="sign">{{ t.signAll(idsToSign.length) }} <KeyCap of="s" /></button></template>
-    <OrderPane v-if="selectedKey" :id="selectedKey" :key="selectedKey" v-model:step="step" @sign="sign" @done="onDone" />
+    <template #bulk>
+      <button type="button" class="button main" :disabled="!idsToSign.length" @click="sign">
+        {{ t.signAll(idsToSign.length) }}
+        <KeyCap of="s" />
+      </button>
+    </template>
+    <OrderPane
+      v-if="selectedKey"
+      :id="selectedKey"
+      :key="selectedKey"
+      v-model:step="step"
+      @sign="sign"
+      @done="onDone"
+    />
   </Queue>
 </template>

@@ -33,8 +33,21 @@ async function save() {
 <template>
   <AppForm :form="form" :action="save" :submit-label="t.save">
     <div class="choice">
-      <TextField v-model="terms.unit" name="unit" :label="t.partner" v-bind="DraftAgreementLimits.unit" required autofocus />
-      <TextField v-model="terms.contact" name="contact" :label="t.contact" v-bind="DraftAgreementLimits.contact" required />
+      <TextField
+        v-model="terms.unit"
+        name="unit"
+        :label="t.partner"
+        v-bind="DraftAgreementLimits.unit"
+        required
+        autofocus
+      />
+      <TextField
+        v-model="terms.contact"
+        name="contact"
+        :label="t.contact"
+        v-bind="DraftAgreementLimits.contact"
+        required
+      />
       <TextField v-model="terms.starts_on" name="starts_on" :label="t.startsOn" type="date" required />
       <TextField v-model="terms.ends_on" name="ends_on" :label="t.endsOn" type="date" :min="terms.starts_on" required />
     </div>
@@ -42,11 +55,35 @@ async function save() {
     <fieldset class="stack">
       <legend>{{ t.pledges }}</legend>
       <div v-for="(pledge, index) in terms.pledges" :key="index" class="pledge">
-        <TextField v-model="pledge.about" :label="t.pledge" hide-label v-bind="PledgeLimits.about" required :placeholder="t.pledge" />
-        <TextField v-model="pledge.due_on" :label="t.dueOn" hide-label type="date" :min="terms.starts_on" :max="terms.ends_on" required />
-        <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ t.remove }}</button>
+        <TextField
+          v-model="pledge.about"
+          :label="t.pledge"
+          hide-label
+          v-bind="PledgeLimits.about"
+          required
+          :placeholder="t.pledge"
+        />
+        <TextField
+          v-model="pledge.due_on"
+          :label="t.dueOn"
+          hide-label
+          type="date"
+          :min="terms.starts_on"
+          :max="terms.ends_on"
+          required
+        />
+        <button
+          type="button"
+          class="button plain"
+          :disabled="terms.pledges.length < 2"
+          @click="terms.pledges.splice(index, 1)"
+        >
+          {{ t.remove }}
+        </button>
       </div>
-      <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ t.addPledge }}</button>
+      <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">
+        {{ t.addPledge }}
+      </button>
     </fieldset>
   </AppForm>
 </template>

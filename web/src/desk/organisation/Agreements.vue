@@ -32,32 +32,79 @@ function onSaved() {
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ t.parts.agreements }}</h2><p v-if="agreements" class="soft">{{ t.agreementsHow(agreements.kept, agreements.due) }}</p></div>
-      <button v-if="hasRole('clerk')" type="button" class="button main" @click="editor = { renews: null }">{{ t.draftAgreement }}</button>
+      <div>
+        <h2>{{ t.parts.agreements }}</h2>
+        <p v-if="agreements" class="soft">{{ t.agreementsHow(agreements.kept, agreements.due) }}</p>
+      </div>
+      <button v-if="hasRole('clerk')" type="button" class="button main" @click="editor = { renews: null }">
+        {{ t.draftAgreement }}
+      </button>
     </header>
     <Listing :reading="reading" :empty="!agreements?.items.length" :nothing="t.noAgreements">
       <ul class="stack">
         <li v-for="agreement in agreements?.items" :key="agreement.agreement_id" class="card">
           <header class="wrap apart">
             <div>
-              <h3>{{ agreement.unit }} <span class="tag" :class="{ good: agreement.state === 'running' }">{{ t.agreementStates[agreement.state] }}</span></h3>
-              <p class="soft">{{ [formatDateRange(agreement.starts_on, agreement.ends_on), agreement.contact, agreement.part_time_seat && t.partTime, agreement.reason].filter(Boolean).join(' · ') }}</p>
+              <h3>
+                {{ agreement.unit }}
+                <span class="tag" :class="{ good: agreement.state === 'running' }">
+                  {{ t.agreementStates[agreement.state] }}
+                </span>
+              </h3>
+              <p class="soft">
+                {{
+                  [
+                    formatDateRange(agreement.starts_on, agreement.ends_on),
+                    agreement.contact,
+                    agreement.part_time_seat && t.partTime,
+                    agreement.reason,
+                  ]
+                    .filter(Boolean)
+                    .join(' · ')
+                }}
+              </p>
             </div>
             <div v-if="hasRole('clerk') && ['draft', 'running'].includes(agreement.state)" class="wrap">
-              <button type="button" class="button plain" @click="askForReason(`${t.end} · ${agreement.unit}`, url('/agreements/{agreement_id}/end', agreement))">{{ t.end }}</button>
-              <button v-if="agreement.state === 'draft'" type="button" class="button" @click="sendStep(url('/agreements/{agreement_id}/signatures', agreement), {})">{{ t.sign }}</button>
+              <button
+                type="button"
+                class="button plain"
+                @click="askForReason(`${t.end} · ${agreement.unit}`, url('/agreements/{agreement_id}/end', agreement))"
+              >
+                {{ t.end }}
+              </button>
+              <button
+                v-if="agreement.state === 'draft'"
+                type="button"
+                class="button"
+                @click="sendStep(url('/agreements/{agreement_id}/signatures', agreement), {})"
+              >
+                {{ t.sign }}
+              </button>
               <button v-else type="button" class="button" @click="editor = { renews: agreement }">{{ t.renew }}</button>
             </div>
           </header>
           <p v-if="agreement.days_left !== null" class="notice">{{ t.daysLeft(agreement.days_left) }}</p>
           <ul class="rows">
             <li v-for="pledge in agreement.pledges" :key="pledge.commitment_id" class="wrap apart">
-              <p>{{ pledge.about }} <span class="soft">{{ formatFullDate(pledge.due_on) }}</span>{{ ' ' }}<span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
+              <p>
+                {{ pledge.about }}
+                <span class="soft">{{ formatFullDate(pledge.due_on) }}</span>
+                {{ ' ' }}
+                <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span>
+              </p>
               <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="hasRole('clerk') && agreement.state !== 'draft'" class="wrap">
-                <button type="button" class="button plain" @click="askForReason(pledge.about, pledgeUrl(agreement, pledge))">{{ t.drop }}</button>
-                <button type="button" class="button" @click="sendStep(pledgeUrl(agreement, pledge), {})">{{ t.kept }}</button>
+                <button
+                  type="button"
+                  class="button plain"
+                  @click="askForReason(pledge.about, pledgeUrl(agreement, pledge))"
+                >
+                  {{ t.drop }}
+                </button>
+                <button type="button" class="button" @click="sendStep(pledgeUrl(agreement, pledge), {})">
+                  {{ t.kept }}
+                </button>
               </div>
             </li>
           </ul>

@@ -48,10 +48,15 @@ const appointSecretary = () =>
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ localized(reading.answer.value?.district) || t.parts.chart }}</h2><p class="soft">{{ t.chartHow }}</p></div>
+      <div>
+        <h2>{{ localized(reading.answer.value?.district) || t.parts.chart }}</h2>
+        <p class="soft">{{ t.chartHow }}</p>
+      </div>
       <div class="wrap">
         <SearchField v-model="search" :label="t.find" is-local />
-        <button v-if="hasRole('dispatcher')" type="button" class="button" @click="appointSecretary">{{ t.nameSecretary }}</button>
+        <button v-if="hasRole('dispatcher')" type="button" class="button" @click="appointSecretary">
+          {{ t.nameSecretary }}
+        </button>
       </div>
     </header>
     <PlaceTimeline />
@@ -60,21 +65,70 @@ const appointSecretary = () =>
         <li v-for="community in visibleCommunities" :key="community.code" class="card">
           <header class="wrap apart">
             <h3>{{ localized(community.name) }}</h3>
-            <span class="soft">{{ community.street_office ? [t.streetOffice, t.people(community.centre_staff)].join(' · ') : t.gridsAndWorkers(community.grids, community.grid_workers) }}</span>
+            <span class="soft">
+              {{
+                community.street_office
+                  ? [t.streetOffice, t.people(community.centre_staff)].join(' · ')
+                  : t.gridsAndWorkers(community.grids, community.grid_workers)
+              }}
+            </span>
           </header>
           <template v-if="!community.street_office">
             <dl>
-              <div><dt>{{ t.bodies[0] }}</dt><dd>{{ community.secretary ?? t.noSecretary }}</dd></div>
-              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(community.committee_members) }}<br><a v-if="community.code === account?.community && hasRole('committee')" href="/desk/decisions#representatives">{{ t.toRegister }}</a></dd></div>
-              <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(community.centre_staff), community.centre_hundredths_m2 && t.area(formatSquareMetres(community.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
+              <div>
+                <dt>{{ t.bodies[0] }}</dt>
+                <dd>{{ community.secretary ?? t.noSecretary }}</dd>
+              </div>
+              <div>
+                <dt>{{ t.bodies[1] }}</dt>
+                <dd>
+                  {{ t.members(community.committee_members) }}
+                  <br />
+                  <a
+                    v-if="community.code === account?.community && hasRole('committee')"
+                    href="/desk/decisions#representatives"
+                  >
+                    {{ t.toRegister }}
+                  </a>
+                </dd>
+              </div>
+              <div>
+                <dt>{{ t.bodies[2] }}</dt>
+                <dd>
+                  {{
+                    [
+                      t.people(community.centre_staff),
+                      community.centre_hundredths_m2 && t.area(formatSquareMetres(community.centre_hundredths_m2)),
+                    ]
+                      .filter(Boolean)
+                      .join(' · ')
+                  }}
+                </dd>
+              </div>
             </dl>
-            <p class="soft">{{ community.coverage.map(rate => t.covered(t.coverage[rate.name]!, rate.numerator, rate.denominator)).join(' · ') }}</p>
-            <p v-for="branch in community.branches" :key="branch.unit_id" class="soft"><b>{{ branch.name }}</b> {{ branch.places.map(nameOfCode).join(' · ') }}</p>
+            <p class="soft">
+              {{
+                community.coverage
+                  .map(rate => t.covered(t.coverage[rate.name]!, rate.numerator, rate.denominator))
+                  .join(' · ')
+              }}
+            </p>
+            <p v-for="branch in community.branches" :key="branch.unit_id" class="soft">
+              <b>{{ branch.name }}</b>
+              {{ branch.places.map(nameOfCode).join(' · ') }}
+            </p>
           </template>
           <p v-if="community.ends_on" class="notice">{{ t.goesOn(formatFullDate(community.ends_on)) }}</p>
-          <p v-if="community.closing.length" class="notice">{{ t.closing(community.closing.map(localized).join(' · ')) }}</p>
+          <p v-if="community.closing.length" class="notice">
+            {{ t.closing(community.closing.map(localized).join(' · ')) }}
+          </p>
           <p v-if="!community.has_representatives" class="notice">{{ t.noRepresentatives }}</p>
-          <p v-if="community.centre_hundredths_m2 && community.centre_hundredths_m2 < MIN_CENTRE_HUNDREDTHS_M2" class="notice">{{ t.smallCentre }}</p>
+          <p
+            v-if="community.centre_hundredths_m2 && community.centre_hundredths_m2 < MIN_CENTRE_HUNDREDTHS_M2"
+            class="notice"
+          >
+            {{ t.smallCentre }}
+          </p>
         </li>
       </ul>
     </Listing>

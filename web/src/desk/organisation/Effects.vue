@@ -58,19 +58,44 @@ const formatMove = (before: string | null, after: string | null): string =>
 
 <template>
   <dl v-if="preview && !file.public.in_force_on" class="card figures">
-    <div v-for="(label, index) in t.touched" :key="label"><dt class="soft">{{ label }}</dt><dd><b>{{ affectedCounts[index] ?? '…' }}</b></dd></div>
+    <div v-for="(label, index) in t.touched" :key="label">
+      <dt class="soft">{{ label }}</dt>
+      <dd>
+        <b>{{ affectedCounts[index] ?? '…' }}</b>
+      </dd>
+    </div>
   </dl>
   <div class="both">
     <section v-for="{ phase, rows, columns, atDistrict, totals } in tables" :key="phase" class="card">
       <h3>{{ t[phase] }}</h3>
       <div class="scrolls" tabindex="0" role="region" :aria-label="t[phase]">
         <table class="table">
-          <thead><tr><th>{{ t.unit }}</th><th v-for="column in columns" :key="column" class="number">{{ t.columns[column] }}</th></tr></thead>
+          <thead>
+            <tr>
+              <th>{{ t.unit }}</th>
+              <th v-for="column in columns" :key="column" class="number">{{ t.columns[column] }}</th>
+            </tr>
+          </thead>
           <tbody>
-            <tr v-for="row in rows" :key="row.name"><th scope="row">{{ row.name }}</th><td v-for="column in columns" :key="column" class="number">{{ formatCell(row.numbers[column]!, column) }}</td></tr>
-            <tr v-if="atDistrict"><th scope="row">{{ t.toDistrict }}</th><td v-for="column in columns" :key="column" class="number">{{ column === STAFF_COLUMN ? atDistrict : '' }}</td></tr>
+            <tr v-for="row in rows" :key="row.name">
+              <th scope="row">{{ row.name }}</th>
+              <td v-for="column in columns" :key="column" class="number">
+                {{ formatCell(row.numbers[column]!, column) }}
+              </td>
+            </tr>
+            <tr v-if="atDistrict">
+              <th scope="row">{{ t.toDistrict }}</th>
+              <td v-for="column in columns" :key="column" class="number">
+                {{ column === STAFF_COLUMN ? atDistrict : '' }}
+              </td>
+            </tr>
           </tbody>
-          <tfoot><tr><th scope="row">{{ t.total }}</th><td v-for="column in columns" :key="column" class="number">{{ formatCell(totals[column]!, column) }}</td></tr></tfoot>
+          <tfoot>
+            <tr>
+              <th scope="row">{{ t.total }}</th>
+              <td v-for="column in columns" :key="column" class="number">{{ formatCell(totals[column]!, column) }}</td>
+            </tr>
+          </tfoot>
         </table>
       </div>
     </section>
@@ -79,19 +104,45 @@ const formatMove = (before: string | null, after: string | null): string =>
   <section class="card">
     <details v-if="preview?.under_way.length" class="fold" open>
       <summary>{{ t.underWay }} · {{ preview.under_way.length }}</summary>
-      <ul class="rows"><li v-for="matter in preview.under_way" :key="matter.about" class="wrap apart"><span>{{ t.kinds[matter.kind] }} · {{ matter.title }}</span><span class="soft">{{ formatMove(matter.community, matter.heir) }}</span></li></ul>
+      <ul class="rows">
+        <li v-for="matter in preview.under_way" :key="matter.about" class="wrap apart">
+          <span>{{ t.kinds[matter.kind] }} · {{ matter.title }}</span>
+          <span class="soft">{{ formatMove(matter.community, matter.heir) }}</span>
+        </li>
+      </ul>
     </details>
     <details class="fold">
       <summary>{{ t.grids }} · {{ effects.places.length }}</summary>
-      <ul class="rows"><li v-for="place in effects.places" :key="place.code" class="wrap apart"><span>{{ localized(place.name) }}</span><span class="soft">{{ formatMove(place.before, place.after) }}</span></li></ul>
+      <ul class="rows">
+        <li v-for="place in effects.places" :key="place.code" class="wrap apart">
+          <span>{{ localized(place.name) }}</span>
+          <span class="soft">{{ formatMove(place.before, place.after) }}</span>
+        </li>
+      </ul>
     </details>
     <details class="fold">
       <summary>{{ t.staff }} · {{ file.staff.length }}</summary>
-      <ul class="rows"><li v-for="person in file.staff" :key="person.account_id" class="wrap apart"><span>{{ person.name }} <span v-if="person.secretary" class="tag good">{{ t.secretary }}</span></span><span class="soft">{{ formatMove(person.before, person.after) }}</span></li></ul>
+      <ul class="rows">
+        <li v-for="person in file.staff" :key="person.account_id" class="wrap apart">
+          <span>
+            {{ person.name }}
+            <span v-if="person.secretary" class="tag good">{{ t.secretary }}</span>
+          </span>
+          <span class="soft">{{ formatMove(person.before, person.after) }}</span>
+        </li>
+      </ul>
     </details>
     <details class="fold">
       <summary>{{ t.premises }} · {{ effects.premises.length }}</summary>
-      <ul class="rows"><li v-for="room in effects.premises" :key="room.listing_id" class="wrap apart"><span>{{ room.name }} · {{ t.area(formatSquareMetres(room.area_hundredths_m2)) }}</span><span class="soft">{{ formatMove(room.before, room.after) }} · {{ careWords.uses[room.use_before] }} → {{ careWords.uses[room.use_after] }}</span></li></ul>
+      <ul class="rows">
+        <li v-for="room in effects.premises" :key="room.listing_id" class="wrap apart">
+          <span>{{ room.name }} · {{ t.area(formatSquareMetres(room.area_hundredths_m2)) }}</span>
+          <span class="soft">
+            {{ formatMove(room.before, room.after) }} · {{ careWords.uses[room.use_before] }} →
+            {{ careWords.uses[room.use_after] }}
+          </span>
+        </li>
+      </ul>
     </details>
   </section>
 </template>

@@ -109,24 +109,75 @@ const describeLine = (line: LedgerLine): string =>
     <header class="wrap apart">
       <h2>{{ nameOfCode(communityCode) }}</h2>
       <div class="wrap unprinted">
-        <select v-model="communityCode" class="input" :aria-label="t.community"><option v-for="community in communities" :key="community.code" :value="community.code">{{ nameOf(community) }}</option></select>
-        <select v-model="year" class="input" :aria-label="t.year"><option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option></select>
-        <button v-if="hasRole('dispatcher')" type="button" class="button" :class="{ main: !isBookkeeper }" @click="grantBudget">{{ t.grant }}</button>
-        <button v-if="isBookkeeper && ledger" type="button" class="button main" @click="recordPayment">{{ t.pay }}</button>
+        <select v-model="communityCode" class="input" :aria-label="t.community">
+          <option v-for="community in communities" :key="community.code" :value="community.code">
+            {{ nameOf(community) }}
+          </option>
+        </select>
+        <select v-model="year" class="input" :aria-label="t.year">
+          <option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option>
+        </select>
+        <button
+          v-if="hasRole('dispatcher')"
+          type="button"
+          class="button"
+          :class="{ main: !isBookkeeper }"
+          @click="grantBudget"
+        >
+          {{ t.grant }}
+        </button>
+        <button v-if="isBookkeeper && ledger" type="button" class="button main" @click="recordPayment">
+          {{ t.pay }}
+        </button>
       </div>
     </header>
     <Listing :reading="reading" :empty="!ledger?.items.length" :nothing="t.noLines">
       <template v-if="ledger">
         <div class="both">
           <dl class="card figures">
-            <div><dt class="soft">{{ t.budget }}</dt><dd><b>{{ formatYuan(ledger.budget_fen) }}</b><span v-if="ledger.budget_fen > 0" class="soft">{{ t.partyShare(Math.round((100 * ledger.party_fen) / ledger.budget_fen)) }}</span></dd></div>
-            <div><dt class="soft">{{ t.balance }}</dt><dd><b>{{ formatYuan(ledger.funds.reduce((sum, each) => sum + each.closing_fen, 0)) }}</b></dd></div>
-            <div v-if="ledger.due_fen"><dt class="soft">{{ t.onTime }}</dt><dd><b>{{ Math.floor((100 * ledger.on_time_fen) / ledger.due_fen) }}%</b><span class="soft">{{ formatYuan(ledger.on_time_fen) }} / {{ formatYuan(ledger.due_fen) }}</span></dd></div>
+            <div>
+              <dt class="soft">{{ t.budget }}</dt>
+              <dd>
+                <b>{{ formatYuan(ledger.budget_fen) }}</b>
+                <span v-if="ledger.budget_fen > 0" class="soft">
+                  {{ t.partyShare(Math.round((100 * ledger.party_fen) / ledger.budget_fen)) }}
+                </span>
+              </dd>
+            </div>
+            <div>
+              <dt class="soft">{{ t.balance }}</dt>
+              <dd>
+                <b>{{ formatYuan(ledger.funds.reduce((sum, each) => sum + each.closing_fen, 0)) }}</b>
+              </dd>
+            </div>
+            <div v-if="ledger.due_fen">
+              <dt class="soft">{{ t.onTime }}</dt>
+              <dd>
+                <b>{{ Math.floor((100 * ledger.on_time_fen) / ledger.due_fen) }}%</b>
+                <span class="soft">{{ formatYuan(ledger.on_time_fen) }} / {{ formatYuan(ledger.due_fen) }}</span>
+              </dd>
+            </div>
           </dl>
           <div class="card scrolls" tabindex="0" role="region" :aria-label="t.fund">
             <table class="table">
-              <thead><tr><th>{{ t.fund }}</th><th v-for="heading in t.statement" :key="heading" class="number">{{ heading }}</th></tr></thead>
-              <tbody><tr v-for="fund in ledger.funds" :key="fund.fund"><th scope="row">{{ t.funds[fund.fund] }}</th><td v-for="(fen, index) in [fund.opening_fen, fund.received_fen, fund.paid_fen, fund.closing_fen]" :key="index" class="number">{{ formatYuan(fen) }}</td></tr></tbody>
+              <thead>
+                <tr>
+                  <th>{{ t.fund }}</th>
+                  <th v-for="heading in t.statement" :key="heading" class="number">{{ heading }}</th>
+                </tr>
+              </thead>
+              <tbody>
+                <tr v-for="fund in ledger.funds" :key="fund.fund">
+                  <th scope="row">{{ t.funds[fund.fund] }}</th>
+                  <td
+                    v-for="(fen, index) in [fund.opening_fen, fund.received_fen, fund.paid_fen, fund.closing_fen]"
+                    :key="index"
+                    class="number"
+                  >
+                    {{ formatYuan(fen) }}
+                  </td>
+                </tr>
+              </tbody>
             </table>
           </div>
         </div>
@@ -135,13 +186,38 @@ const describeLine = (line: LedgerLine): string =>
           <ul class="rows">
             <li v-for="task in ledger.tasks" :key="task.task_id" class="wrap apart">
               <div>
-                <p>{{ task.text }} <span v-if="task.late" class="tag bad">{{ t.late }}</span>{{ ' ' }}<span v-if="task.paused" class="tag">{{ t.paused }}</span></p>
-                <p class="soft">{{ nameOfCode(task.department) }} · {{ t.promised(formatYuan(task.funding_fen), formatFullDate(task.funding_on)) }} · {{ t.arrived(formatYuan(task.arrived_fen), formatYuan(task.left_fen)) }}</p>
+                <p>
+                  {{ task.text }}
+                  <span v-if="task.late" class="tag bad">{{ t.late }}</span>
+                  {{ ' ' }}
+                  <span v-if="task.paused" class="tag">{{ t.paused }}</span>
+                </p>
+                <p class="soft">
+                  {{ nameOfCode(task.department) }} ·
+                  {{ t.promised(formatYuan(task.funding_fen), formatFullDate(task.funding_on)) }} ·
+                  {{ t.arrived(formatYuan(task.arrived_fen), formatYuan(task.left_fen)) }}
+                </p>
               </div>
               <div v-if="isBookkeeper" class="wrap unprinted">
-                <button v-if="task.late && !task.paused" type="button" class="button" @click="sendStep(url('/tasks/{task_id}/pause', task), {})">{{ t.pause }}</button>
-                <button v-if="task.left_fen" type="button" class="button" @click="returnFunds(task)">{{ t.giveBack }}</button>
-                <button v-if="task.arrived_fen < task.funding_fen" type="button" class="button" @click="recordArrival(task)">{{ t.arrival }}</button>
+                <button
+                  v-if="task.late && !task.paused"
+                  type="button"
+                  class="button"
+                  @click="sendStep(url('/tasks/{task_id}/pause', task), {})"
+                >
+                  {{ t.pause }}
+                </button>
+                <button v-if="task.left_fen" type="button" class="button" @click="returnFunds(task)">
+                  {{ t.giveBack }}
+                </button>
+                <button
+                  v-if="task.arrived_fen < task.funding_fen"
+                  type="button"
+                  class="button"
+                  @click="recordArrival(task)"
+                >
+                  {{ t.arrival }}
+                </button>
               </div>
             </li>
           </ul>
@@ -150,14 +226,35 @@ const describeLine = (line: LedgerLine): string =>
           <h3>{{ t.lines }}</h3>
           <div class="scrolls" tabindex="0" role="region" :aria-label="t.lines">
             <table class="table">
-              <thead><tr><th>{{ t.day }}</th><th>{{ t.what }}</th><th>{{ t.fund }}</th><th class="number">{{ t.amount }}</th><td /></tr></thead>
+              <thead>
+                <tr>
+                  <th>{{ t.day }}</th>
+                  <th>{{ t.what }}</th>
+                  <th>{{ t.fund }}</th>
+                  <th class="number">{{ t.amount }}</th>
+                  <td />
+                </tr>
+              </thead>
               <tbody>
                 <tr v-for="(line, index) in ledger.items" :key="index">
                   <td class="soft day">{{ line.day }}</td>
-                  <td>{{ describeLine(line) }} <span class="soft">{{ line.document }}</span></td>
+                  <td>
+                    {{ describeLine(line) }}
+                    <span class="soft">{{ line.document }}</span>
+                  </td>
                   <td class="day">{{ t.funds[line.fund] }}</td>
                   <td class="number">{{ line.amount_fen > 0 ? '+' : '' }}{{ formatYuan(line.amount_fen) }}</td>
-                  <td class="number"><span v-if="line.is_reversed" class="tag">{{ t.reversed }}</span><button v-else-if="canReverse(line)" type="button" class="button plain unprinted" @click="reverse(line)">{{ t.reverse }}</button></td>
+                  <td class="number">
+                    <span v-if="line.is_reversed" class="tag">{{ t.reversed }}</span>
+                    <button
+                      v-else-if="canReverse(line)"
+                      type="button"
+                      class="button plain unprinted"
+                      @click="reverse(line)"
+                    >
+                      {{ t.reverse }}
+                    </button>
+                  </td>
                 </tr>
               </tbody>
             </table>

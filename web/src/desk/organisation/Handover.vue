@@ -10,7 +10,7 @@ import { t } from './words'
 
 /** Tracks the elections of new communities and the handovers of dissolved ones. */
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
-const groupBy = <Item>(items: Item[], key: (item: Item) => string): Item[][] =>
+const groupBy = <Item,>(items: Item[], key: (item: Item) => string): Item[][] =>
   [...new Set(items.map(key))].map(groupKey => items.filter(each => key(each) === groupKey))
 const elections = computed(() => groupBy(file.public.elections, each => each.community))
 const handover = computed(() => groupBy(file.handover, each => each.place))
@@ -66,17 +66,38 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
     <header class="wrap apart">
       <h3>{{ t.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
       <span v-if="file.public.handover_overdue" class="tag bad">{{ t.overdue(file.public.handover_overdue) }}</span>
-      <span v-else-if="file.public.handover_open" class="soft">{{ t.handoverBy(formatFullDate(file.handover_due_on!)) }}</span>
+      <span v-else-if="file.public.handover_open" class="soft">
+        {{ t.handoverBy(formatFullDate(file.handover_due_on!)) }}
+      </span>
     </header>
     <div class="scrolls" tabindex="0" role="region" :aria-label="t.handover">
       <table class="table">
-        <thead><tr><th>{{ t.unit }}</th><th v-for="item in handover[0]" :key="item.kind">{{ t.things[item.kind] }}</th></tr></thead>
+        <thead>
+          <tr>
+            <th>{{ t.unit }}</th>
+            <th v-for="item in handover[0]" :key="item.kind">{{ t.things[item.kind] }}</th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="row in handover" :key="row[0]!.place">
-            <th scope="row">{{ nameOf(row[0]!.place) }} <span class="soft">→ {{ nameOf(row[0]!.heir) }}</span></th>
+            <th scope="row">
+              {{ nameOf(row[0]!.place) }}
+              <span class="soft">→ {{ nameOf(row[0]!.heir) }}</span>
+            </th>
             <td v-for="item in row" :key="item.kind">
-              <template v-if="item.day"><span class="tag good">✓ {{ monthAndDay(item.day) }}</span><small class="soft">{{ item.giver }} → {{ item.taker }}</small></template>
-              <button v-else-if="file.steps.includes('sign_handover')" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(item.place)} ${t.things[item.kind]}`" @click="signHandover(item, row)">{{ t.record }}</button>
+              <template v-if="item.day">
+                <span class="tag good">✓ {{ monthAndDay(item.day) }}</span>
+                <small class="soft">{{ item.giver }} → {{ item.taker }}</small>
+              </template>
+              <button
+                v-else-if="file.steps.includes('sign_handover')"
+                type="button"
+                class="button plain"
+                :aria-label="`${t.record} ${nameOf(item.place)} ${t.things[item.kind]}`"
+                @click="signHandover(item, row)"
+              >
+                {{ t.record }}
+              </button>
               <span v-else class="soft">{{ t.notYet }}</span>
             </td>
           </tr>
@@ -87,13 +108,26 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   <section v-if="elections.length" class="card">
     <h3>{{ t.elections }}</h3>
     <table class="table">
-      <thead><tr><th>{{ t.community }}</th><th v-for="election in elections[0]" :key="election.body">{{ t.elected[election.body] }}</th></tr></thead>
+      <thead>
+        <tr>
+          <th>{{ t.community }}</th>
+          <th v-for="election in elections[0]" :key="election.body">{{ t.elected[election.body] }}</th>
+        </tr>
+      </thead>
       <tbody>
         <tr v-for="row in elections" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
           <td v-for="election in row" :key="election.body">
             <span v-if="election.elected_on" class="tag good">✓ {{ formatFullDate(election.elected_on) }}</span>
-            <button v-if="file.steps.includes('record_election') && !(election.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(election.community)} ${t.elected[election.body]}`" @click="recordElection(election)">{{ t.record }}</button>
+            <button
+              v-if="file.steps.includes('record_election') && !(election.elected_on && file.public.in_force_on)"
+              type="button"
+              class="button plain"
+              :aria-label="`${t.record} ${nameOf(election.community)} ${t.elected[election.body]}`"
+              @click="recordElection(election)"
+            >
+              {{ t.record }}
+            </button>
             <span v-else-if="!election.elected_on" class="soft">{{ t.notYet }}</span>
           </td>
         </tr>

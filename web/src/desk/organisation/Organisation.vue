@@ -45,10 +45,23 @@ function onStepDone() {
   <Frame :title="t.title">
     <div class="stack organisation">
       <nav class="wrap unprinted" :aria-label="t.title">
-        <button v-for="name in allowedTabs" :key="name" type="button" class="button plain" :aria-current="name === activeTab ? 'page' : undefined" @click="choose(name)">{{ t.parts[name] }}</button>
+        <button
+          v-for="name in allowedTabs"
+          :key="name"
+          type="button"
+          class="button plain"
+          :aria-current="name === activeTab ? 'page' : undefined"
+          @click="choose(name)"
+        >
+          {{ t.parts[name] }}
+        </button>
       </nav>
       <p v-if="sending.error" class="notice bad" role="alert">{{ sending.error }}</p>
-      <Reorganisations v-if="activeTab === 'reorganisations'" :chosen="chosen.split('/').slice(1)" @choose="choose(['reorganisations', ...$event].join('/'))" />
+      <Reorganisations
+        v-if="activeTab === 'reorganisations'"
+        :chosen="chosen.split('/').slice(1)"
+        @choose="choose(['reorganisations', ...$event].join('/'))"
+      />
       <component :is="TABS[activeTab]!.component" v-else />
     </div>
     <Sheet :model-value="!!step" :title="step?.title ?? ''" @update:model-value="step = null">

@@ -60,7 +60,10 @@ const recordService = ({ offer_id }: OfferView) =>
 
 <template>
   <div class="stack">
-    <header><h2>{{ nameOfCode(party?.organisation) || t.parts.party }}</h2><p class="soft">{{ t.partyHow }}</p></header>
+    <header>
+      <h2>{{ nameOfCode(party?.organisation) || t.parts.party }}</h2>
+      <p class="soft">{{ t.partyHow }}</p>
+    </header>
     <p v-if="isForbidden" class="aside">{{ t.notSecretary }}</p>
     <Listing v-else :reading="reading" :empty="false" nothing="">
       <template v-if="party">
@@ -70,15 +73,40 @@ const recordService = ({ offer_id }: OfferView) =>
           <ul class="rows">
             <li v-for="offer in party.offers" :key="offer.offer_id" class="wrap apart">
               <div>
-                <p><b>{{ offer.name }}</b> · {{ offer.offer }}</p>
-                <p class="soft">{{ [nameOfCode(party.is_community ? offer.home : offer.community), offer.reach, offer.certificate].filter(Boolean).join(' · ') }}</p>
-                <p v-for="(service, index) in offer.services" :key="index" class="soft">✓ {{ formatFullDate(service.day) }} · {{ service.what }} · {{ service.minutes }} {{ t.minutes }}</p>
+                <p>
+                  <b>{{ offer.name }}</b>
+                  · {{ offer.offer }}
+                </p>
+                <p class="soft">
+                  {{
+                    [nameOfCode(party.is_community ? offer.home : offer.community), offer.reach, offer.certificate]
+                      .filter(Boolean)
+                      .join(' · ')
+                  }}
+                </p>
+                <p v-for="(service, index) in offer.services" :key="index" class="soft">
+                  ✓ {{ formatFullDate(service.day) }} · {{ service.what }} · {{ service.minutes }} {{ t.minutes }}
+                </p>
               </div>
               <div v-if="party.is_community" class="wrap">
-                <button v-if="offer.state === 'active'" type="button" class="button" @click="recordService(offer)">{{ t.service }}</button>
+                <button v-if="offer.state === 'active'" type="button" class="button" @click="recordService(offer)">
+                  {{ t.service }}
+                </button>
                 <template v-else>
-                  <button type="button" class="button plain" @click="sendStep(url('/party/offers/{offer_id}/end', offer), {})">{{ t.decline }}</button>
-                  <button type="button" class="button" @click="sendStep(url('/party/offers/{offer_id}/acceptance', offer), {})">{{ t.accept }}</button>
+                  <button
+                    type="button"
+                    class="button plain"
+                    @click="sendStep(url('/party/offers/{offer_id}/end', offer), {})"
+                  >
+                    {{ t.decline }}
+                  </button>
+                  <button
+                    type="button"
+                    class="button"
+                    @click="sendStep(url('/party/offers/{offer_id}/acceptance', offer), {})"
+                  >
+                    {{ t.accept }}
+                  </button>
                 </template>
               </div>
             </li>
@@ -86,9 +114,17 @@ const recordService = ({ offer_id }: OfferView) =>
         </section>
         <div v-if="party.is_community" class="both">
           <section v-for="unitKind in UNIT_KINDS" :key="unitKind" class="card">
-            <header class="wrap apart"><h3>{{ t[unitKind] }}</h3><button type="button" class="button" @click="editUnit(unitKind)">{{ unitKind === 'branches' ? t.addBranch : t.addGroup }}</button></header>
+            <header class="wrap apart">
+              <h3>{{ t[unitKind] }}</h3>
+              <button type="button" class="button" @click="editUnit(unitKind)">
+                {{ unitKind === 'branches' ? t.addBranch : t.addGroup }}
+              </button>
+            </header>
             <ul class="rows">
-              <li v-for="unit in party[unitKind]" :key="unit.unit_id"><button type="button" class="button plain" @click="editUnit(unitKind, unit)">{{ unit.name }}</button><span class="soft">{{ unit.places.map(nameOfCode).join(' · ') }}</span></li>
+              <li v-for="unit in party[unitKind]" :key="unit.unit_id">
+                <button type="button" class="button plain" @click="editUnit(unitKind, unit)">{{ unit.name }}</button>
+                <span class="soft">{{ unit.places.map(nameOfCode).join(' · ') }}</span>
+              </li>
             </ul>
           </section>
         </div>

@@ -28,11 +28,20 @@ watch(code, () =>
       <div class="wrap">
         <select v-model="code" class="input" :aria-label="t.place">
           <option value="" disabled>{{ t.place }}</option>
-          <option v-for="place in [...places.filter(({ tier }) => tier === 'grid'), ...communities]" :key="place.code" :value="place.code">{{ nameOf(place) }}</option>
+          <option
+            v-for="place in [...places.filter(({ tier }) => tier === 'grid'), ...communities]"
+            :key="place.code"
+            :value="place.code"
+          >
+            {{ nameOf(place) }}
+          </option>
         </select>
       </div>
       <ol v-if="timeline" class="rows">
-        <li v-for="entry in timeline.items" :key="entry.since" class="wrap apart"><b>{{ [entry.community_name, entry.grid_name].filter(Boolean).map(localized).join(' · ') }}</b><span class="soft">{{ t.from(formatFullDate(entry.since)) }}</span></li>
+        <li v-for="entry in timeline.items" :key="entry.since" class="wrap apart">
+          <b>{{ [entry.community_name, entry.grid_name].filter(Boolean).map(localized).join(' · ') }}</b>
+          <span class="soft">{{ t.from(formatFullDate(entry.since)) }}</span>
+        </li>
       </ol>
     </div>
   </details>

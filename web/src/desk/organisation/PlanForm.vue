@@ -67,28 +67,76 @@ async function save() {
   <AppForm :form="form" :action="save" :submit-label="t.preview">
     <h2>{{ id ? t.steps.edit : t.draft }}</h2>
     <div class="card head">
-      <TextField v-model="plan.title" name="title" :label="t.planTitle" v-bind="DraftReorganisationLimits.title" required />
-      <TextField v-model="plan.effective_on" name="effective_on" :label="t.effectiveOn" type="date" :min="localDay()" required />
+      <TextField
+        v-model="plan.title"
+        name="title"
+        :label="t.planTitle"
+        v-bind="DraftReorganisationLimits.title"
+        required
+      />
+      <TextField
+        v-model="plan.effective_on"
+        name="effective_on"
+        :label="t.effectiveOn"
+        type="date"
+        :min="localDay()"
+        required
+      />
     </div>
     <section class="card">
-      <header class="wrap apart"><h3>{{ t.founded }}</h3><button type="button" class="button" @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })">{{ t.addUnit }}</button></header>
+      <header class="wrap apart">
+        <h3>{{ t.founded }}</h3>
+        <button
+          type="button"
+          class="button"
+          @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })"
+        >
+          {{ t.addUnit }}
+        </button>
+      </header>
       <div v-for="(unit, index) in plan.founded" :key="index" class="wrap">
-        <TextField v-model.trim="unit.code" :label="t.code" hide-label size="8" v-bind="DefinePlaceLimits.code" required :placeholder="t.code" />
+        <TextField
+          v-model.trim="unit.code"
+          :label="t.code"
+          hide-label
+          size="8"
+          v-bind="DefinePlaceLimits.code"
+          required
+          :placeholder="t.code"
+        />
         <TextField v-model="unit.name_zh" :label="t.nameZh" hide-label required :placeholder="t.nameZh" />
         <TextField v-model="unit.name_en" :label="t.nameEn" hide-label size="30" required :placeholder="t.nameEn" />
         <select v-model="unit.sort" class="input" :aria-label="t.sort">
           <option :value="COMMUNITY">{{ t.community }}</option>
           <option :value="OFFICE">{{ t.streetOffice }}</option>
-          <option v-for="community in communities.filter(({ value }) => value !== unit.code)" :key="community.value" :value="community.value">{{ t.gridOf(community.label) }}</option>
+          <option
+            v-for="community in communities.filter(({ value }) => value !== unit.code)"
+            :key="community.value"
+            :value="community.value"
+          >
+            {{ t.gridOf(community.label) }}
+          </option>
         </select>
         <button type="button" class="button plain" @click="plan.founded.splice(index, 1)">{{ t.remove }}</button>
       </div>
     </section>
     <header class="wrap apart">
-      <div><h3>{{ t.concerned }}</h3><p class="soft">{{ t.workersHow }}</p></div>
-      <select class="input" :aria-label="t.addConcerned" @change="addUnit"><option value="">{{ t.addConcerned }}</option><option v-for="unit in addableUnits" :key="unit.code" :value="unit.code">{{ nameOf(unit) }}</option></select>
+      <div>
+        <h3>{{ t.concerned }}</h3>
+        <p class="soft">{{ t.workersHow }}</p>
+      </div>
+      <select class="input" :aria-label="t.addConcerned" @change="addUnit">
+        <option value="">{{ t.addConcerned }}</option>
+        <option v-for="unit in addableUnits" :key="unit.code" :value="unit.code">{{ nameOf(unit) }}</option>
+      </select>
     </header>
-    <PlanUnit v-for="unit in units" :key="unit.code" :model-value="plan" :unit="unit" v-bind="{ places, staff, listings, communities, grids }" />
+    <PlanUnit
+      v-for="unit in units"
+      :key="unit.code"
+      :model-value="plan"
+      :unit="unit"
+      v-bind="{ places, staff, listings, communities, grids }"
+    />
     <div class="card">
       <CheckboxField v-model="plan.pooled" :label="t.pooled" :hint="t.pooledHow" />
     </div>

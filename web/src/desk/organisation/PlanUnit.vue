@@ -44,8 +44,15 @@ const renamedPlaces = computed(() =>
     <header class="wrap apart">
       <h3>{{ nameOf(unit) }}</h3>
       <div class="wrap">
-        <button v-if="!plan.names[unit.code]" type="button" class="button plain" @click="startRenaming(unit)">{{ t.rename }}</button>
-        <DestinationSelect v-model="plan.fates[unit.code]" :subject="nameOf(unit)" :default-label="t.stays" :options="destinations('end', communities, unit.code)" />
+        <button v-if="!plan.names[unit.code]" type="button" class="button plain" @click="startRenaming(unit)">
+          {{ t.rename }}
+        </button>
+        <DestinationSelect
+          v-model="plan.fates[unit.code]"
+          :subject="nameOf(unit)"
+          :default-label="t.stays"
+          :options="destinations('end', communities, unit.code)"
+        />
       </div>
     </header>
     <div v-for="place in renamedPlaces" :key="place.code" class="wrap">
@@ -59,27 +66,66 @@ const renamedPlaces = computed(() =>
         <li v-for="grid in childPlaces(unit.code)" :key="grid.code">
           <div class="wrap apart">
             <span class="name">{{ nameOf(grid) }}</span>
-            <button type="button" class="button plain" :aria-label="`${t.rename} ${nameOf(grid)}`" @click="startRenaming(grid)">{{ t.rename }}</button>
-            <DestinationSelect v-model="plan.fates[grid.code]" :subject="nameOf(grid)" :default-label="t.withHeir" :options="[...destinations('move', communities, unit.code), ...destinations('end', grids, grid.code)]" />
+            <button
+              type="button"
+              class="button plain"
+              :aria-label="`${t.rename} ${nameOf(grid)}`"
+              @click="startRenaming(grid)"
+            >
+              {{ t.rename }}
+            </button>
+            <DestinationSelect
+              v-model="plan.fates[grid.code]"
+              :subject="nameOf(grid)"
+              :default-label="t.withHeir"
+              :options="[...destinations('move', communities, unit.code), ...destinations('end', grids, grid.code)]"
+            />
           </div>
           <details v-if="childPlaces(grid.code).length > 1" class="soft">
             <summary>{{ t.buildings(childPlaces(grid.code).length) }}</summary>
-            <div v-for="building in childPlaces(grid.code)" :key="building.code" class="wrap apart">{{ nameOf(building) }}<DestinationSelect v-model="plan.fates[building.code]" :subject="nameOf(building)" :default-label="t.unchanged" :options="destinations('move', grids, grid.code)" /></div>
+            <div v-for="building in childPlaces(grid.code)" :key="building.code" class="wrap apart">
+              {{ nameOf(building) }}
+              <DestinationSelect
+                v-model="plan.fates[building.code]"
+                :subject="nameOf(building)"
+                :default-label="t.unchanged"
+                :options="destinations('move', grids, grid.code)"
+              />
+            </div>
           </details>
         </li>
       </ul>
       <ul class="rows">
         <li v-for="person in staff" :key="person.account_id" class="wrap apart">
           <span class="name">{{ person.name }}</span>
-          <label v-if="plan.posts[person.account_id]?.startsWith('move')" class="wrap soft"><input v-model="plan.secretaries" type="checkbox" :value="person.account_id">{{ t.secretary }}</label>
-          <DestinationSelect v-model="plan.posts[person.account_id]" :subject="person.name" :default-label="t.withHeir" :options="staffDestinations" />
+          <label v-if="plan.posts[person.account_id]?.startsWith('move')" class="wrap soft">
+            <input v-model="plan.secretaries" type="checkbox" :value="person.account_id" />
+            {{ t.secretary }}
+          </label>
+          <DestinationSelect
+            v-model="plan.posts[person.account_id]"
+            :subject="person.name"
+            :default-label="t.withHeir"
+            :options="staffDestinations"
+          />
         </li>
         <li v-for="room in rooms" :key="room.listing_id" class="wrap apart">
           <span class="name">{{ room.name }}</span>
-          <select v-if="plan.rooms[room.listing_id]" class="input" :value="plan.uses[room.listing_id] || room.premises!.use" :aria-label="t.use(room.name)" @change="plan.uses[room.listing_id] = ($event.target as HTMLSelectElement).value">
+          <select
+            v-if="plan.rooms[room.listing_id]"
+            class="input"
+            :value="plan.uses[room.listing_id] || room.premises!.use"
+            :aria-label="t.use(room.name)"
+            @change="plan.uses[room.listing_id] = ($event.target as HTMLSelectElement).value"
+          >
             <option v-for="(use, code) in careWords.uses" :key="code" :value="code">{{ use }}</option>
           </select>
-          <DestinationSelect v-model="plan.rooms[room.listing_id]" :subject="room.name" :default-label="t.withHeir" :options="destinations('move', communities)" />
+          <DestinationSelect
+            v-model="plan.rooms[room.listing_id]"
+            :subject="room.name"
+            :default-label="t.withHeir"
+            :options="destinations('move', communities)"
+          />
         </li>
       </ul>
     </div>

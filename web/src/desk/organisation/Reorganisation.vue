@@ -84,28 +84,77 @@ watch(file, (current, before, onCleanup) => {
     <article v-if="file" class="stack">
       <header>
         <h2>{{ reorganisation.title }}</h2>
-        <p class="soft">{{ [t.effective(formatFullDate(reorganisation.in_force_on ?? reorganisation.effective_on)), reorganisation.document].filter(Boolean).join(' · ') }}</p>
+        <p class="soft">
+          {{
+            [
+              t.effective(formatFullDate(reorganisation.in_force_on ?? reorganisation.effective_on)),
+              reorganisation.document,
+            ]
+              .filter(Boolean)
+              .join(' · ')
+          }}
+        </p>
       </header>
       <section class="card">
         <p v-if="reorganisation.reason" class="notice">{{ t.states.withdrawn }} · {{ reorganisation.reason }}</p>
         <ol v-else class="course" :aria-label="t.course">
-          <li v-for="(stage, index) in STAGES" :key="stage" :class="{ reached: index <= STAGES.indexOf(reorganisation.state) }" :aria-current="stage === reorganisation.state ? 'step' : undefined">{{ t.states[stage] }}</li>
+          <li
+            v-for="(stage, index) in STAGES"
+            :key="stage"
+            :class="{ reached: index <= STAGES.indexOf(reorganisation.state) }"
+            :aria-current="stage === reorganisation.state ? 'step' : undefined"
+          >
+            {{ t.states[stage] }}
+          </li>
         </ol>
-        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ placeName(file.obstacle.item) }} {{ localized(file.obstacle.why) }}</p>
+        <p v-if="file.obstacle" class="notice bad" role="alert">
+          {{ t.obstacle }}{{ placeName(file.obstacle.item) }} {{ localized(file.obstacle.why) }}
+        </p>
         <div class="wrap apart">
-          <p>{{ t.next[reorganisation.state] }} <template v-if="reorganisation.state === 'consulted'">{{ t.commentsUntil(formatFullDate(reorganisation.consulted_until!)) }}</template></p>
+          <p>
+            {{ t.next[reorganisation.state] }}
+            <template v-if="reorganisation.state === 'consulted'">
+              {{ t.commentsUntil(formatFullDate(reorganisation.consulted_until!)) }}
+            </template>
+          </p>
           <div class="wrap unprinted">
-            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ t.steps.withdraw }}</button>
+            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">
+              {{ t.steps.withdraw }}
+            </button>
             <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
-            <button v-if="reorganisation.in_force_on && hasRole('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
-            <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ t.steps.consult }}</button>
-            <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ t.steps.approve }}</button>
-            <button v-if="can('settle')" type="button" class="button main" @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', pathParams), {})">{{ t.steps.settle }}</button>
+            <button
+              v-if="reorganisation.in_force_on && hasRole('dispatcher')"
+              type="button"
+              class="button plain"
+              @click="undo"
+            >
+              {{ t.steps.undo }}
+            </button>
+            <button v-if="can('consult')" type="button" class="button main" @click="consult">
+              {{ t.steps.consult }}
+            </button>
+            <button v-if="can('approve')" type="button" class="button main" @click="approve">
+              {{ t.steps.approve }}
+            </button>
+            <button
+              v-if="can('settle')"
+              type="button"
+              class="button main"
+              @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', pathParams), {})"
+            >
+              {{ t.steps.settle }}
+            </button>
           </div>
         </div>
         <p v-if="reorganisation.opinions" class="soft">{{ reorganisation.opinions }}</p>
       </section>
-      <Effects v-if="reorganisation.effects" :key="file.version" :file="file" :effects="reorganisation.effects" :name-of="placeName">
+      <Effects
+        v-if="reorganisation.effects"
+        :key="file.version"
+        :file="file"
+        :effects="reorganisation.effects"
+        :name-of="placeName"
+      >
         <Handover :file="file" :name-of="placeName" />
       </Effects>
     </article>

@@ -27,7 +27,9 @@ function show(selectedId: string) {
   <div v-else class="stack">
     <header class="wrap apart">
       <h2>{{ t.parts.reorganisations }}</h2>
-      <button v-if="hasRole('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">{{ t.draft }}</button>
+      <button v-if="hasRole('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">
+        {{ t.draft }}
+      </button>
     </header>
     <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.none">
       <ul class="stack">

@@ -51,11 +51,34 @@ async function save() {
   <AppForm :form="form" :action="save" :submit-label="t.save">
     <template v-for="({ name, label, kind, options, isOptional }, index) in step.fields" :key="name">
       <CheckboxField v-if="kind === 'flag'" v-model="values[name]" :name="name" :label="label" />
-      <ChoiceField v-else-if="kind === 'many'" v-model="values[name]" :name="name" :label="label" :options="options!" list />
-      <SelectField v-else-if="kind === 'one'" v-model="values[name]" :name="name" :label="label" :options="options" required :autofocus="!index">
+      <ChoiceField
+        v-else-if="kind === 'many'"
+        v-model="values[name]"
+        :name="name"
+        :label="label"
+        :options="options!"
+        list
+      />
+      <SelectField
+        v-else-if="kind === 'one'"
+        v-model="values[name]"
+        :name="name"
+        :label="label"
+        :options="options"
+        required
+        :autofocus="!index"
+      >
         <option value="" disabled>{{ t.choose }}</option>
       </SelectField>
-      <TextField v-else v-model="values[name]" :name="name" :label="label" v-bind="kind && INPUT_ATTRIBUTES[kind]" :required="!isOptional" :autofocus="!index" />
+      <TextField
+        v-else
+        v-model="values[name]"
+        :name="name"
+        :label="label"
+        v-bind="kind && INPUT_ATTRIBUTES[kind]"
+        :required="!isOptional"
+        :autofocus="!index"
+      />
     </template>
   </AppForm>
 </template>

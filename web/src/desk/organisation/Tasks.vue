@@ -61,7 +61,10 @@ const reopen = (task: OwnTask) =>
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ t.parts.tasks }}</h2><p class="soft">{{ ownDepartment ? t.proposeHow : t.tasksHow }}</p></div>
+      <div>
+        <h2>{{ t.parts.tasks }}</h2>
+        <p class="soft">{{ ownDepartment ? t.proposeHow : t.tasksHow }}</p>
+      </div>
       <button v-if="delegableItems.length" type="button" class="button main" @click="propose">{{ t.propose }}</button>
     </header>
     <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.noTasks">
@@ -74,12 +77,23 @@ const reopen = (task: OwnTask) =>
               <span v-else-if="task.paused" class="tag bad">{{ t.late }} · {{ t.paused }}</span>
               <span v-else-if="task.due_on < localDay()" class="tag bad">{{ t.taskOverdue }}</span>
             </p>
-            <button v-if="task.done_at" type="button" class="button plain" @click="reopen(task)">{{ t.notDone }}</button>
-            <button v-else-if="hasRole('committee')" type="button" class="button" @click="reportDone(task)">{{ t.reportDone }}</button>
+            <button v-if="task.done_at" type="button" class="button plain" @click="reopen(task)">
+              {{ t.notDone }}
+            </button>
+            <button v-else-if="hasRole('committee')" type="button" class="button" @click="reportDone(task)">
+              {{ t.reportDone }}
+            </button>
           </div>
-          <p class="soft">{{ nameOfCode(ownDepartment ? task.community : task.department) }} · {{ t.dueOn }} {{ formatFullDate(task.due_on) }} · {{ t.amount }} {{ formatYuan(task.funding_fen) }}</p>
+          <p class="soft">
+            {{ nameOfCode(ownDepartment ? task.community : task.department) }} · {{ t.dueOn }}
+            {{ formatFullDate(task.due_on) }} · {{ t.amount }} {{ formatYuan(task.funding_fen) }}
+          </p>
           <p v-for="(report, index) in task.reports" :key="index" class="report">
-            <span class="soft">{{ formatDateTime(report.at) }} · {{ nameOfCode(report.role === 'department' ? task.department : task.community) }} · {{ report.done ? t.reportDone : t.notDone }}</span>
+            <span class="soft">
+              {{ formatDateTime(report.at) }} ·
+              {{ nameOfCode(report.role === 'department' ? task.department : task.community) }} ·
+              {{ report.done ? t.reportDone : t.notDone }}
+            </span>
             {{ report.text }}
           </p>
         </li>

@@ -178,15 +178,44 @@ function clearFile() {
       <a :href="href('/reference/outlines')" download="outlines.geojson">{{ t.present }}</a>
     </p>
     <FormField id="outline-file" v-slot="{ control }" :label="t.file" :hint="t.fileHow">
-      <input v-bind="control" ref="fileInput" class="input" type="file" :disabled="form.busy" @click="clearFile" @change="onFileChange">
+      <input
+        v-bind="control"
+        ref="fileInput"
+        class="input"
+        type="file"
+        :disabled="form.busy"
+        @click="clearFile"
+        @change="onFileChange"
+      />
     </FormField>
-    <SelectField v-if="preview?.meridians.length" id="outline-meridian" v-model="values.meridian" :label="t.meridian" :hint="t.meridianHow" :disabled="form.busy" @change="form.submit(loadPreview)">
+    <SelectField
+      v-if="preview?.meridians.length"
+      id="outline-meridian"
+      v-model="values.meridian"
+      :label="t.meridian"
+      :hint="t.meridianHow"
+      :disabled="form.busy"
+      @change="form.submit(loadPreview)"
+    >
       <option value="" disabled>{{ t.choose }}</option>
-      <option v-for="meridian in preview.meridians" :key="meridian.meridian_deg" :value="meridian.meridian_deg">{{ t.choice(describeLocation(meridian.longitude_deg, meridian.latitude_deg), meridian.meridian_deg) }}</option>
+      <option v-for="meridian in preview.meridians" :key="meridian.meridian_deg" :value="meridian.meridian_deg">
+        {{ t.choice(describeLocation(meridian.longitude_deg, meridian.latitude_deg), meridian.meridian_deg) }}
+      </option>
     </SelectField>
-    <SelectField v-if="preview && !preview.in_metres" id="outline-source" v-model="values.coordinates" :label="t.source" :hint="t.sourceHow" :options="t.sources" :disabled="form.busy" @change="form.submit(loadPreview)" />
+    <SelectField
+      v-if="preview && !preview.in_metres"
+      id="outline-source"
+      v-model="values.coordinates"
+      :label="t.source"
+      :hint="t.sourceHow"
+      :options="t.sources"
+      :disabled="form.busy"
+      @change="form.submit(loadPreview)"
+    />
     <template v-if="preview && outlines.length">
-      <div role="status"><h3>{{ matchSummary }}</h3></div>
+      <div role="status">
+        <h3>{{ matchSummary }}</h3>
+      </div>
       <p v-if="countInTier('grid') && !countInTier('community')" class="soft">{{ t.onlyGrids }}</p>
       <template v-if="samplePoint">
         <p class="soft">{{ preview.meridians.length ? '' : t.lies(describeLocation(...samplePoint)) }}{{ t.zoom }}</p>
@@ -197,17 +226,44 @@ function clearFile() {
         <p v-if="unmatched.length" class="soft">{{ t.assignHow }}</p>
         <ul>
           <li v-for="outline in assignable" :key="outline.label">
-            <p><strong>{{ translateLabel(outline.label) }}</strong> {{ assignments.has(outline.label) ? t.assignedTo(fullName(assignments.get(outline.label)!)) : t.whys[outline.unmatched!] }}</p>
-            <select v-if="labelBeingAssigned === outline.label" id="outline-place" class="input" :aria-label="t.placeOf(translateLabel(outline.label))" :value="assignments.get(outline.label) ?? ''" :disabled="form.busy" @change="assign(outline.label, $event)">
+            <p>
+              <strong>{{ translateLabel(outline.label) }}</strong>
+              {{
+                assignments.has(outline.label)
+                  ? t.assignedTo(fullName(assignments.get(outline.label)!))
+                  : t.whys[outline.unmatched!]
+              }}
+            </p>
+            <select
+              v-if="labelBeingAssigned === outline.label"
+              id="outline-place"
+              class="input"
+              :aria-label="t.placeOf(translateLabel(outline.label))"
+              :value="assignments.get(outline.label) ?? ''"
+              :disabled="form.busy"
+              @change="assign(outline.label, $event)"
+            >
               <option value="">{{ t.unassigned }}</option>
               <optgroup v-for="group in placeGroups" :key="group.name" :label="group.name">
                 <option v-for="code in group.codes" :key="code" :value="code">{{ fullName(code) }}</option>
               </optgroup>
             </select>
-            <button v-else-if="outline.polygons.length" type="button" class="button" :disabled="form.busy" @click="startAssigning(outline.label)">{{ assignments.has(outline.label) ? t.reassign : t.assign }}</button>
+            <button
+              v-else-if="outline.polygons.length"
+              type="button"
+              class="button"
+              :disabled="form.busy"
+              @click="startAssigning(outline.label)"
+            >
+              {{ assignments.has(outline.label) ? t.reassign : t.assign }}
+            </button>
           </li>
         </ul>
-        <CheckboxField v-if="unmatched.length && unmatched.length < outlines.length" v-model="values.skipUnmatched" :label="t.leave" />
+        <CheckboxField
+          v-if="unmatched.length && unmatched.length < outlines.length"
+          v-model="values.skipUnmatched"
+          :label="t.leave"
+        />
       </section>
       <section v-if="distantFeature">
         <ErrorMessage :error="t.far(translateLabel(distantFeature.label), distantFeature.km)" />

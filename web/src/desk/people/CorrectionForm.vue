@@ -62,11 +62,27 @@ async function saveCorrection() {
       <p class="soft">{{ t.correctHow }}</p>
     </div>
     <template v-for="(type, field) in INPUT_TYPES" :key="field">
-      <SelectField v-if="field === 'id_number'" v-model="values.id_kind" name="id_kind" :label="t.fields.id_kind!" :options="t.idKinds" />
-      <TextField v-model="values[field]" :name="field" :label="t.fields[field]!" :hint="field === 'phone' && values.phone ? t.newPhoneWaits : ''" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" :disabled="values.remove.some(removed => removed === field)" />
+      <SelectField
+        v-if="field === 'id_number'"
+        v-model="values.id_kind"
+        name="id_kind"
+        :label="t.fields.id_kind!"
+        :options="t.idKinds"
+      />
+      <TextField
+        v-model="values[field]"
+        :name="field"
+        :label="t.fields[field]!"
+        :hint="field === 'phone' && values.phone ? t.newPhoneWaits : ''"
+        :type="type"
+        v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]"
+        :disabled="values.remove.some(removed => removed === field)"
+      />
     </template>
     <template v-if="person.household">
-      <SelectField v-model="values.relation" name="relation" :label="t.fields.relation!" :options="t.relations"><option value="" /></SelectField>
+      <SelectField v-model="values.relation" name="relation" :label="t.fields.relation!" :options="t.relations">
+        <option value="" />
+      </SelectField>
       <details :open="!!(values.household || values.since)">
         <summary>{{ t.move }}</summary>
         <div class="stack">
@@ -76,9 +92,19 @@ async function saveCorrection() {
       </details>
     </template>
     <template v-for="field in REMOVABLE_FIELDS" :key="field">
-      <label v-if="person[field]" class="tick"><input v-model="values.remove" type="checkbox" :value="field">{{ t.remove(t.fields[field]!) }}</label>
+      <label v-if="person[field]" class="tick">
+        <input v-model="values.remove" type="checkbox" :value="field" />
+        {{ t.remove(t.fields[field]!) }}
+      </label>
     </template>
-    <TextField v-model="values.reason" name="reason" :label="t.reason(CorrectPersonLimits.reason.minlength)" :hint="t.reasonHow" v-bind="CorrectPersonLimits.reason" required />
+    <TextField
+      v-model="values.reason"
+      name="reason"
+      :label="t.reason(CorrectPersonLimits.reason.minlength)"
+      :hint="t.reasonHow"
+      v-bind="CorrectPersonLimits.reason"
+      required
+    />
   </AppForm>
 </template>
 

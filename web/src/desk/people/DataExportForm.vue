@@ -24,11 +24,23 @@ async function downloadData() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="downloadData" :submit-label="t.saveFile" :disabled="!canDownload" @cancel="emit('cancel')">
+  <AppForm
+    :form="form"
+    :action="downloadData"
+    :submit-label="t.saveFile"
+    :disabled="!canDownload"
+    @cancel="emit('cancel')"
+  >
     <div>
       <h3>{{ t.handOut }}</h3>
       <p class="soft">{{ canDownload ? t.handOutHow : frameWords.openInBrowser }}</p>
     </div>
-    <TextField v-model="values.reason" name="reason" :label="t.handOutWhy(HandOutLimits.reason.minlength)" v-bind="HandOutLimits.reason" required />
+    <TextField
+      v-model="values.reason"
+      name="reason"
+      :label="t.handOutWhy(HandOutLimits.reason.minlength)"
+      v-bind="HandOutLimits.reason"
+      required
+    />
   </AppForm>
 </template>

@@ -50,9 +50,19 @@ const decline = () => sendAnswer(false)
     </div>
     <p v-for="reason in request.still_needed" :key="reason" class="needed">{{ t.needed[reason] }}</p>
     <p v-if="isDeletion && !request.still_needed.length" class="soft">{{ deletionHint }}</p>
-    <button v-if="isDeletion && canApproveDeletion" class="button main" :disabled="form.busy">{{ isSecondApproval ? t.confirmDeletion : t.agreeToDeletion }}</button>
-    <TextField v-model="values.answer" name="answer" :label="isDeletion ? t.whyNot : t.answerThem" rows="2" v-bind="AnswerDataRequestLimits.answer" />
-    <template #buttons="{ disabled }"><button type="button" class="button" :disabled="disabled" @click="form.submit(decline)">{{ t.decline }}</button></template>
+    <button v-if="isDeletion && canApproveDeletion" class="button main" :disabled="form.busy">
+      {{ isSecondApproval ? t.confirmDeletion : t.agreeToDeletion }}
+    </button>
+    <TextField
+      v-model="values.answer"
+      name="answer"
+      :label="isDeletion ? t.whyNot : t.answerThem"
+      rows="2"
+      v-bind="AnswerDataRequestLimits.answer"
+    />
+    <template #buttons="{ disabled }">
+      <button type="button" class="button" :disabled="disabled" @click="form.submit(decline)">{{ t.decline }}</button>
+    </template>
   </AppForm>
 </template>
 

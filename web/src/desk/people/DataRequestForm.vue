@@ -32,6 +32,13 @@ async function recordRequest() {
       <p class="soft">{{ t.noteHow }}</p>
     </div>
     <ChoiceField v-model="values.kind" :label="t.noteRequest" :options="t.wishes" hide-label list />
-    <TextField v-model="values.text" name="text" :label="t.theirWords" rows="3" v-bind="NoteDataRequestLimits.text" :required="values.kind === 'correction'" />
+    <TextField
+      v-model="values.text"
+      name="text"
+      :label="t.theirWords"
+      rows="3"
+      v-bind="NoteDataRequestLimits.text"
+      :required="values.kind === 'correction'"
+    />
   </AppForm>
 </template>

@@ -41,7 +41,13 @@ watch(doorway, async parent => (households.value = await loadChildren(parent)))
 </script>
 
 <template>
-  <SelectField v-model="building" :label="t.building" :options="toOptions(buildings)"><option value="">{{ t.choosePlace }}</option></SelectField>
-  <SelectField v-if="doorways.length" v-model="doorway" :label="t.doorway" :options="toOptions(doorways)"><option value="">{{ t.anyOf }}</option></SelectField>
-  <SelectField v-if="households.length" v-model="household" :label="t.household" :options="toOptions(households)"><option value="">{{ t.anyOf }}</option></SelectField>
+  <SelectField v-model="building" :label="t.building" :options="toOptions(buildings)">
+    <option value="">{{ t.choosePlace }}</option>
+  </SelectField>
+  <SelectField v-if="doorways.length" v-model="doorway" :label="t.doorway" :options="toOptions(doorways)">
+    <option value="">{{ t.anyOf }}</option>
+  </SelectField>
+  <SelectField v-if="households.length" v-model="household" :label="t.household" :options="toOptions(households)">
+    <option value="">{{ t.anyOf }}</option>
+  </SelectField>
 </template>

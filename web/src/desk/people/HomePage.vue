@@ -57,7 +57,14 @@ function onResidentAdded() {
 <template>
   <article v-if="home" class="home">
     <header>
-      <button v-if="parentBuilding" type="button" class="button plain above" @click="emit('choose', parentBuilding.code)">‹ {{ nameOf(parentBuilding) }}</button>
+      <button
+        v-if="parentBuilding"
+        type="button"
+        class="button plain above"
+        @click="emit('choose', parentBuilding.code)"
+      >
+        ‹ {{ nameOf(parentBuilding) }}
+      </button>
       <h2>{{ nameOf(home) }}</h2>
       <p class="soft">{{ summary }}</p>
     </header>
@@ -65,7 +72,9 @@ function onResidentAdded() {
       <section>
         <header>
           <h3>{{ t.residents }}</h3>
-          <button v-if="canEditRegister() && !isAdding" type="button" class="button" @click="isAdding = true">{{ t.register }}</button>
+          <button v-if="canEditRegister() && !isAdding" type="button" class="button" @click="isAdding = true">
+            {{ t.register }}
+          </button>
         </header>
         <NewResidentForm v-if="isAdding" :household="code" @added="onResidentAdded" @cancel="isAdding = false" />
         <ResidentList v-if="people.length" :people="people" @choose="emit('choose', $event)" />
@@ -74,7 +83,9 @@ function onResidentAdded() {
     </template>
     <Building v-else :homes="homes" @choose="emit('choose', $event)" />
     <section v-if="units.length || isHousehold">
-      <header><h3>{{ t.property }}</h3></header>
+      <header>
+        <h3>{{ t.property }}</h3>
+      </header>
       <PropertyUnits v-if="units.length" :units="units" @choose="emit('choose', $event)" />
       <p v-else class="soft">{{ t.noUnits }}</p>
     </section>

@@ -40,12 +40,27 @@ async function register() {
 
 <template>
   <AppForm :form="form" :action="register" :submit-label="t.register" @cancel="emit('cancel')">
-    <TextField v-model="values.name" name="name" :label="t.fields.name!" v-bind="RegisterPersonLimits.name" required autofocus />
+    <TextField
+      v-model="values.name"
+      name="name"
+      :label="t.fields.name!"
+      v-bind="RegisterPersonLimits.name"
+      required
+      autofocus
+    />
     <SelectField v-model="values.relation" name="relation" :label="t.fields.relation!" :options="t.relations" />
     <TextField v-model="values.birthday" name="birthday" :label="t.fields.birthday!" type="date" required />
     <TextField v-model="values.since" name="since" :label="t.fields.since!" type="date" required />
     <SelectField v-model="values.id_kind" name="id_kind" :label="t.fields.id_kind!" :options="t.idKinds" />
-    <TextField v-for="(type, field) in OPTIONAL_INPUT_TYPES" :key="field" v-model="values[field]" :name="field" :label="t.ifKnown(t.fields[field]!)" :type="type" v-bind="RegisterPersonLimits[field]" />
+    <TextField
+      v-for="(type, field) in OPTIONAL_INPUT_TYPES"
+      :key="field"
+      v-model="values[field]"
+      :name="field"
+      :label="t.ifKnown(t.fields[field]!)"
+      :type="type"
+      v-bind="RegisterPersonLimits[field]"
+    />
   </AppForm>
 </template>
 

@@ -162,22 +162,54 @@ useKeys([
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <AppForm v-if="canEdit" :form="form" :action="search" :submit-label="t.search" class="inline" role="search" :secondary="!!chosen">
-          <TextField v-model="values.query" name="query" :label="t.find" ref="searchField" hide-label type="search" :placeholder="t.find" v-bind="HomeSearchLimits.address" required />
+        <AppForm
+          v-if="canEdit"
+          :form="form"
+          :action="search"
+          :submit-label="t.search"
+          class="inline"
+          role="search"
+          :secondary="!!chosen"
+        >
+          <TextField
+            v-model="values.query"
+            name="query"
+            :label="t.find"
+            ref="searchField"
+            hide-label
+            type="search"
+            :placeholder="t.find"
+            v-bind="HomeSearchLimits.address"
+            required
+          />
         </AppForm>
-        <select v-else v-model="community" class="input" :aria-label="t.community"><option v-for="each in communityOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <select v-else v-model="community" class="input" :aria-label="t.community">
+          <option v-for="each in communityOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        </select>
         <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
       </div>
       <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
-          <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === t.addresses && results?.hasMore ? '+' : '' }}</span></h2>
+          <h2>
+            {{ group.name }}
+            <span class="soft">
+              {{ group.rows.length }}{{ group.name === t.addresses && results?.hasMore ? '+' : '' }}
+            </span>
+          </h2>
           <Rows :rows="group.rows" :chosen="highlightedKey" @choose="choose" />
         </div>
       </div>
     </template>
 
-    <PersonPage v-if="isPersonSelected && person" :person="person" :requests="dataRequests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="onPersonDeleted" @choose="choose" />
+    <PersonPage
+      v-if="isPersonSelected && person"
+      :person="person"
+      :requests="dataRequests.filter(each => each.person_id === chosen)"
+      @changed="refresh"
+      @deleted="onPersonDeleted"
+      @choose="choose"
+    />
     <HomePage v-else-if="chosen && !isPersonSelected" :key="chosen" :code="chosen" @choose="choose" />
     <p v-else class="aside" role="status">{{ placeholderText }}</p>
   </Panes>

@@ -71,25 +71,57 @@ async function reveal() {
 
 <template>
   <dl>
-    <div v-for="field in MASKED_FIELDS" :key="field" :class="{ plain: revealed[field], asked: fieldToReveal === field }">
+    <div
+      v-for="field in MASKED_FIELDS"
+      :key="field"
+      :class="{ plain: revealed[field], asked: fieldToReveal === field }"
+    >
       <dt class="soft">{{ t.fields[field] }}</dt>
       <dd>
         <span class="value">{{ displayValue(field) ?? t.none }}</span>
-        <button v-if="canEditRegister() && masked[field] && !revealed[field] && fieldToReveal !== field" type="button" class="button plain" :aria-label="t.show(t.fields[field]!)" @click="askForReason(field)">{{ t.reveal }}</button>
-        <AppForm v-if="fieldToReveal === field" :form="form" :action="reveal" :submit-label="t.show(t.fields[field]!)" @cancel="fieldToReveal = undefined">
-          <TextField v-model="values.reason" name="reason" :label="t.whyReveal(RevealLimits.reason.minlength)" id="why" :hint="t.revealHow" v-bind="RevealLimits.reason" required @keydown.esc="fieldToReveal = undefined" />
+        <button
+          v-if="canEditRegister() && masked[field] && !revealed[field] && fieldToReveal !== field"
+          type="button"
+          class="button plain"
+          :aria-label="t.show(t.fields[field]!)"
+          @click="askForReason(field)"
+        >
+          {{ t.reveal }}
+        </button>
+        <AppForm
+          v-if="fieldToReveal === field"
+          :form="form"
+          :action="reveal"
+          :submit-label="t.show(t.fields[field]!)"
+          @cancel="fieldToReveal = undefined"
+        >
+          <TextField
+            v-model="values.reason"
+            name="reason"
+            :label="t.whyReveal(RevealLimits.reason.minlength)"
+            id="why"
+            :hint="t.revealHow"
+            v-bind="RevealLimits.reason"
+            required
+            @keydown.esc="fieldToReveal = undefined"
+          />
         </AppForm>
       </dd>
     </div>
     <div>
       <dt class="soft">{{ t.fields.household }}</dt>
       <dd>
-        <button v-if="person.household" type="button" class="button plain home" @click="emit('openHome')">{{ home }}</button>
+        <button v-if="person.household" type="button" class="button plain home" @click="emit('openHome')">
+          {{ home }}
+        </button>
         <span v-else>{{ t.away }}</span>
       </dd>
     </div>
     <template v-for="(value, field) in otherDetails" :key="field">
-      <div v-if="value"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
+      <div v-if="value">
+        <dt class="soft">{{ t.fields[field] }}</dt>
+        <dd>{{ value }}</dd>
+      </div>
     </template>
   </dl>
 </template>

@@ -85,26 +85,47 @@ function onDone(message: string, isDeleted = false) {
 <template>
   <article class="person">
     <header>
-      <button v-if="person.household" type="button" class="button plain above" @click="emit('choose', person.household)">‹ {{ homeName }}</button>
+      <button
+        v-if="person.household"
+        type="button"
+        class="button plain above"
+        @click="emit('choose', person.household)"
+      >
+        ‹ {{ homeName }}
+      </button>
       <h2>{{ person.name }}</h2>
       <p class="soft">{{ summary }}</p>
     </header>
     <section>
       <h3>{{ t.onRecord }}</h3>
-      <PersonDetails :person="person" :home="homeName" @revealed="loadReveals" @open-home="emit('choose', person.household!)" />
+      <PersonDetails
+        :person="person"
+        :home="homeName"
+        @revealed="loadReveals"
+        @open-home="emit('choose', person.household!)"
+      />
     </section>
     <aside v-if="canEditRegister()">
       <p v-if="notice" class="done" role="status">{{ notice }}</p>
       <component :is="FORMS[openForm]" v-if="openForm" :person="person" @done="onDone" @cancel="openForm = undefined" />
       <template v-else>
-        <DataRequestAnswer v-for="each in requests" :key="each.request_id + each.state" :request="each" @answered="onDone" />
+        <DataRequestAnswer
+          v-for="each in requests"
+          :key="each.request_id + each.state"
+          :request="each"
+          @answered="onDone"
+        />
         <button type="button" class="button" @click="openForm = 'correct'">{{ t.correct }}</button>
         <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'move'">{{ t.moveOut }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'windowCode'">{{ t.windowCode }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'windowCode'">
+          {{ t.windowCode }}
+        </button>
         <ActionMenu align-start>
           <button type="button" class="button" @click="openForm = 'handOut'">{{ t.handOut }}</button>
           <button type="button" class="button" @click="openForm = 'dataRequest'">{{ t.noteRequest }}</button>
-          <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'signOut'">{{ t.signOut }}</button>
+          <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'signOut'">
+            {{ t.signOut }}
+          </button>
         </ActionMenu>
       </template>
     </aside>
@@ -113,7 +134,9 @@ function onDone(message: string, isDeleted = false) {
       <h3>{{ t.history }}</h3>
       <ol>
         <li v-for="each in corrections" :key="each.at">
-          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, formatOldValue(earlier)) }}</p>
+          <p v-for="earlier in each.earlier" :key="earlier.field">
+            {{ t.was(t.fields[earlier.field] ?? earlier.field, formatOldValue(earlier)) }}
+          </p>
           <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
@@ -131,7 +154,10 @@ function onDone(message: string, isDeleted = false) {
       <h3>{{ t.seen }}</h3>
       <ol>
         <li v-for="each in reveals" :key="each.at">
-          <p><b v-if="each.name">{{ each.name }}</b> {{ formatFieldNames(each.fields) }}</p>
+          <p>
+            <b v-if="each.name">{{ each.name }}</b>
+            {{ formatFieldNames(each.fields) }}
+          </p>
           <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>

@@ -15,11 +15,19 @@ const formatArea = (hundredths: number) =>
 <template>
   <ul>
     <li v-for="unit in units" :key="unit.unit_id">
-      <p class="unit"><strong>{{ t.uses[unit.use] }}</strong>{{ ' ' }}<span>{{ formatArea(unit.area_hundredths_m2) }}</span>{{ ' ' }}<span v-if="units.length > 1 && unit.code !== unit.place" class="soft">{{ unit.code }}</span></p>
+      <p class="unit">
+        <strong>{{ t.uses[unit.use] }}</strong>
+        {{ ' ' }}
+        <span>{{ formatArea(unit.area_hundredths_m2) }}</span>
+        {{ ' ' }}
+        <span v-if="units.length > 1 && unit.code !== unit.place" class="soft">{{ unit.code }}</span>
+      </p>
       <ul>
         <li v-for="owner in unit.owners" :key="owner.owner_id" class="owner">
           <span v-if="owner.organisation">{{ owner.name }}</span>
-          <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">{{ owner.name }}</button>
+          <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">
+            {{ owner.name }}
+          </button>
           <span class="soft">{{ t.ownsSince(formatFullDate(owner.since)) }}</span>
         </li>
       </ul>

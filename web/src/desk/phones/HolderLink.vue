@@ -8,5 +8,9 @@ defineProps<{ person: PhoneHolderView }>()
 </script>
 
 <template>
-  <p><a :href="`/people#${person.person_id}`">{{ person.name }} · {{ person.home ? localized(person.home) : t.elsewhere }}</a></p>
+  <p>
+    <a :href="`/people#${person.person_id}`">
+      {{ person.name }} · {{ person.home ? localized(person.home) : t.elsewhere }}
+    </a>
+  </p>
 </template>

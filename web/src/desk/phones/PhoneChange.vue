@@ -23,7 +23,16 @@ const statusText = computed(() => {
 <template>
   <p>{{ statusText }}</p>
   <p class="soft">
-    {{ joinParts(formatDateTime(change.changed_at), change.changed_by && t.changedBy(change.changed_by), change.old_number_told === false && t.notTold) }}
-    <template v-if="change.vote_id"> · <a :href="`/votes/${change.vote_id}`">{{ t.vote }}</a></template>
+    {{
+      joinParts(
+        formatDateTime(change.changed_at),
+        change.changed_by && t.changedBy(change.changed_by),
+        change.old_number_told === false && t.notTold,
+      )
+    }}
+    <template v-if="change.vote_id">
+      ·
+      <a :href="`/votes/${change.vote_id}`">{{ t.vote }}</a>
+    </template>
   </p>
 </template>

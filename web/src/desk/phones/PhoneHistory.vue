@@ -43,7 +43,14 @@ async function confirmNumber() {
     </ol>
     <AppForm v-if="canConfirm" :form="form" :action="confirmNumber" :submit-label="t.confirm">
       <p>{{ t.how }}</p>
-      <TextField v-model="values.phone" name="phone" :label="t.phone" type="tel" required v-bind="ConfirmPhoneLimits.phone" />
+      <TextField
+        v-model="values.phone"
+        name="phone"
+        :label="t.phone"
+        type="tel"
+        required
+        v-bind="ConfirmPhoneLimits.phone"
+      />
       <SelectField v-model="values.checked" name="checked" :label="t.checked" :options="t.checks" />
     </AppForm>
   </section>

@@ -18,7 +18,17 @@ const selectedList = computed(() =>
     <div class="phones stack">
       <h2>{{ t.title }}</h2>
       <div class="wrap">
-        <button v-for="(name, key) in t.lists" :key="key" type="button" class="button" :class="{ main: key === selectedList }" :aria-pressed="key === selectedList" @click="choose(key)">{{ name }}</button>
+        <button
+          v-for="(name, key) in t.lists"
+          :key="key"
+          type="button"
+          class="button"
+          :class="{ main: key === selectedList }"
+          :aria-pressed="key === selectedList"
+          @click="choose(key)"
+        >
+          {{ name }}
+        </button>
       </div>
       <p class="soft">{{ t.about[selectedList] }}</p>
       <SharedNumbers v-if="selectedList === 'shared'" />

@@ -13,7 +13,10 @@ const list = readList(() => url('/phones/shared', {}), undefined, { isPrivate: t
   <Listing :reading="list" :empty="!list.answer.value?.items.length" :nothing="t.nothing">
     <ol>
       <li v-for="number in list.answer.value?.items" :key="number.holders[0]?.person_id">
-        <p><b>{{ number.phone }}</b> · {{ t.households(number.households) }}</p>
+        <p>
+          <b>{{ number.phone }}</b>
+          · {{ t.households(number.households) }}
+        </p>
         <HolderLink v-for="person in number.holders" :key="person.person_id" :person="person" />
       </li>
     </ol>

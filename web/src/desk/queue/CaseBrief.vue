@@ -25,7 +25,13 @@ const place = computed(() =>
     <h3>{{ caseTitle(caseView.text, caseView.category) }}</h3>
     <template v-if="!short">
       <Pictures :files="evidence?.items ?? []" />
-      <DetailList :items="[[t.place, place], [t.category, nameOfCode(caseView.category)], [t.reported, formatDateTime(caseView.reported_at)]]" />
+      <DetailList
+        :items="[
+          [t.place, place],
+          [t.category, nameOfCode(caseView.category)],
+          [t.reported, formatDateTime(caseView.reported_at)],
+        ]"
+      />
       <a :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </section>

@@ -5,7 +5,10 @@ defineProps<{ items: [name: string, value: string | null | undefined][] }>()
 
 <template>
   <dl>
-    <div v-for="[name, value] in items.filter(([, text]) => text)" :key="name"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+    <div v-for="[name, value] in items.filter(([, text]) => text)" :key="name">
+      <dt>{{ name }}</dt>
+      <dd>{{ value }}</dd>
+    </div>
   </dl>
 </template>
 

@@ -113,10 +113,18 @@ function clear() {
         <option v-for="each in savedFilters" :key="each.name" :value="SAVED_PREFIX + each.name">{{ each.name }}</option>
       </optgroup>
     </select>
-    <button type="button" class="button" :class="{ narrow: hasCriteria }" @click="isDialogOpen = true">{{ t.filters }}</button>
+    <button type="button" class="button" :class="{ narrow: hasCriteria }" @click="isDialogOpen = true">
+      {{ t.filters }}
+    </button>
     <Sheet v-model="isDialogOpen" :title="t.filters">
       <div class="fields">
-        <select v-if="by === 'community' && (streets.length || street)" v-model="street" class="input" :aria-label="t.street" @change="place = ''">
+        <select
+          v-if="by === 'community' && (streets.length || street)"
+          v-model="street"
+          class="input"
+          :aria-label="t.street"
+          @change="place = ''"
+        >
           <option value="">{{ t.everyStreet }}</option>
           <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
         </select>
@@ -135,11 +143,21 @@ function clear() {
       <ul v-else>
         <li v-for="each in savedFilters" :key="each.name">
           <button type="button" class="button plain" @click="applyFilter(each)">{{ each.name }}</button>
-          <button type="button" class="button plain" :aria-label="t.forget(each.name)" @click="deleteFilter(each.name)">×</button>
+          <button type="button" class="button plain" :aria-label="t.forget(each.name)" @click="deleteFilter(each.name)">
+            ×
+          </button>
         </li>
       </ul>
       <AppForm :form="form" :action="saveFilter" :submit-label="t.saveAs" class="inline" secondary>
-        <TextField v-model="values.name" name="name" :label="t.saveAs" hide-label :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required />
+        <TextField
+          v-model="values.name"
+          name="name"
+          :label="t.saveAs"
+          hide-label
+          :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)"
+          v-bind="SavedFilterLimits.name"
+          required
+        />
       </AppForm>
       <ErrorMessage :error="deleting.error" />
     </Sheet>

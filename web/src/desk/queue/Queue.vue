@@ -30,8 +30,14 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
       <div class="tools">
         <slot name="tools" />
         <div class="count">
-          <label v-if="canPick && rows.length"><input type="checkbox" :checked="isAllChecked" @change="toggleAll"> {{ t.pickAll }}</label>
-          <span class="soft" role="status">{{ reading.answer.value ? t.count(rows.length, !!reading.hasMore?.()) : '' }}<b v-if="lateCount" class="late"> · {{ t.lateCount(lateCount) }}</b></span>
+          <label v-if="canPick && rows.length">
+            <input type="checkbox" :checked="isAllChecked" @change="toggleAll" />
+            {{ t.pickAll }}
+          </label>
+          <span class="soft" role="status">
+            {{ reading.answer.value ? t.count(rows.length, !!reading.hasMore?.()) : '' }}
+            <b v-if="lateCount" class="late">· {{ t.lateCount(lateCount) }}</b>
+          </span>
         </div>
       </div>
       <div class="queue">
@@ -39,9 +45,19 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
           <Listing :reading="reading" :empty="!rows.length" :nothing="nothing ?? t.allDone">
             <ol>
               <li v-for="row in rows" :key="row.key" :class="{ canPick, current: row.key === selectedKey }">
-                <label v-if="canPick" class="pick"><input type="checkbox" :checked="checkedKeys.includes(row.key)" :aria-label="t.pick(row.title)" @change="toggleChecked(row.key)"></label>
+                <label v-if="canPick" class="pick">
+                  <input
+                    type="checkbox"
+                    :checked="checkedKeys.includes(row.key)"
+                    :aria-label="t.pick(row.title)"
+                    @change="toggleChecked(row.key)"
+                  />
+                </label>
                 <button type="button" :aria-current="row.key === selectedKey" @click="choose(row.key)">
-                  <span class="title" :class="{ wide: !row.status }"><b v-if="row.isDanger" class="danger">{{ t.danger }}</b> {{ row.title }}</span>
+                  <span class="title" :class="{ wide: !row.status }">
+                    <b v-if="row.isDanger" class="danger">{{ t.danger }}</b>
+                    {{ row.title }}
+                  </span>
                   <span v-if="row.status" class="waits">{{ row.status }}</span>
                   <span class="soft note">{{ row.note }}</span>
                   <span v-if="row.due" class="due" :class="{ late: row.due.isLate }">{{ row.due.text }}</span>
@@ -50,11 +66,16 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
             </ol>
           </Listing>
         </div>
-        <footer v-if="checkedKeys.length"><span>{{ t.picked(checkedKeys.length) }}</span><slot name="bulk" /></footer>
+        <footer v-if="checkedKeys.length">
+          <span>{{ t.picked(checkedKeys.length) }}</span>
+          <slot name="bulk" />
+        </footer>
       </div>
     </template>
     <slot />
-    <Teleport to="body"><p class="told" role="status">{{ notice }}</p></Teleport>
+    <Teleport to="body">
+      <p class="told" role="status">{{ notice }}</p>
+    </Teleport>
   </Panes>
 </template>
 

@@ -17,7 +17,10 @@ const isTitleLong = computed(() => props.title.length > MAX_HEADING_LENGTH)
       <p v-if="about" class="soft">{{ about }}</p>
     </header>
     <section class="now" :aria-label="t.now"><slot name="now" /></section>
-    <div class="facts"><p v-if="isTitleLong" class="whole">{{ title }}</p><slot /></div>
+    <div class="facts">
+      <p v-if="isTitleLong" class="whole">{{ title }}</p>
+      <slot />
+    </div>
   </article>
 </template>
 

@@ -12,7 +12,13 @@ const shortName = (grid: string, community: string) =>
 <template>
   <ul>
     <li v-for="(community, index) in communities" :key="index">
-      <p><strong>{{ community.name_zh }}</strong>{{ ' ' }}<span class="soft">{{ [community.street, community.is_new ? '' : t.existing].filter(Boolean).join(' · ') }}</span></p>
+      <p>
+        <strong>{{ community.name_zh }}</strong>
+        {{ ' ' }}
+        <span class="soft">
+          {{ [community.street, community.is_new ? '' : t.existing].filter(Boolean).join(' · ') }}
+        </span>
+      </p>
       <p>{{ community.grids.map(grid => shortName(grid, community.name_zh)).join(t.comma) || t.noGrids }}</p>
     </li>
   </ul>

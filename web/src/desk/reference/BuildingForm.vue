@@ -29,7 +29,14 @@ async function remove() {
 
 <template>
   <AppForm :form="form" :action="rename" :submit-label="t.save" @cancel="emit('cancel')">
-    <TextField id="building" v-model="form.values.name" name="name_zh" :label="t.fields.name_zh!" v-bind="DefinePlaceLimits.name_zh" required />
+    <TextField
+      id="building"
+      v-model="form.values.name"
+      name="name_zh"
+      :label="t.fields.name_zh!"
+      v-bind="DefinePlaceLimits.name_zh"
+      required
+    />
     <template #buttons="{ disabled }">
       <button type="button" class="button" :disabled="disabled" @click="form.submit(remove)">{{ t.remove }}</button>
     </template>

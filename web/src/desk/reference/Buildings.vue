@@ -53,7 +53,13 @@ function onRenamed(name: string) {
       <Listing :reading="buildings" :empty="!matches.length" :nothing="t.nothingFound">
         <ul>
           <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
-            <BuildingForm v-if="building.code === editedCode" :building="building" @renamed="onRenamed" @removed="finishEditing(t.buildingRemoved(nameOf(building)))" @cancel="editedCode = ''" />
+            <BuildingForm
+              v-if="building.code === editedCode"
+              :building="building"
+              @renamed="onRenamed"
+              @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
+              @cancel="editedCode = ''"
+            />
             <template v-else>
               <button type="button" class="button plain" @click="startEditing(building)">{{ nameOf(building) }}</button>
               <span class="soft">{{ gridName(building) }}</span>

@@ -13,12 +13,18 @@ const impact = computed(() => changeImpact(props.kind, props.code))
 <template>
   <section class="beside">
     <h3>{{ t.touches }}</h3>
-    <p v-if="impact.cases"><strong>{{ t.cases(impact.cases) }}</strong><br><span class="soft">{{ t.casesStay[kind] }}</span></p>
+    <p v-if="impact.cases">
+      <strong>{{ t.cases(impact.cases) }}</strong>
+      <br />
+      <span class="soft">{{ t.casesStay[kind] }}</span>
+    </p>
     <p v-else>{{ t.noCases }}</p>
     <template v-if="impact.people.length">
       <p class="label">{{ t.people }}</p>
       <ul>
-        <li v-for="person in impact.people.slice(0, MAX_NAMES)" :key="person.id"><a :href="`/accounts#${person.id}`">{{ person.name }}</a></li>
+        <li v-for="person in impact.people.slice(0, MAX_NAMES)" :key="person.id">
+          <a :href="`/accounts#${person.id}`">{{ person.name }}</a>
+        </li>
         <li v-if="impact.people.length > MAX_NAMES" class="soft">{{ t.more(impact.people.length) }}</li>
       </ul>
       <p v-if="kind === 'place'" class="soft">{{ t.peopleHow }}</p>

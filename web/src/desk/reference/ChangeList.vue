@@ -27,16 +27,27 @@ const authorName = (id: string) =>
 <template>
   <ol>
     <li v-for="change in changes" :key="`${change.kind}/${change.code}/${change.on}`">
-      <p v-if="showNames"><strong>{{ nameOf(change) }}</strong>{{ ' ' }}<span v-if="change.kind !== 'place'" class="soft">{{ change.code }}</span></p>
+      <p v-if="showNames">
+        <strong>{{ nameOf(change) }}</strong>
+        {{ ' ' }}
+        <span v-if="change.kind !== 'place'" class="soft">{{ change.code }}</span>
+      </p>
       <p v-else>
         <time :datetime="change.on">{{ formatFullDate(change.on) }}</time>
-        <span :class="change.version ? 'soft' : 'planned'">{{ change.version ? t.inForce(change.version) : t.notYet }}</span>
+        <span :class="change.version ? 'soft' : 'planned'">
+          {{ change.version ? t.inForce(change.version) : t.notYet }}
+        </span>
         <span class="soft">{{ authorName(change.by) }}</span>
       </p>
       <dl>
         <div v-for="field in change.fields" :key="field.field">
           <dt class="soft">{{ t.fields[field.field] ?? field.field }}</dt>
-          <dd><del v-if="field.before">{{ formatValue(field.field, field.before) }}</del>{{ ' ' }}<span class="unseen">{{ t.to }}</span> {{ formatValue(field.field, field.after) }}</dd>
+          <dd>
+            <del v-if="field.before">{{ formatValue(field.field, field.before) }}</del>
+            {{ ' ' }}
+            <span class="unseen">{{ t.to }}</span>
+            {{ formatValue(field.field, field.after) }}
+          </dd>
         </div>
       </dl>
     </li>

@@ -100,19 +100,50 @@ async function applyImport() {
 
 <template>
   <article :class="{ page: !only }">
-    <header v-if="!only"><h2>{{ t.fromFile }}</h2></header>
-    <AppForm :form="form" :action="preview ? applyImport : previewImport" :submit-label="preview?.changed ? t.apply : t.check" :disabled="preview?.changed === 0">
+    <header v-if="!only">
+      <h2>{{ t.fromFile }}</h2>
+    </header>
+    <AppForm
+      :form="form"
+      :action="preview ? applyImport : previewImport"
+      :submit-label="preview?.changed ? t.apply : t.check"
+      :disabled="preview?.changed === 0"
+    >
       <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
-      <p v-else-if="only"><a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a></p>
+      <p v-else-if="only">
+        <a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a>
+      </p>
       <p v-else class="wrap">
         {{ t.present }}
-        <a v-for="(name, table) in t.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
+        <a
+          v-for="(name, table) in t.tables"
+          :key="table"
+          :href="href(url('/reference/tables/{table}', { table }))"
+          download
+        >
+          {{ name }}
+        </a>
       </p>
       <FormField v-slot="{ control }" :label="only ? t.placesFile : t.file" :hint="only ? t.placesHow : t.fileHow">
-        <input v-bind="control" class="input" type="file" required :disabled="form.busy" @click="clearFile" @change="onFileChange">
+        <input
+          v-bind="control"
+          class="input"
+          type="file"
+          required
+          :disabled="form.busy"
+          @click="clearFile"
+          @change="onFileChange"
+        />
       </FormField>
       <template v-if="!only">
-        <SelectField id="coordinates" v-model="values.coordinates" :label="t.coordinatesOf" :hint="t.coordinatesHow" :options="t.coordinates" @change="preview = undefined" />
+        <SelectField
+          id="coordinates"
+          v-model="values.coordinates"
+          :label="t.coordinatesOf"
+          :hint="t.coordinatesHow"
+          :options="t.coordinates"
+          @change="preview = undefined"
+        />
         <EffectiveDateField v-model="values.on" @change="preview = undefined" />
       </template>
       <div v-if="form.busy" role="status">
@@ -127,7 +158,10 @@ async function applyImport() {
         </template>
         <h3 v-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
         <p v-if="preview.unused_columns?.length">{{ t.unused(preview.unused_columns) }}</p>
-        <p v-if="affectedCases">{{ t.touches }}<strong> {{ t.cases(affectedCases) }}</strong></p>
+        <p v-if="affectedCases">
+          {{ t.touches }}
+          <strong>{{ t.cases(affectedCases) }}</strong>
+        </p>
         <ChangeList :changes="preview.others" show-names />
       </section>
     </AppForm>

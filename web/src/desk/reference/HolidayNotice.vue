@@ -49,10 +49,20 @@ async function publish() {
 
 <template>
   <AppForm :form="form" :action="previewText" class="reading">
-    <TextField id="notice" v-model="form.values.text" :label="t.notice" rows="3" :placeholder="t.noticeHow" required @input="preview = undefined" />
-    <div><button class="button" :disabled="form.busy">{{ t.readNotice }}</button></div>
+    <TextField
+      id="notice"
+      v-model="form.values.text"
+      :label="t.notice"
+      rows="3"
+      :placeholder="t.noticeHow"
+      required
+      @input="preview = undefined"
+    />
+    <div>
+      <button class="button" :disabled="form.busy">{{ t.readNotice }}</button>
+    </div>
     <FormField id="year-file" v-slot="{ control }" :label="t.yearFile" :hint="t.yearFileHow">
-      <input v-bind="control" type="file" class="input" :disabled="form.busy" @change="previewFile">
+      <input v-bind="control" type="file" class="input" :disabled="form.busy" @change="previewFile" />
     </FormField>
     <section v-if="preview" class="stack" :aria-label="preview.title">
       <h3>{{ preview.title }}</h3>
@@ -60,7 +70,11 @@ async function publish() {
       <ul class="changes">
         <li v-for="{ day, works } in preview.calendar.changes" :key="day">{{ t.changedDay(day, works) }}</li>
       </ul>
-      <div><button type="button" class="button main" :disabled="form.busy" @click="form.submit(publish)">{{ t.publishNotice }}</button></div>
+      <div>
+        <button type="button" class="button main" :disabled="form.busy" @click="form.submit(publish)">
+          {{ t.publishNotice }}
+        </button>
+      </div>
     </section>
     <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
   </AppForm>

@@ -35,19 +35,71 @@ function clearParents() {
       <option value="grid">{{ t.tiers.grid }}</option>
       <option value="community">{{ t.tiers.community }}</option>
     </SelectField>
-    <SelectField v-if="fields.tier === 'grid'" id="parent" v-model="fields.parent" name="parent" :label="t.fields.parent!" :options="toOptions(communities)" required />
+    <SelectField
+      v-if="fields.tier === 'grid'"
+      id="parent"
+      v-model="fields.parent"
+      name="parent"
+      :label="t.fields.parent!"
+      :options="toOptions(communities)"
+      required
+    />
   </template>
-  <SelectField v-if="!code && kind === 'category'" id="parent" v-model="fields.parent" name="parent" :label="t.firstLevel" :options="toOptions(topCategories)">
+  <SelectField
+    v-if="!code && kind === 'category'"
+    id="parent"
+    v-model="fields.parent"
+    name="parent"
+    :label="t.firstLevel"
+    :options="toOptions(topCategories)"
+  >
     <option value="">{{ t.newFirstLevel }}</option>
   </SelectField>
-  <TextField id="name-zh" v-model="fields.name_zh" name="name_zh" :label="t.fields.name_zh!" v-bind="DefinePlaceLimits.name_zh" required />
-  <TextField id="name-en" v-model="fields.name_en" name="name_en" :label="t.englishName" v-bind="DefinePlaceLimits.name_en" />
-  <TextField v-if="kind === 'place' && fields.tier === 'community'" id="street" v-model="fields.street" name="street" :label="t.fields.street!" :hint="t.streetHow" v-bind="DefinePlaceLimits.street" list="streets">
+  <TextField
+    id="name-zh"
+    v-model="fields.name_zh"
+    name="name_zh"
+    :label="t.fields.name_zh!"
+    v-bind="DefinePlaceLimits.name_zh"
+    required
+  />
+  <TextField
+    id="name-en"
+    v-model="fields.name_en"
+    name="name_en"
+    :label="t.englishName"
+    v-bind="DefinePlaceLimits.name_en"
+  />
+  <TextField
+    v-if="kind === 'place' && fields.tier === 'community'"
+    id="street"
+    v-model="fields.street"
+    name="street"
+    :label="t.fields.street!"
+    :hint="t.streetHow"
+    v-bind="DefinePlaceLimits.street"
+    list="streets"
+  >
     <datalist id="streets"><option v-for="street in streets" :key="street" :value="street" /></datalist>
   </TextField>
   <template v-if="isSubcategory">
-    <SelectField id="department" v-model="fields.department" name="department" :label="t.fields.department!" :options="toOptions(departments)" required />
-    <TextField id="limit" v-model="fields.limit" name="limit" :label="t.fields.limit!" :hint="t.limitHow" v-bind="DefineCategoryLimits.limit" required />
+    <SelectField
+      id="department"
+      v-model="fields.department"
+      name="department"
+      :label="t.fields.department!"
+      :options="toOptions(departments)"
+      required
+    />
+    <TextField
+      id="limit"
+      v-model="fields.limit"
+      name="limit"
+      :label="t.fields.limit!"
+      :hint="t.limitHow"
+      v-bind="DefineCategoryLimits.limit"
+      required
+    />
     <SelectField id="kind" v-model="fields.kind" :label="t.fields.kind!" :options="t.caseKinds" required />
     <SelectField id="urgency" v-model="fields.urgency" :label="t.fields.urgency!" :options="t.urgencies" required />
     <CheckboxField v-model="fields.small" :label="t.fields.small!" />
@@ -55,7 +107,14 @@ function clearParents() {
   </template>
   <template v-if="code && kind !== 'department'">
     <CheckboxField v-model="fields.closed" :label="t.close" :hint="t.closeHow" />
-    <SelectField v-if="kind === 'place' && fields.closed" id="successor" v-model="fields.successor" name="successor" :label="t.fields.successor!" :options="toOptions(successors)">
+    <SelectField
+      v-if="kind === 'place' && fields.closed"
+      id="successor"
+      v-model="fields.successor"
+      name="successor"
+      :label="t.fields.successor!"
+      :options="toOptions(successors)"
+    >
       <option value="">{{ t.noSuccessor }}</option>
     </SelectField>
   </template>

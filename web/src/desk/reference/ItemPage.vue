@@ -52,7 +52,11 @@ async function save() {
   <article class="page">
     <header>
       <h2>{{ item ? nameOf(item.value) : t.add }}</h2>
-      <p class="soft">{{ t.kinds[kind] }}<template v-if="item && kind !== 'place'"> · {{ item.value.code }}</template><template v-if="item?.isClosed"> · {{ t.closed }}</template></p>
+      <p class="soft">
+        {{ t.kinds[kind] }}
+        <template v-if="item && kind !== 'place'">· {{ item.value.code }}</template>
+        <template v-if="item?.isClosed">· {{ t.closed }}</template>
+      </p>
     </header>
     <ChangeImpact v-if="item" :kind="kind" :code="item.value.code" />
     <AppForm :form="form" :action="save" :submit-label="t.save">
@@ -60,7 +64,11 @@ async function save() {
       <EffectiveDateField v-model="values.on" />
       <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
     </AppForm>
-    <PlaceRemoval v-if="item && kind === 'place' && !item.isClosed" :code="item.value.code" @removed="emit('removed')" />
+    <PlaceRemoval
+      v-if="item && kind === 'place' && !item.isClosed"
+      :code="item.value.code"
+      @removed="emit('removed')"
+    />
     <section v-if="changeHistory.length" class="history">
       <h3>{{ t.history }}</h3>
       <ChangeList :changes="changeHistory" />

@@ -26,9 +26,26 @@ async function addCategory() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="addCategory" :submit-label="t.acceptOffer" secondary class="offer inline" :aria-label="nameOf(offer)">
-    <p><strong>{{ nameOf(offer) }}</strong>{{ ' ' }}<span class="soft">{{ formatLimit(offer.limit) }}</span></p>
-    <SelectField v-model="form.values.department" :label="t.fields.department!" hide-label :options="toOptions(departments)" required />
+  <AppForm
+    :form="form"
+    :action="addCategory"
+    :submit-label="t.acceptOffer"
+    secondary
+    class="offer inline"
+    :aria-label="nameOf(offer)"
+  >
+    <p>
+      <strong>{{ nameOf(offer) }}</strong>
+      {{ ' ' }}
+      <span class="soft">{{ formatLimit(offer.limit) }}</span>
+    </p>
+    <SelectField
+      v-model="form.values.department"
+      :label="t.fields.department!"
+      hide-label
+      :options="toOptions(departments)"
+      required
+    />
   </AppForm>
 </template>
 

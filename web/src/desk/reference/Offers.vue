@@ -25,7 +25,12 @@ const statusMessage = ref('')
     </header>
     <div class="stack">
       <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
-      <OfferForm v-for="offer in offers" :key="offer.code" :offer="offer" @added="statusMessage = t.offerAdded(nameOf(offer))" />
+      <OfferForm
+        v-for="offer in offers"
+        :key="offer.code"
+        :offer="offer"
+        @added="statusMessage = t.offerAdded(nameOf(offer))"
+      />
     </div>
   </article>
 </template>

@@ -55,11 +55,22 @@ async function save() {
       <p class="soft">{{ t.categoriesHow }}</p>
     </header>
     <AppForm :form="form" :action="save" :submit-label="list && t.save" @change="isSaved = false">
-      <ChoiceField v-for="[parent, options] in optionsByParent" :key="parent" v-model="form.values.categories" :label="itemName('category', parent)" :options="options" list />
+      <ChoiceField
+        v-for="[parent, options] in optionsByParent"
+        :key="parent"
+        v-model="form.values.categories"
+        :label="itemName('category', parent)"
+        :options="options"
+        list
+      />
       <template #buttons>
-        <button v-if="!list && form.error" type="button" class="button" @click="form.submit(load)">{{ words.tryAgain }}</button>
+        <button v-if="!list && form.error" type="button" class="button" @click="form.submit(load)">
+          {{ words.tryAgain }}
+        </button>
         <a class="button plain" href="/nearby">{{ t.title }}</a>
-        <p class="soft" role="status">{{ isSaved ? t.saved : list?.saved_at && t.savedAt(formatDateTime(list.saved_at)) }}</p>
+        <p class="soft" role="status">
+          {{ isSaved ? t.saved : list?.saved_at && t.savedAt(formatDateTime(list.saved_at)) }}
+        </p>
       </template>
     </AppForm>
   </article>

@@ -132,8 +132,17 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
         </select>
         <SearchField v-model="search" :label="t.find" is-local />
         <div class="actions wrap">
-          <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(itemKey(kind, NEW))">{{ t.add }}</button>
-          <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">{{ t.offers }}</button>
+          <button
+            v-if="kind === 'category' || kind === 'place'"
+            type="button"
+            class="button"
+            @click="choose(itemKey(kind, NEW))"
+          >
+            {{ t.add }}
+          </button>
+          <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">
+            {{ t.offers }}
+          </button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
           <ActionMenu>
             <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
@@ -147,10 +156,16 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
         </div>
         <div class="count">
           <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
-          <label class="soft"><input v-model="includeClosed" type="checkbox"> {{ t.showClosed }}</label>
+          <label class="soft">
+            <input v-model="includeClosed" type="checkbox" />
+            {{ t.showClosed }}
+          </label>
         </div>
       </div>
-      <div v-if="loading.error" class="aside"><ErrorMessage :error="loading.error" /><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.error" class="aside">
+        <ErrorMessage :error="loading.error" />
+        <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
+      </div>
       <p v-else-if="!items" class="aside">{{ words.loading }}</p>
       <p v-else-if="!rows.length" class="aside" data-empty>{{ t.nothingFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosen" @choose="choose" />
@@ -160,7 +175,9 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <FileImport v-else-if="chosen === FILE" @saved="load" />
     <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
     <article v-else-if="chosen === OUTLINES" class="page">
-      <header><h2>{{ outlineWords.title }}</h2></header>
+      <header>
+        <h2>{{ outlineWords.title }}</h2>
+      </header>
       <OutlineFile />
     </article>
     <Buildings v-else-if="chosen === BUILDINGS" />
@@ -168,12 +185,21 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <PublicCategories v-else-if="chosen === PUBLIC" />
     <article v-else-if="chosen === DISTRICT" class="page">
-      <header><h2>{{ districtWords.title }}</h2></header>
+      <header>
+        <h2>{{ districtWords.title }}</h2>
+      </header>
       <DistrictForm @saved="load" />
     </article>
     <WorkingHours v-else-if="chosen === HOURS" @saved="load" />
     <YearCalendar v-else-if="year" :key="year.year" :year="year" @saved="load" />
-    <ItemPage v-else-if="kind !== 'time'" :key="itemKey(kind, code)" :kind="kind" :item="item" @saved="onSaved" @removed="onRemoved" />
+    <ItemPage
+      v-else-if="kind !== 'time'"
+      :key="itemKey(kind, code)"
+      :kind="kind"
+      :item="item"
+      @saved="onSaved"
+      @removed="onRemoved"
+    />
   </Panes>
 </template>
 

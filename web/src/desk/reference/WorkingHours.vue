@@ -42,7 +42,9 @@ watch(
 
 <template>
   <article class="page">
-    <header><h2>{{ t.hours }}</h2></header>
+    <header>
+      <h2>{{ t.hours }}</h2>
+    </header>
     <ChangeImpact kind="time" code="" />
     <AppForm :form="form" :action="save" :submit-label="t.save">
       <TextField id="hours" v-model="values.hours" name="hours" :label="t.hours" :hint="t.hoursHow" required />

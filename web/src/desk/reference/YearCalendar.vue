@@ -55,7 +55,16 @@ async function publish() {
       <HolidayNotice @saved="emit('saved')" />
       <AppForm :form="form" :action="publish" :submit-label="t.publish" secondary>
         <p class="soft">{{ t.daysHow }}</p>
-        <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
+        <ul class="legend soft">
+          <li>
+            <i class="free" />
+            {{ t.off }}
+          </li>
+          <li>
+            <i class="worked" />
+            {{ t.makeUp }}
+          </li>
+        </ul>
         <div class="months">
           <section v-for="month in months" :key="month.number" :aria-label="t.month(month.number)">
             <h3>{{ t.month(month.number) }}</h3>

@@ -34,11 +34,21 @@ const rows = computed(() =>
 
 <template>
   <table v-if="hasMeasure && rows.length" class="table numeric">
-    <thead><tr><th scope="col">{{ t.scopes[scope] }}</th><th v-for="heading in t.periods" :key="heading" scope="col">{{ heading }}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{{ t.scopes[scope] }}</th>
+        <th v-for="heading in t.periods" :key="heading" scope="col">{{ heading }}</th>
+      </tr>
+    </thead>
     <tbody>
       <tr v-for="{ group, cells } in rows" :key="group">
         <th scope="row">{{ nameOfCode(group) }}</th>
-        <td v-for="(cell, column) in cells" :key="column"><a class="figure-link" :href="cell.href" :class="{ few: cell.hasFewCases }">{{ cell.text }}<small v-if="cell.counts">{{ cell.counts }}</small></a></td>
+        <td v-for="(cell, column) in cells" :key="column">
+          <a class="figure-link" :href="cell.href" :class="{ few: cell.hasFewCases }">
+            {{ cell.text }}
+            <small v-if="cell.counts">{{ cell.counts }}</small>
+          </a>
+        </td>
       </tr>
     </tbody>
   </table>

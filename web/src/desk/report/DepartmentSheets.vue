@@ -38,13 +38,28 @@ function formatCell(review: PeriodReview | null, department: ReviewedGroup, rate
         <h1>{{ t.sheet(nameOfCode(department.group), isMonth) }}</h1>
         <p>{{ t.sheetOf(formatPeriod(reviews.shown)) }}</p>
         <table>
-          <thead><tr><td /><th v-for="heading in t.periods" :key="heading" scope="col">{{ heading }}</th></tr></thead>
+          <thead>
+            <tr>
+              <td />
+              <th v-for="heading in t.periods" :key="heading" scope="col">{{ heading }}</th>
+            </tr>
+          </thead>
           <tbody>
-            <tr><th scope="row">{{ t.led }}</th><td v-for="(review, column) in periods" :key="column">{{ review?.groups.length ? groupFigures(review, department).reported : '—' }}</td></tr>
-            <tr v-for="rate in RATES" :key="rate"><th scope="row">{{ t.figures[rate] }}</th><td v-for="(review, column) in periods" :key="column">{{ formatCell(review, department, rate) }}</td></tr>
+            <tr>
+              <th scope="row">{{ t.led }}</th>
+              <td v-for="(review, column) in periods" :key="column">
+                {{ review?.groups.length ? groupFigures(review, department).reported : '—' }}
+              </td>
+            </tr>
+            <tr v-for="rate in RATES" :key="rate">
+              <th scope="row">{{ t.figures[rate] }}</th>
+              <td v-for="(review, column) in periods" :key="column">{{ formatCell(review, department, rate) }}</td>
+            </tr>
           </tbody>
         </table>
-        <p v-if="reviews.before && reviews.lastYear" class="note">{{ t.comparedWith(formatPeriod(reviews.before), formatPeriod(reviews.lastYear)) }}</p>
+        <p v-if="reviews.before && reviews.lastYear" class="note">
+          {{ t.comparedWith(formatPeriod(reviews.before), formatPeriod(reviews.lastYear)) }}
+        </p>
         <p v-for="rate in RATES" :key="rate" class="note">{{ t.formulas[rate] }}</p>
         <p class="note">{{ t.few(MIN_CASES) }} {{ t.nobodyRanked }} {{ t.asOf(formatFullDate(reviews.shown.at)) }}</p>
       </section>

@@ -23,9 +23,27 @@ const earlierRates = (rate: Rate): string[] =>
         <option v-for="option in MEASURES" :key="option" :value="option">{{ t.figures[option] }}</option>
       </select>
     </header>
-    <p class="soft">{{ t.formulas[measure] }} <template v-if="measure !== 'reported'">{{ t.few(MIN_CASES) }}</template>{{ ' ' }}<template v-if="reviews.before && reviews.lastYear">{{ t.comparedWith(formatPeriod(reviews.before), formatPeriod(reviews.lastYear)) }}</template></p>
-    <p v-if="measure !== 'reported' && district[measure]"><a :href="figureCasesUrl(reviews.shown, district, measure)">{{ t.ofDistrict(t.withCounts(formatRate(district[measure]), formatFraction(district[measure]) || '0'), earlierRates(measure)) }}</a></p>
-    <div class="tables"><ComparisonTable v-for="scope in SCOPES" :key="scope" :reviews="reviews" :scope="scope" :measure="measure" /></div>
+    <p class="soft">
+      {{ t.formulas[measure] }}
+      <template v-if="measure !== 'reported'">{{ t.few(MIN_CASES) }}</template>
+      {{ ' ' }}
+      <template v-if="reviews.before && reviews.lastYear">
+        {{ t.comparedWith(formatPeriod(reviews.before), formatPeriod(reviews.lastYear)) }}
+      </template>
+    </p>
+    <p v-if="measure !== 'reported' && district[measure]">
+      <a :href="figureCasesUrl(reviews.shown, district, measure)">
+        {{
+          t.ofDistrict(
+            t.withCounts(formatRate(district[measure]), formatFraction(district[measure]) || '0'),
+            earlierRates(measure),
+          )
+        }}
+      </a>
+    </p>
+    <div class="tables">
+      <ComparisonTable v-for="scope in SCOPES" :key="scope" :reviews="reviews" :scope="scope" :measure="measure" />
+    </div>
   </section>
 </template>
 

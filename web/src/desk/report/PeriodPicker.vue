@@ -40,11 +40,15 @@ function chooseDays() {
       <option v-for="unit in UNITS" :key="unit" :value="unit">{{ t.units[unit] }}</option>
     </select>
     <template v-if="period.unit === 'days'">
-      <input v-model="firstDay" class="input" type="date" :aria-label="t.firstDay" :max="today" @change="chooseDays">
-      <input v-model="lastDay" class="input" type="date" :aria-label="t.lastDay" :min="firstDay" @change="chooseDays">
+      <input v-model="firstDay" class="input" type="date" :aria-label="t.firstDay" :max="today" @change="chooseDays" />
+      <input v-model="lastDay" class="input" type="date" :aria-label="t.lastDay" :min="firstDay" @change="chooseDays" />
     </template>
-    <button type="button" class="button" @click="period = adjacentPeriod(period, -1)">{{ t.earlier[period.unit] }}</button>
-    <button type="button" class="button" :disabled="period.until > today" @click="period = adjacentPeriod(period, 1)">{{ t.later[period.unit] }}</button>
+    <button type="button" class="button" @click="period = adjacentPeriod(period, -1)">
+      {{ t.earlier[period.unit] }}
+    </button>
+    <button type="button" class="button" :disabled="period.until > today" @click="period = adjacentPeriod(period, 1)">
+      {{ t.later[period.unit] }}
+    </button>
     <ErrorMessage v-if="isInvalid" :error="t.wrongDays(MAX_DAYS)" />
   </div>
 </template>

@@ -142,51 +142,127 @@ usePageClass('has-report')
         </div>
         <div class="ways unprinted">
           <PeriodPicker v-model="selectedPeriod" :today="today" />
-          <DepartmentSheets v-if="canPrint && reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="selectedPeriod.unit === 'month'" />
-          <button v-if="canDownload" type="button" class="button" :disabled="exporting.busy || !isExportReady" @click="exporting.run(exportWorkbook)">{{ t.export }}</button>
+          <DepartmentSheets
+            v-if="canPrint && reviews?.before && reviews.lastYear"
+            :reviews="reviews"
+            :is-month="selectedPeriod.unit === 'month'"
+          />
+          <button
+            v-if="canDownload"
+            type="button"
+            class="button"
+            :disabled="exporting.busy || !isExportReady"
+            @click="exporting.run(exportWorkbook)"
+          >
+            {{ t.export }}
+          </button>
           <p v-else class="soft">{{ t.exportInBrowser }}</p>
           <PrintButton class="main" :prepare="unmountSheets">{{ t.print }}</PrintButton>
         </div>
       </header>
       <ErrorMessage :error="exporting.error" />
       <Listing v-if="failedReadings[0]" :reading="failedReadings[0]" :empty="false" nothing="" />
-      <NotableChanges v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
+      <NotableChanges
+        v-if="reviews?.before"
+        :shown="reviews.shown"
+        :before="reviews.before"
+        :last-year="reviews.lastYear"
+      />
       <Listing :reading="workloadReading" :empty="false" nothing="">
         <template v-if="workload">
           <dl class="numbers">
-            <div><dt>{{ t.reported }}</dt><dd><a class="figure-link" :href="casesUrl('reported')">{{ districtTotals.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
-            <div><dt>{{ t.closed }}</dt><dd><a class="figure-link" :href="casesUrl('closed')">{{ districtTotals.closed }}</a></dd><dd v-if="previousWorkload" class="soft">{{ t.before(sumWorkload(previousWorkload).closed) }}</dd></div>
-            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a class="figure-link" :href="casesUrl('open')">{{ districtTotals.open }}</a></dd></div>
-            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: districtTotals.late }"><a class="figure-link" :href="casesUrl('late')">{{ districtTotals.late }}</a></dd></div>
+            <div>
+              <dt>{{ t.reported }}</dt>
+              <dd>
+                <a class="figure-link" :href="casesUrl('reported')">{{ districtTotals.reported }}</a>
+              </dd>
+              <dd class="soft">{{ t.withMerged }}</dd>
+            </div>
+            <div>
+              <dt>{{ t.closed }}</dt>
+              <dd>
+                <a class="figure-link" :href="casesUrl('closed')">{{ districtTotals.closed }}</a>
+              </dd>
+              <dd v-if="previousWorkload" class="soft">{{ t.before(sumWorkload(previousWorkload).closed) }}</dd>
+            </div>
+            <div>
+              <dt>{{ isPast ? t.openThen : t.openNow }}</dt>
+              <dd>
+                <a class="figure-link" :href="casesUrl('open')">{{ districtTotals.open }}</a>
+              </dd>
+            </div>
+            <div>
+              <dt>{{ isPast ? t.lateThen : t.lateNow }}</dt>
+              <dd :class="{ by: districtTotals.late }">
+                <a class="figure-link" :href="casesUrl('late')">{{ districtTotals.late }}</a>
+              </dd>
+            </div>
           </dl>
           <div class="groups">
             <WorkloadTable :title="t.communities" :groups="workload.communities" by="community" :period="period" />
-            <div><WorkloadTable :title="t.departments" :groups="workload.departments" by="lead" :period="period" /><p class="soft how">{{ t.departmentsHow }}</p></div>
-            <WorkloadTable v-if="streetTotals.length" :title="t.streets" :groups="streetTotals" by="street" :period="period" />
+            <div>
+              <WorkloadTable :title="t.departments" :groups="workload.departments" by="lead" :period="period" />
+              <p class="soft how">{{ t.departmentsHow }}</p>
+            </div>
+            <WorkloadTable
+              v-if="streetTotals.length"
+              :title="t.streets"
+              :groups="streetTotals"
+              by="street"
+              :period="period"
+            />
           </div>
           <section>
-            <h3>{{ t.longest }} <span v-if="longestOverdue.length" class="soft">{{ t.longestOf(longestOverdue.length, overdueCountLabel) }}</span></h3>
+            <h3>
+              {{ t.longest }}
+              <span v-if="longestOverdue.length" class="soft">
+                {{ t.longestOf(longestOverdue.length, overdueCountLabel) }}
+              </span>
+            </h3>
             <p class="soft">{{ t.longestHow }}</p>
             <p v-if="overdueCases && !longestOverdue.length" class="soft">{{ t.nothingLate }}</p>
             <table v-else class="table">
-              <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
+              <thead>
+                <tr>
+                  <th scope="col">{{ t.by }}</th>
+                  <th scope="col">{{ t.matter }}</th>
+                  <th scope="col">{{ t.place }}</th>
+                  <th scope="col">{{ t.department }}</th>
+                </tr>
+              </thead>
               <tbody>
                 <tr v-for="overdue in longestOverdue" :key="overdue.case_id">
                   <td class="by">{{ formatDelay(overdue.due_at!) }}</td>
-                  <td><a :href="`/cases/${overdue.case_id}`">{{ caseTitle(overdue) }}</a><span class="soft number">{{ overdue.number }}</span></td>
+                  <td>
+                    <a :href="`/cases/${overdue.case_id}`">{{ caseTitle(overdue) }}</a>
+                    <span class="soft number">{{ overdue.number }}</span>
+                  </td>
                   <td>{{ nameOfCode(overdue.community) }}</td>
                   <td>{{ nameOfCode(overdue.department) }}</td>
                 </tr>
               </tbody>
             </table>
-            <p v-if="overdueOutsideDepartments > 0"><a :href="casesUrl('late')">{{ t.lateElsewhere(overdueOutsideDepartments) }}</a></p>
+            <p v-if="overdueOutsideDepartments > 0">
+              <a :href="casesUrl('late')">{{ t.lateElsewhere(overdueOutsideDepartments) }}</a>
+            </p>
           </section>
           <PeriodComparison v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(formatDateRange(figures.since, addDays(figures.until, -1))) }}</p>
             <dl class="numbers small">
-              <div v-for="rate in rates" :key="rate.figure"><dt>{{ t.figures[rate.figure] }}</dt><dd><a class="figure-link" :href="caseTableUrl({ figure: rate.figure, since: figures.since, until: figures.until })">{{ rate.percent }}</a></dd><dd class="soft">{{ rate.numerator }}/{{ rate.denominator }}</dd></div>
+              <div v-for="rate in rates" :key="rate.figure">
+                <dt>{{ t.figures[rate.figure] }}</dt>
+                <dd>
+                  <a
+                    class="figure-link"
+                    :href="caseTableUrl({ figure: rate.figure, since: figures.since, until: figures.until })"
+                  >
+                    {{ rate.percent }}
+                  </a>
+                </dd>
+                <dd class="soft">{{ rate.numerator }}/{{ rate.denominator }}</dd>
+              </div>
             </dl>
           </section>
           <p class="soft">{{ t.asOf(formatDateTime(workload.at)) }}</p>

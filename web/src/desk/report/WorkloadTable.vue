@@ -22,14 +22,37 @@ const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
 <template>
   <table class="table numeric">
     <caption>{{ title }}</caption>
-    <thead><tr><th scope="col"><span class="unseen">{{ title }}</span></th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.closed }}</th><th scope="col" class="wide">{{ t.lateOf }}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">
+          <span class="unseen">{{ title }}</span>
+        </th>
+        <th scope="col">{{ t.reported }}</th>
+        <th scope="col">{{ t.closed }}</th>
+        <th scope="col" class="wide">{{ t.lateOf }}</th>
+      </tr>
+    </thead>
     <tbody>
       <tr v-for="row in sorted" :key="row.group">
         <th scope="row">{{ nameOfCode(row.group) }}</th>
-        <td><a class="figure-link" :href="casesUrl(row, 'reported')">{{ row.reported }}</a></td>
-        <td><a class="figure-link" :href="casesUrl(row, 'closed')">{{ row.closed }}</a></td>
+        <td>
+          <a class="figure-link" :href="casesUrl(row, 'reported')">{{ row.reported }}</a>
+        </td>
+        <td>
+          <a class="figure-link" :href="casesUrl(row, 'closed')">{{ row.closed }}</a>
+        </td>
         <td class="wide">
-          <div><span class="length" aria-hidden="true"><i :style="{ width: barWidth(row.open) }" /><i class="late" :style="{ width: barWidth(row.late) }" /></span><span class="ratio" :class="{ some: row.late }"><a class="figure-link" :href="casesUrl(row, 'late')">{{ row.late }}</a>/<a class="figure-link" :href="casesUrl(row, 'open')">{{ row.open }}</a></span></div>
+          <div>
+            <span class="length" aria-hidden="true">
+              <i :style="{ width: barWidth(row.open) }" />
+              <i class="late" :style="{ width: barWidth(row.late) }" />
+            </span>
+            <span class="ratio" :class="{ some: row.late }">
+              <a class="figure-link" :href="casesUrl(row, 'late')">{{ row.late }}</a>
+              /
+              <a class="figure-link" :href="casesUrl(row, 'open')">{{ row.open }}</a>
+            </span>
+          </div>
         </td>
       </tr>
     </tbody>

@@ -32,12 +32,10 @@ const cellWidth = (cell: Cell): number => String(cell ?? '').replace(/[^ -~]/g, 
 function reportColumns(periods: PeriodReview[]): Column[] {
   const count = (index: number, row: Group) => groupFigures(periods[index]!, row).reported
   return [
-    ...periods.map(
-      (each, index): Column => [
-        `${periodHeading(t.figures.reported!, index)} ${formatRange(each)}`,
-        row => count(index, row),
-      ],
-    ),
+    ...periods.map((each, index): Column => [
+      `${periodHeading(t.figures.reported!, index)} ${formatRange(each)}`,
+      row => count(index, row),
+    ]),
     [t.change, row => count(0, row) - count(1, row)],
   ]
 }
@@ -50,27 +48,23 @@ function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
     ['late', t.lateNow, t.lateThen],
   ] as const
   return counts.flatMap(([count, currentLabel, pastLabel]) =>
-    work.map(
-      (period, index): Column => [
-        periodHeading(isPast || index ? pastLabel : currentLabel, index),
-        row =>
-          workloadInScope(period, row.scope)
-            ?.filter(each => row === DISTRICT || each.group === row.group)
-            .reduce((sum, each) => sum + each[count], 0),
-      ],
-    ),
+    work.map((period, index): Column => [
+      periodHeading(isPast || index ? pastLabel : currentLabel, index),
+      row =>
+        workloadInScope(period, row.scope)
+          ?.filter(each => row === DISTRICT || each.group === row.group)
+          .reduce((sum, each) => sum + each[count], 0),
+    ]),
   )
 }
 
 const rateColumns = (periods: PeriodReview[]): Column[] =>
   RATES.flatMap((rate): Column[] => [
     [t.inCases(t.figures[rate]!), row => formatFraction(groupFigures(periods[0]!, row)[rate])],
-    ...periods.map(
-      (each, index): Column => [
-        periodHeading(t.inPercent(t.figures[rate]!), index),
-        row => percentCell(groupFigures(each, row)[rate]),
-      ],
-    ),
+    ...periods.map((each, index): Column => [
+      periodHeading(t.inPercent(t.figures[rate]!), index),
+      row => percentCell(groupFigures(each, row)[rate]),
+    ]),
   ])
 
 /** Return a row for the district and for each community, department and category. A rate of no cases stays empty. */

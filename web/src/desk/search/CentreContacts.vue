@@ -17,7 +17,9 @@ const community = ref('')
     <p class="soft">{{ t.askCentre }}</p>
     <select v-model="community" class="input" :aria-label="t.community">
       <option value="">{{ t.community }}</option>
-      <option v-for="each in communities.filter(place => isOffered(place))" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      <option v-for="each in communities.filter(place => isOffered(place))" :key="each.code" :value="each.code">
+        {{ nameOf(each) }}
+      </option>
     </select>
     <LocalOffices v-if="community" :key="community" :place="community" />
   </section>

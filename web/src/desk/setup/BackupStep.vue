@@ -9,12 +9,18 @@ defineProps<{ summary: string }>()
 
 <template>
   <article class="page">
-    <header><h2>{{ t.names.backup }}</h2></header>
+    <header>
+      <h2>{{ t.names.backup }}</h2>
+    </header>
     <div class="advice">
       <p>{{ t.backupHow }}</p>
       <code>{{ t.backupCommand(localDay()) }}</code>
-      <p role="status"><strong>{{ summary || t.noBackup }}</strong></p>
-      <ul class="points"><li v-for="rule in t.backupRules" :key="rule">{{ rule }}</li></ul>
+      <p role="status">
+        <strong>{{ summary || t.noBackup }}</strong>
+      </p>
+      <ul class="points">
+        <li v-for="rule in t.backupRules" :key="rule">{{ rule }}</li>
+      </ul>
     </div>
   </article>
 </template>

@@ -21,7 +21,10 @@ function onSaved() {
   <template v-if="years.length">
     <WorkingHours @saved="onSaved" @edited="isUnsaved = true" />
     <ul>
-      <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">{{ t.year(year, provisional) }} <a :href="`/reference#time/${year}`">{{ t.look }}</a></li>
+      <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">
+        {{ t.year(year, provisional) }}
+        <a :href="`/reference#time/${year}`">{{ t.look }}</a>
+      </li>
     </ul>
   </template>
   <p v-else class="aside">{{ loading.error || words.loading }}</p>

@@ -9,17 +9,27 @@ defineProps<{ channels: Setup['channels'] }>()
 
 <template>
   <article class="page">
-    <header><h2>{{ t.names.messages }}</h2></header>
+    <header>
+      <h2>{{ t.names.messages }}</h2>
+    </header>
     <div class="advice">
       <ul>
         <li v-for="(name, channel) in t.channels" :key="channel" class="channel">
-          <p><strong>{{ name }}</strong><br><span class="soft">{{ t.uses[channel] }}</span></p>
-          <p :class="channels.includes(channel) ? 'connected' : 'soft'">{{ channels.includes(channel) ? t.connected : t.notConnected }}</p>
+          <p>
+            <strong>{{ name }}</strong>
+            <br />
+            <span class="soft">{{ t.uses[channel] }}</span>
+          </p>
+          <p :class="channels.includes(channel) ? 'connected' : 'soft'">
+            {{ channels.includes(channel) ? t.connected : t.notConnected }}
+          </p>
         </li>
       </ul>
       <section>
         <h3>{{ t.without }}</h3>
-        <ul class="points"><li v-for="tip in t.withoutHow" :key="tip">{{ tip }}</li></ul>
+        <ul class="points">
+          <li v-for="tip in t.withoutHow" :key="tip">{{ tip }}</li>
+        </ul>
       </section>
       <section>
         <h3>{{ t.connect }}</h3>

@@ -18,16 +18,22 @@ const overview = computed(() => overviewTexts(props.setup, !!cases.answer.value?
 
 <template>
   <article class="page">
-    <header><h2>{{ overview.title }}</h2></header>
+    <header>
+      <h2>{{ overview.title }}</h2>
+    </header>
     <div class="advice">
       <p v-if="overview.warning" class="fault">{{ overview.warning }}</p>
       <p>{{ overview.advice }}</p>
       <Vacancies v-if="setup.ready" :setup="setup" />
       <template v-else>
         <p>{{ t.prepare }}</p>
-        <ul class="points"><li v-for="file in t.files" :key="file">{{ file }}</li></ul>
+        <ul class="points">
+          <li v-for="file in t.files" :key="file">{{ file }}</li>
+        </ul>
       </template>
-      <p v-if="next"><button type="button" class="button main" @click="emit('open', next)">{{ t.next(t.names[next]) }}</button></p>
+      <p v-if="next">
+        <button type="button" class="button main" @click="emit('open', next)">{{ t.next(t.names[next]) }}</button>
+      </p>
       <p v-else class="soft">{{ t.allDone }}</p>
     </div>
   </article>

@@ -85,7 +85,9 @@ function openStep(step: string) {
       <Overview v-if="!currentStep" :setup="setupState.setup" :next="nextStep" @open="openStep" />
       <div v-else-if="currentStep.blockedBy" class="aside">
         <p>{{ t.first(t.names[currentStep.blockedBy]) }}</p>
-        <button type="button" class="button main" @click="openStep(currentStep.blockedBy)">{{ t.goTo(t.names[currentStep.blockedBy]) }}</button>
+        <button type="button" class="button main" @click="openStep(currentStep.blockedBy)">
+          {{ t.goTo(t.names[currentStep.blockedBy]) }}
+        </button>
       </div>
       <template v-else>
         <CalendarStep v-if="currentStep.step === 'calendar'" v-model:unsaved="isUnsaved" />
@@ -93,12 +95,29 @@ function openStep(step: string) {
         <BackupStep v-else-if="currentStep.step === 'backup'" :summary="currentStep.summary" />
         <Import v-else-if="currentStep.step === 'residents'" @saved="refresh" />
         <div v-else :key="currentStep.step" class="page">
-          <header v-if="currentStep.step !== 'departments' && currentStep.step !== 'staff'"><h2>{{ t.names[currentStep.step] }}</h2></header>
-          <div class="advice"><component :is="FORMS[currentStep.step]" v-bind="currentStep.step === 'places' ? { only: 'places' } : {}" @saved="refresh" /></div>
+          <header v-if="currentStep.step !== 'departments' && currentStep.step !== 'staff'">
+            <h2>{{ t.names[currentStep.step] }}</h2>
+          </header>
+          <div class="advice">
+            <component
+              :is="FORMS[currentStep.step]"
+              v-bind="currentStep.step === 'places' ? { only: 'places' } : {}"
+              @saved="refresh"
+            />
+          </div>
         </div>
-        <StepFooter :key="`after ${currentStep.step}`" :progress="currentStep" :next="nextStep" :unsaved="isUnsaved" :refresh="refresh" @open="openStep">
+        <StepFooter
+          :key="`after ${currentStep.step}`"
+          :progress="currentStep"
+          :next="nextStep"
+          :unsaved="isUnsaved"
+          :refresh="refresh"
+          @open="openStep"
+        >
           <Vacancies v-if="currentStep.step === 'staff' && setupState.setup.staff > 1" :setup="setupState.setup" />
-          <p v-if="link"><a :href="link.href">{{ link.label() }}</a></p>
+          <p v-if="link">
+            <a :href="link.href">{{ link.label() }}</a>
+          </p>
         </StepFooter>
       </template>
     </template>

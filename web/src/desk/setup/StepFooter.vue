@@ -29,8 +29,18 @@ const setTicked = (step: Tickable, ticked: boolean) =>
     <ErrorMessage :error="sending.error" />
     <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
     <div v-else class="wrap">
-      <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>
-      <button v-if="isTickable(progress.step) && !progress.isDetected" type="button" class="button" :disabled="sending.busy" @click="setTicked(progress.step, !progress.isDone)">{{ progress.isDone ? t.untick : t.ticks[progress.step] }}</button>
+      <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">
+        {{ next ? t.next(t.names[next]) : t.overview }}
+      </button>
+      <button
+        v-if="isTickable(progress.step) && !progress.isDetected"
+        type="button"
+        class="button"
+        :disabled="sending.busy"
+        @click="setTicked(progress.step, !progress.isDone)"
+      >
+        {{ progress.isDone ? t.untick : t.ticks[progress.step] }}
+      </button>
     </div>
   </footer>
 </template>

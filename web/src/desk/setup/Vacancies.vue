@@ -14,7 +14,10 @@ defineProps<{ setup: Setup }>()
     <ul>
       <li v-for="{ role, places } in setup.vacancies" :key="role">
         <details v-if="places?.length">
-          <summary>{{ t.vacant[role] }} <strong>{{ t.howMany(places.length) }}</strong></summary>
+          <summary>
+            {{ t.vacant[role] }}
+            <strong>{{ t.howMany(places.length) }}</strong>
+          </summary>
           <p class="soft">{{ t.list(places.map(each => (inChinese() ? each.zh : each.en))) }}</p>
         </details>
         <p v-else class="fault">{{ t.vacant[role] }}</p>

@@ -34,9 +34,12 @@ const sheets = computed(() => {
             <p>{{ district ? nameOf(district) : '' }} {{ words.qiaotou }} · {{ accounts.slip }}</p>
             <h3>{{ slip.display_name }}</h3>
             <p>{{ slip.appointments.map(formatPost).join(' / ') }}</p>
-            <p>{{ accounts.login }} <strong>{{ slip.login }}</strong></p>
+            <p>
+              {{ accounts.login }}
+              <strong>{{ slip.login }}</strong>
+            </p>
           </div>
-          <img :src="slip.qr" alt="" width="120" height="120">
+          <img :src="slip.qr" alt="" width="120" height="120" />
           <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(formatDateTime(slip.expires_at)) }}</p>
           <p class="whole link">{{ slip.link }}</p>
         </section>
@@ -90,7 +93,11 @@ const sheets = computed(() => {
     grid-column: 1 / -1;
   }
   .link {
-    font: 7pt / 1.3 ui-monospace, Menlo, Consolas, monospace;
+    font:
+      7pt / 1.3 ui-monospace,
+      Menlo,
+      Consolas,
+      monospace;
   }
 }
 </style>

@@ -128,26 +128,54 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
     <h2>{{ t.title }}</h2>
     <p v-if="!canPrint">{{ frameWords.openInBrowser }}</p>
     <div class="list">
-      <p>{{ t.how }} <a v-if="canDownload" :href="href('/staff-lists/sample')" download>{{ t.template }}</a></p>
+      <p>
+        {{ t.how }}
+        <a v-if="canDownload" :href="href('/staff-lists/sample')" download>{{ t.template }}</a>
+      </p>
       <p class="soft">{{ t.postsHow }}</p>
       <p class="soft">{{ t.phoneHow }}</p>
       <FormField v-slot="{ control }" :label="t.file" :hint="t.fileHow">
-        <input v-bind="control" class="input" type="file" :disabled="uploading.busy || issuing.busy" @click="clearFile" @change="onFileSelected">
+        <input
+          v-bind="control"
+          class="input"
+          type="file"
+          :disabled="uploading.busy || issuing.busy"
+          @click="clearFile"
+          @change="onFileSelected"
+        />
       </FormField>
       <ErrorMessage :error="uploading.error" />
       <p v-if="uploading.busy && !result" role="status">{{ t.checking }}</p>
       <template v-if="result">
-        <p v-if="isImported" role="status">{{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }} {{ mailedCount ? t.mailed(mailedCount) : '' }}</p>
+        <p v-if="isImported" role="status">
+          {{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }}
+          {{ mailedCount ? t.mailed(mailedCount) : '' }}
+        </p>
         <p v-else role="status">{{ t.preview(newCount, extendedCount, knownCount) }}</p>
         <p v-if="knownWithoutSlipCount">{{ t.knownWaiting(knownWithoutSlipCount) }}</p>
         <p v-if="result.faults.length" class="fault">{{ t.faultsBelow(result.faults.length) }}</p>
         <p v-if="mergedNames.length && !isImported" class="fault" role="status">{{ t.namesakes(mergedNames) }}</p>
-        <UnlistedPosts v-model="postsToEnd" :people="result.people" :is-imported="isImported" :disabled="uploading.busy" />
-        <button v-if="changeCount || postsToEnd.length" type="button" class="button main" :disabled="uploading.busy || issuing.busy" @click="uploading.run(importFile, onImportError)">{{ postsToEnd.length ? t.loadAndEnd(changeCount, postsToEnd.length) : t.load(changeCount) }}</button>
+        <UnlistedPosts
+          v-model="postsToEnd"
+          :people="result.people"
+          :is-imported="isImported"
+          :disabled="uploading.busy"
+        />
+        <button
+          v-if="changeCount || postsToEnd.length"
+          type="button"
+          class="button main"
+          :disabled="uploading.busy || issuing.busy"
+          @click="uploading.run(importFile, onImportError)"
+        >
+          {{ postsToEnd.length ? t.loadAndEnd(changeCount, postsToEnd.length) : t.load(changeCount) }}
+        </button>
       </template>
     </div>
 
-    <section v-if="unprintedSlips.length || accountsWithoutSlip.length || progressText || issuing.error || loading.error">
+    <section
+      v-if="unprintedSlips.length || accountsWithoutSlip.length || progressText || issuing.error || loading.error"
+    >
       <h3>{{ t.slips }}</h3>
       <ErrorMessage :error="issuing.error || loading.error" />
       <p v-if="progressText" role="status">{{ progressText }}</p>
@@ -155,14 +183,30 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
         <template v-if="unprintedSlips.length">
           <p>{{ t.slipsHow }}</p>
           <p v-if="unprintedSlips.some(each => isLocalhostLink(each.link))" class="fault">{{ accounts.localLink }}</p>
-          <div><PrintButton class="main" @click="wasPrinted = true">{{ t.print(unprintedSlips.length) }}</PrintButton></div>
+          <div>
+            <PrintButton class="main" @click="wasPrinted = true">{{ t.print(unprintedSlips.length) }}</PrintButton>
+          </div>
           <button v-if="wasPrinted" type="button" class="button" @click="discardSlips">{{ t.printed }}</button>
           <InvitationSlips :slips="unprintedSlips" />
         </template>
         <template v-if="accountsWithoutSlip.length">
-          <p>{{ t.waiting(accountsWithoutSlip.length) }} <span class="soft">{{ t.againHow }}</span></p>
-          <label v-if="mailedWithoutSlipCount"><input v-model="includesMailed" type="checkbox"> {{ t.withMailed(mailedWithoutSlipCount) }}</label>
-          <button v-if="accountsToInvite.length" type="button" class="button" :disabled="issuing.busy" @click="reissueSlips">{{ t.again(accountsToInvite.length) }}</button>
+          <p>
+            {{ t.waiting(accountsWithoutSlip.length) }}
+            <span class="soft">{{ t.againHow }}</span>
+          </p>
+          <label v-if="mailedWithoutSlipCount">
+            <input v-model="includesMailed" type="checkbox" />
+            {{ t.withMailed(mailedWithoutSlipCount) }}
+          </label>
+          <button
+            v-if="accountsToInvite.length"
+            type="button"
+            class="button"
+            :disabled="issuing.busy"
+            @click="reissueSlips"
+          >
+            {{ t.again(accountsToInvite.length) }}
+          </button>
         </template>
       </template>
     </section>

@@ -30,7 +30,15 @@ const rowsByError = computed(() => {
   </section>
   <div v-if="list.people.length" class="people" tabindex="0" role="group" :aria-label="t.title">
     <table class="table">
-      <thead><tr><th scope="col">{{ t.rows }}</th><th scope="col">{{ t.name }}</th><th scope="col">{{ t.login }}</th><th scope="col">{{ t.posts }}</th><th scope="col">{{ t.outcome }}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{{ t.rows }}</th>
+          <th scope="col">{{ t.name }}</th>
+          <th scope="col">{{ t.login }}</th>
+          <th scope="col">{{ t.posts }}</th>
+          <th scope="col">{{ t.outcome }}</th>
+        </tr>
+      </thead>
       <tbody>
         <tr v-for="each in list.people" :key="each.login">
           <td>{{ each.rows.join(', ') }}</td>
@@ -40,7 +48,10 @@ const rowsByError = computed(() => {
             <p v-for="post in each.appointments.map(formatPost)" :key="post">{{ post }}</p>
             <p v-if="each.rows.length > 1 && each.outcome !== 'known'" class="soft">{{ t.merged }}</p>
           </td>
-          <td>{{ t.outcomes[each.outcome] }}<p v-if="each.mailed" class="soft">{{ t.byMail }}</p></td>
+          <td>
+            {{ t.outcomes[each.outcome] }}
+            <p v-if="each.mailed" class="soft">{{ t.byMail }}</p>
+          </td>
         </tr>
       </tbody>
     </table>

@@ -30,12 +30,28 @@ const endableKeys = computed(() => posts.value.flatMap(post => post.key ?? []))
     <p v-if="!isImported && endableKeys.length" class="soft">{{ t.unlistedHow }}</p>
     <ul>
       <li v-for="post in posts" :key="post.name">
-        <p v-if="!post.key">{{ post.name }} <span class="soft">{{ t.ofOperator }}</span></p>
-        <p v-else-if="isImported">{{ post.name }} <strong>{{ post.ended ? t.ended : t.kept }}</strong></p>
-        <label v-else class="tick"><input v-model="postsToEnd" type="checkbox" :value="post.key">{{ post.name }}</label>
+        <p v-if="!post.key">
+          {{ post.name }}
+          <span class="soft">{{ t.ofOperator }}</span>
+        </p>
+        <p v-else-if="isImported">
+          {{ post.name }}
+          <strong>{{ post.ended ? t.ended : t.kept }}</strong>
+        </p>
+        <label v-else class="tick">
+          <input v-model="postsToEnd" type="checkbox" :value="post.key" />
+          {{ post.name }}
+        </label>
       </li>
     </ul>
-    <button v-if="!isImported && endableKeys.length > 1" type="button" class="button" @click="postsToEnd = postsToEnd.length ? [] : endableKeys">{{ postsToEnd.length ? t.chooseNone : t.chooseAll }}</button>
+    <button
+      v-if="!isImported && endableKeys.length > 1"
+      type="button"
+      class="button"
+      @click="postsToEnd = postsToEnd.length ? [] : endableKeys"
+    >
+      {{ postsToEnd.length ? t.chooseNone : t.chooseAll }}
+    </button>
   </fieldset>
 </template>
 

@@ -39,7 +39,9 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
           <li v-for="batch in imports.answer.value.items" :key="batch.import_id">
             {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
             <span v-if="batch.removed_at" class="soft">{{ t.removed(formatFullDateTime(batch.removed_at)) }}</span>
-            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">{{ t.remove }}</button>
+            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">
+              {{ t.remove }}
+            </button>
           </li>
         </ul>
         <ErrorMessage :error="removing.error" />

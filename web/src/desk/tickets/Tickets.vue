@@ -34,12 +34,28 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
 <template>
   <Frame :title="t.title">
     <article class="page">
-      <header><h2>{{ t.title }}</h2></header>
+      <header>
+        <h2>{{ t.title }}</h2>
+      </header>
       <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTickets.refresh" />
       <details v-if="hasRole('hotline')" class="open fold">
         <summary>{{ t.withoutFile }}</summary>
-        <AppForm v-if="canDownload" class="inline" :form="form" :action="() => downloadResultsForDay(form.values.day)" :submit-label="form.busy ? t.working : t.resultsOfDay" secondary>
-          <TextField id="imported-on" v-model="form.values.day" :label="t.importedOn" type="date" :max="localDay()" required />
+        <AppForm
+          v-if="canDownload"
+          class="inline"
+          :form="form"
+          :action="() => downloadResultsForDay(form.values.day)"
+          :submit-label="form.busy ? t.working : t.resultsOfDay"
+          secondary
+        >
+          <TextField
+            id="imported-on"
+            v-model="form.values.day"
+            :label="t.importedOn"
+            type="date"
+            :max="localDay()"
+            required
+          />
         </AppForm>
         <p v-else class="soft">{{ t.downloadInBrowser }}</p>
       </details>

@@ -31,7 +31,9 @@ const suggestions = computed(() => {
 const isConfident = computed(() => (suggestions.value[0]?.share ?? 0) >= HIGH_CONFIDENCE)
 const canSplit = computed(() => !selection.ids.size && !!view && allows(view, 'split'))
 const canAsk = computed(() => !!selection.ids.size || !view?.anonymous)
-const canMarkConfidential = computed(() => !selection.ids.size && view && !view.confidential && allows(view, 'mark_confidential'))
+const canMarkConfidential = computed(
+  () => !selection.ids.size && view && !view.confidential && allows(view, 'mark_confidential'),
+)
 
 const dialog = ref<DialogName | null>(null)
 
@@ -64,23 +66,64 @@ useKeys([
 
 <template>
   <footer class="wrap">
-    <p v-if="selection.ids.size" class="chosen" role="status">{{ t.selected(selection.ids.size) }} <button type="button" class="button plain" @click="selection.ids.clear()">{{ t.clear }} <KeyCap of="escape" /></button></p>
-    <div class="likely wrap" role="group" :aria-label="t.suggested">
-      <button v-for="(suggestion, index) in suggestions" :key="suggestion.category" type="button" class="button" :class="{ main: isConfident && !index }" :title="t.suggestedHow" @click="emit('classify', suggestion.category)">
-        <span>{{ named(queue.names, suggestion.category) }}<small>{{ t.goesTo(decisions.lead?.name ?? named(queue.names, suggestion.lead)) }}</small></span> <KeyCap :of="`${index + 1}`" />
+    <p v-if="selection.ids.size" class="chosen" role="status">
+      {{ t.selected(selection.ids.size) }}
+      <button type="button" class="button plain" @click="selection.ids.clear()">
+        {{ t.clear }}
+        <KeyCap of="escape" />
       </button>
-      <button type="button" class="button" :class="{ main: !isConfident }" @click="openDialog('category')">{{ suggestions.length ? t.more : t.choose }} <KeyCap of="enter" /></button>
+    </p>
+    <div class="likely wrap" role="group" :aria-label="t.suggested">
+      <button
+        v-for="(suggestion, index) in suggestions"
+        :key="suggestion.category"
+        type="button"
+        class="button"
+        :class="{ main: isConfident && !index }"
+        :title="t.suggestedHow"
+        @click="emit('classify', suggestion.category)"
+      >
+        <span>
+          {{ named(queue.names, suggestion.category) }}
+          <small>{{ t.goesTo(decisions.lead?.name ?? named(queue.names, suggestion.lead)) }}</small>
+        </span>
+        <KeyCap :of="`${index + 1}`" />
+      </button>
+      <button type="button" class="button" :class="{ main: !isConfident }" @click="openDialog('category')">
+        {{ suggestions.length ? t.more : t.choose }}
+        <KeyCap of="enter" />
+      </button>
     </div>
     <div class="others wrap">
-      <button v-if="decisions.lead" type="button" class="button plain" @click="openDialog('lead')">{{ t.ledBy(decisions.lead.name) }} <KeyCap of="l" /></button>
-      <button v-if="selection.ids.size > 1" type="button" class="button plain" @click="startMerge">{{ t.mergeSelected }} <KeyCap of="m" /></button>
-      <button v-if="canAsk" type="button" class="button plain" @click="openDialog('question')">{{ t.ask }} <KeyCap of="a" /></button>
+      <button v-if="decisions.lead" type="button" class="button plain" @click="openDialog('lead')">
+        {{ t.ledBy(decisions.lead.name) }}
+        <KeyCap of="l" />
+      </button>
+      <button v-if="selection.ids.size > 1" type="button" class="button plain" @click="startMerge">
+        {{ t.mergeSelected }}
+        <KeyCap of="m" />
+      </button>
+      <button v-if="canAsk" type="button" class="button plain" @click="openDialog('question')">
+        {{ t.ask }}
+        <KeyCap of="a" />
+      </button>
       <ActionMenu>
-        <button type="button" class="button" @click="openDialog('lead')">{{ t.chooseLead }} <KeyCap of="l" /></button>
+        <button type="button" class="button" @click="openDialog('lead')">
+          {{ t.chooseLead }}
+          <KeyCap of="l" />
+        </button>
         <button type="button" class="button" @click="openDialog('mainCase')">{{ t.findMain }}</button>
-        <button v-if="canSplit" type="button" class="button" @click="openDialog('split')">{{ t.split }} <KeyCap of="s" /></button>
-        <button v-if="canMarkConfidential" type="button" class="button" @click="emit('markConfidential')">{{ confidentialWords.mark }}</button>
-        <button type="button" class="button" @click="openDialog('refusal')">{{ t.refuse }} <KeyCap of="r" /></button>
+        <button v-if="canSplit" type="button" class="button" @click="openDialog('split')">
+          {{ t.split }}
+          <KeyCap of="s" />
+        </button>
+        <button v-if="canMarkConfidential" type="button" class="button" @click="emit('markConfidential')">
+          {{ confidentialWords.mark }}
+        </button>
+        <button type="button" class="button" @click="openDialog('refusal')">
+          {{ t.refuse }}
+          <KeyCap of="r" />
+        </button>
       </ActionMenu>
     </div>
   </footer>

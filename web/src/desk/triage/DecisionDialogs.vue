@@ -66,19 +66,47 @@ function finishSplit() {
 </script>
 
 <template>
-  <Sheet v-bind="sheetProps('category')" :title="t.choose"><Finder :items="categories" :label="t.category" :likely="query => likelyCategories(query, selectableCategories)" @chosen="classify($event.key)" /></Sheet>
-  <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead"><Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" /></Sheet>
+  <Sheet v-bind="sheetProps('category')" :title="t.choose">
+    <Finder
+      :items="categories"
+      :label="t.category"
+      :likely="query => likelyCategories(query, selectableCategories)"
+      @chosen="classify($event.key)"
+    />
+  </Sheet>
+  <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead">
+    <Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" />
+  </Sheet>
   <Sheet v-bind="sheetProps('refusal')" :title="t.refuse"><RefusalForm @refuse="refuse" /></Sheet>
-  <Sheet v-bind="sheetProps('question')" :title="t.ask"><QuestionForm :case-id="firstTarget?.case_id ?? ''" @ask="askReporter" /></Sheet>
-  <Sheet v-bind="sheetProps('mainCase')" :title="t.findMain"><MainCaseForm v-if="firstTarget" :except="firstTarget.case_id" @merge="mergeInto" /></Sheet>
+  <Sheet v-bind="sheetProps('question')" :title="t.ask">
+    <QuestionForm :case-id="firstTarget?.case_id ?? ''" @ask="askReporter" />
+  </Sheet>
+  <Sheet v-bind="sheetProps('mainCase')" :title="t.findMain">
+    <MainCaseForm v-if="firstTarget" :except="firstTarget.case_id" @merge="mergeInto" />
+  </Sheet>
   <Sheet v-bind="sheetProps('split')" :title="t.split">
     <p>{{ view?.text }}</p>
     <ActionForm v-if="view" :view="view" step="split" @done="finishSplit" @cancel="close" />
   </Sheet>
   <Sheet :model-value="!!merge.unconfirmed" :title="t.merge" @update:model-value="merge.unconfirmed = undefined">
-    <MergeWarnings v-if="merge.unconfirmed" :differences="merge.unconfirmed.differences" :left-out="merge.unconfirmed.leftOut" :merge-count="merge.unconfirmed.reports.length" @merge="merge.send(merge.unconfirmed.main, merge.unconfirmed.reports)" />
+    <MergeWarnings
+      v-if="merge.unconfirmed"
+      :differences="merge.unconfirmed.differences"
+      :left-out="merge.unconfirmed.leftOut"
+      :merge-count="merge.unconfirmed.reports.length"
+      @merge="merge.send(merge.unconfirmed.main, merge.unconfirmed.reports)"
+    />
   </Sheet>
-  <Sheet :model-value="!!merge.previewedReports" :title="t.mergeSelected" @update:model-value="merge.previewedReports = undefined">
-    <MergeSelection v-if="merge.previewedReports" :reports="merge.previewedReports" :name-of="code => named(queue.names, code)" @merge="merge.send" />
+  <Sheet
+    :model-value="!!merge.previewedReports"
+    :title="t.mergeSelected"
+    @update:model-value="merge.previewedReports = undefined"
+  >
+    <MergeSelection
+      v-if="merge.previewedReports"
+      :reports="merge.previewedReports"
+      :name-of="code => named(queue.names, code)"
+      @merge="merge.send"
+    />
   </Sheet>
 </template>

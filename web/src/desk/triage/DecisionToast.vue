@@ -15,9 +15,14 @@ useKeys([{ keys: ['z'], name: () => t.undo, does: decisions.undoLast }])
     <template v-else-if="decisions.notice">
       {{ decisions.notice.text }} {{ pendingDecisions.size > 1 ? t.stillSending(pendingDecisions.size) : '' }}
       <a v-if="decisions.notice.mainCaseId" :href="`/cases/${decisions.notice.mainCaseId}`">{{ t.openMain }}</a>
-      <button v-if="pendingDecisions.size" type="button" @click="decisions.undoLast">{{ t.undo }} <KeyCap of="z" /></button>
+      <button v-if="pendingDecisions.size" type="button" @click="decisions.undoLast">
+        {{ t.undo }}
+        <KeyCap of="z" />
+      </button>
     </template>
-    <button v-else-if="refusals.size" type="button" @click="queue.open(queue.nextReportId())">{{ t.cameBack(refusals.size) }}</button>
+    <button v-else-if="refusals.size" type="button" @click="queue.open(queue.nextReportId())">
+      {{ t.cameBack(refusals.size) }}
+    </button>
   </p>
 </template>
 

@@ -49,10 +49,24 @@ const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): str
       <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main.category) }}</blockquote>
       <p>{{ formatPlaceAndTime(main) }}</p>
     </div>
-    <MergeWarnings :differences="differences(main, reportsToMerge)" :left-out="leftOut" :merge-count="reportsToMerge.length" @merge="emit('merge', main, reportsToMerge)" />
+    <MergeWarnings
+      :differences="differences(main, reportsToMerge)"
+      :left-out="leftOut"
+      :merge-count="reportsToMerge.length"
+      @merge="emit('merge', main, reportsToMerge)"
+    />
     <ul>
       <li v-for="each in others" :key="each.case_id">
-        <label><input v-model="checkedIds" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ formatPlaceAndTime(each) }}</small><small v-if="isOutlier(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
+        <label>
+          <input v-model="checkedIds" type="checkbox" :value="each.case_id" />
+          <span>
+            {{ caseTitle(each.excerpt, each.category) }}
+            <small class="soft">{{ formatPlaceAndTime(each) }}</small>
+            <small v-if="isOutlier(each)" class="fault">
+              {{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}
+            </small>
+          </span>
+        </label>
         <button type="button" class="button plain" @click="main = each">{{ t.makeMain }}</button>
       </li>
     </ul>

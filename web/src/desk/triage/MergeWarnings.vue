@@ -15,10 +15,21 @@ const emit = defineEmits<{ merge: [] }>()
     <template v-if="leftOut.length">
       <p class="fault" role="alert">{{ t.leftOut(leftOut.length) }}</p>
       <ul>
-        <li v-for="each in leftOut" :key="each.case_id">{{ caseTitle(each.excerpt, each.category) }} <small class="soft">{{ each.number }}</small></li>
+        <li v-for="each in leftOut" :key="each.case_id">
+          {{ caseTitle(each.excerpt, each.category) }}
+          <small class="soft">{{ each.number }}</small>
+        </li>
       </ul>
     </template>
     <p v-for="each in differences" :key="each" class="fault" role="alert">{{ stepWords.differs[each] }}</p>
-    <button v-if="mergeCount" type="button" class="button main" :autofocus="!differences.length && !leftOut.length" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(mergeCount) : t.mergeAnyway }}</button>
+    <button
+      v-if="mergeCount"
+      type="button"
+      class="button main"
+      :autofocus="!differences.length && !leftOut.length"
+      @click="emit('merge')"
+    >
+      {{ leftOut.length ? t.mergeOthers(mergeCount) : t.mergeAnyway }}
+    </button>
   </div>
 </template>

@@ -19,7 +19,10 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
 <template>
   <template v-if="view">
     <p>{{ caseTitle(view.text, view.category) }}</p>
-    <p><strong>{{ t.question }}</strong> {{ view.question }}</p>
+    <p>
+      <strong>{{ t.question }}</strong>
+      {{ view.question }}
+    </p>
     <CallToAsk :view="view" />
     <Actions :view="{ ...view, actions }" @done="emit('done')" />
   </template>

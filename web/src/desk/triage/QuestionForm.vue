@@ -16,8 +16,26 @@ const ask = () => emit('ask', form.values.question.trim())
 </script>
 
 <template>
-  <AppForm ref="appForm" :form="form" :action="ask" @keydown.ctrl.enter="appForm?.submit()" @keydown.meta.enter="appForm?.submit()">
-    <TextField id="question" v-model="form.values.question" :label="t.question" :hint="t.questionHow" rows="4" v-bind="AskReporterLimits.question" autofocus required />
-    <button class="button main">{{ t.send }} <KeyCap of="ctrl+enter" /></button>
+  <AppForm
+    ref="appForm"
+    :form="form"
+    :action="ask"
+    @keydown.ctrl.enter="appForm?.submit()"
+    @keydown.meta.enter="appForm?.submit()"
+  >
+    <TextField
+      id="question"
+      v-model="form.values.question"
+      :label="t.question"
+      :hint="t.questionHow"
+      rows="4"
+      v-bind="AskReporterLimits.question"
+      autofocus
+      required
+    />
+    <button class="button main">
+      {{ t.send }}
+      <KeyCap of="ctrl+enter" />
+    </button>
   </AppForm>
 </template>

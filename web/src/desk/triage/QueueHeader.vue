@@ -37,18 +37,40 @@ useKeys([
 
 <template>
   <header>
-    <h2><span role="status">{{ heading }}</span></h2>
-    <button type="button" class="button plain" :aria-label="t.previous" @click="queue.move(-1)">↑ <KeyCap of="k" /></button>
-    <button type="button" class="button plain" :aria-label="t.next" @click="queue.move(1)">↓ <KeyCap of="j" /></button>
+    <h2>
+      <span role="status">{{ heading }}</span>
+    </h2>
+    <button type="button" class="button plain" :aria-label="t.previous" @click="queue.move(-1)">
+      ↑
+      <KeyCap of="k" />
+    </button>
+    <button type="button" class="button plain" :aria-label="t.next" @click="queue.move(1)">
+      ↓
+      <KeyCap of="j" />
+    </button>
   </header>
   <div class="narrowing">
     <CaseSearch ref="searchField" v-model="filters" />
-    <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <KeyCap of="q" /></button>
+    <button
+      type="button"
+      class="button plain"
+      :aria-expanded="areFiltersShown"
+      @click="areFiltersShown = !areFiltersShown"
+    >
+      {{ filterCount ? t.filtered(filterCount) : t.filter }}
+      <KeyCap of="q" />
+    </button>
     <div class="whole">
       <Filters v-if="areFiltersShown" v-model="filters" at-triage />
-      <button v-if="filterCount || selection.ids.size" type="button" class="button plain" @click="selection.toggleAll">{{ t.selectAll }} <KeyCap of="*" /></button>
+      <button v-if="filterCount || selection.ids.size" type="button" class="button plain" @click="selection.toggleAll">
+        {{ t.selectAll }}
+        <KeyCap of="*" />
+      </button>
       <template v-if="filterCount">
-        <a class="button plain" :href="caseTableUrl(filters)">{{ t.inTable }} <KeyCap of="t" /></a>
+        <a class="button plain" :href="caseTableUrl(filters)">
+          {{ t.inTable }}
+          <KeyCap of="t" />
+        </a>
         <button type="button" class="button plain" @click="filters = {}">{{ t.showAll }}</button>
       </template>
       <ClusterHint v-else />

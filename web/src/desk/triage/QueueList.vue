@@ -48,9 +48,27 @@ useKeys([
 
 <template>
   <ol class="queue">
-    <li v-for="{ key, kinds, report, tasks: [task] } in queue.rows" :key="key" :data-waiting="report?.case_id" :data-task="task?.caseId" :class="{ selected: selection.ids.has(key) }">
-      <input v-if="report" type="checkbox" tabindex="-1" :checked="selection.ids.has(key)" :aria-label="`${t.select} ${report.number}`" @click="selection.toggle(key, $event.shiftKey)">
-      <button type="button" :tabindex="report ? -1 : 0" :aria-current="key === queue.currentRow?.key" @click="queue.open(key)">
+    <li
+      v-for="{ key, kinds, report, tasks: [task] } in queue.rows"
+      :key="key"
+      :data-waiting="report?.case_id"
+      :data-task="task?.caseId"
+      :class="{ selected: selection.ids.has(key) }"
+    >
+      <input
+        v-if="report"
+        type="checkbox"
+        tabindex="-1"
+        :checked="selection.ids.has(key)"
+        :aria-label="`${t.select} ${report.number}`"
+        @click="selection.toggle(key, $event.shiftKey)"
+      />
+      <button
+        type="button"
+        :tabindex="report ? -1 : 0"
+        :aria-current="key === queue.currentRow?.key"
+        @click="queue.open(key)"
+      >
         <span class="text">{{ report ? caseTitle(report.excerpt, report.category) : task?.title }}</span>
         <span class="soft meta">
           <template v-for="kind in kinds" :key="kind">
@@ -58,9 +76,14 @@ useKeys([
           </template>
           <template v-if="report">
             <StatusLabel v-if="report.confidential" tone="active">{{ confidentialWords.confidential }}</StatusLabel>
-            <span class="place"><strong v-if="report.city_urgency">{{ t.cityUrgency(report.city_urgency) }} · </strong>{{ report.address || named(queue.names, report.grid) }}</span>
+            <span class="place">
+              <strong v-if="report.city_urgency">{{ t.cityUrgency(report.city_urgency) }} ·</strong>
+              {{ report.address || named(queue.names, report.grid) }}
+            </span>
             <span v-if="report.held_by" class="held">{{ t.heldBy(report.held_by) }}</span>
-            <span v-else-if="report.due_at && !report.danger" :class="{ fault: isPast(report.due_at) }">{{ formatDeadline(report.due_at) }}</span>
+            <span v-else-if="report.due_at && !report.danger" :class="{ fault: isPast(report.due_at) }">
+              {{ formatDeadline(report.due_at) }}
+            </span>
           </template>
           <span v-else class="place">{{ task?.detail }}</span>
         </span>

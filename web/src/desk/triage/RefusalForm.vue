@@ -41,7 +41,16 @@ function chooseByDigit(event: KeyboardEvent) {
 <template>
   <AppForm :form="form" :action="() => emit('refuse', { ...values })" @keydown="chooseByDigit">
     <ChoiceField v-model="values.reason" :label="t.reason" :options="reasonOptions" autofocus />
-    <SelectField id="channel" v-model="values.channel" :label="t.lawfulChannel" :hint="t.refuseHow" :options="t.lawfulChannels" />
-    <button class="button main">{{ t.refuse }} <KeyCap of="enter" /></button>
+    <SelectField
+      id="channel"
+      v-model="values.channel"
+      :label="t.lawfulChannel"
+      :hint="t.refuseHow"
+      :options="t.lawfulChannels"
+    />
+    <button class="button main">
+      {{ t.refuse }}
+      <KeyCap of="enter" />
+    </button>
   </AppForm>
 </template>

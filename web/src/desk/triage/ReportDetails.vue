@@ -33,26 +33,60 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
   <article class="stack" :data-case="item.case_id">
     <header class="soft wrap">
       <a :href="`/cases/${item.case_id}`">{{ item.number }}</a>
-      <time :datetime="item.reported_at" :title="formatDateTime(item.reported_at)">{{ t.reported }} {{ formatRelative(Date.parse(item.reported_at)) }}</time>
+      <time :datetime="item.reported_at" :title="formatDateTime(item.reported_at)">
+        {{ t.reported }} {{ formatRelative(Date.parse(item.reported_at)) }}
+      </time>
       <template v-if="details">
         <span class="channel">{{ t.channels[details.view.channel] ?? details.view.channel }}</span>
         <span v-if="details.view.anonymous">{{ details.view.confidential ? t.anonymous : t.noContact }}</span>
         <span v-if="details.view.supporters">{{ t.supporters(details.view.supporters) }}</span>
-        <a v-if="details.view.merged_count" :href="`/cases/${item.case_id}`">{{ t.merged(details.view.merged_count) }}</a>
+        <a v-if="details.view.merged_count" :href="`/cases/${item.case_id}`">
+          {{ t.merged(details.view.merged_count) }}
+        </a>
       </template>
     </header>
     <p class="words">{{ text || words.noWords }}</p>
     <template v-for="(entry, index) in followUps" :key="`${item.case_id} ${index}`">
-      <p class="later"><span class="soft">{{ entry.label }}</span> {{ entry.text }}</p>
-      <UseAsPlace v-if="details && allows(details.view, 'correct_place') && entry.isFromReporter" :view="details.view" :text="entry.text!" @done="refreshAll()" />
+      <p class="later">
+        <span class="soft">{{ entry.label }}</span>
+        {{ entry.text }}
+      </p>
+      <UseAsPlace
+        v-if="details && allows(details.view, 'correct_place') && entry.isFromReporter"
+        :view="details.view"
+        :text="entry.text!"
+        @done="refreshAll()"
+      />
     </template>
-    <p class="place wrap"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
-    <PlaceSuggestions v-if="details && allows(details.view, 'correct_place')" :key="`place ${item.case_id}`" :view="details.view" :text="text ?? ''" @done="refreshAll()" />
+    <p class="place wrap">
+      <strong>{{ item.address || named(names, item.grid) }}</strong>
+      <span class="soft">{{ place }}</span>
+    </p>
+    <PlaceSuggestions
+      v-if="details && allows(details.view, 'correct_place')"
+      :key="`place ${item.case_id}`"
+      :view="details.view"
+      :text="text ?? ''"
+      @done="refreshAll()"
+    />
     <Recordings v-if="hasRecording" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures wrap">
       <li v-for="(file, index) in files" :key="file.media_id">
-        <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" controls preload="none" />
-        <a v-else :href="file.url!" target="_blank"><img :src="file.url!" :alt="words.photoOf(index + 1)" :width="file.width ?? undefined" :height="file.height ?? undefined"></a>
+        <video
+          v-if="file.kind === 'video'"
+          :src="file.url!"
+          :poster="file.poster_url ?? undefined"
+          controls
+          preload="none"
+        />
+        <a v-else :href="file.url!" target="_blank">
+          <img
+            :src="file.url!"
+            :alt="words.photoOf(index + 1)"
+            :width="file.width ?? undefined"
+            :height="file.height ?? undefined"
+          />
+        </a>
       </li>
     </ul>
   </article>

@@ -66,12 +66,24 @@ function classify(code: string) {
 <template>
   <div class="open">
     <div class="stack">
-      <p v-if="refusal" class="fault" role="alert"><strong>{{ t.kinds.failed }}</strong> {{ errorMessage(refusal.problem) }}</p>
+      <p v-if="refusal" class="fault" role="alert">
+        <strong>{{ t.kinds.failed }}</strong>
+        {{ errorMessage(refusal.problem) }}
+      </p>
       <p v-if="queue.isCurrentGone" class="notice" role="status">{{ t.gone(report.number) }}</p>
       <CaseHold v-else :id="report.case_id" :key="report.case_id" />
       <ReportDetails :item="report" :names="queue.names" :details="caseDetails.get(report.case_id)" />
-      <p v-if="supervision"><StatusLabel tone="waiting">{{ t.kinds.supervised }}</StatusLabel>{{ ' ' }}<a :href="`/cases/${report.case_id}`">{{ supervision.detail }}</a></p>
-      <ConfidentialityPanel :id="report.case_id" ref="confidentiality" :key="`confidentiality ${report.case_id}`" :view="view" />
+      <p v-if="supervision">
+        <StatusLabel tone="waiting">{{ t.kinds.supervised }}</StatusLabel>
+        {{ ' ' }}
+        <a :href="`/cases/${report.case_id}`">{{ supervision.detail }}</a>
+      </p>
+      <ConfidentialityPanel
+        :id="report.case_id"
+        ref="confidentiality"
+        :key="`confidentiality ${report.case_id}`"
+        :view="view"
+      />
       <PlaceMap v-if="isContextShown && view" :key="view.grid" :point="view.point" :grid="view.grid" />
     </div>
     <div class="stack">

@@ -23,9 +23,18 @@ const cards = computed(() =>
   <section class="stack" :aria-label="t.similar">
     <h3>{{ t.similar }}</h3>
     <ul>
-      <li v-for="({ item, view, thumbnail }, index) in cards" :key="item.case_id" :class="{ marked: index === merge.similarIndex }">
-        <button type="button" class="card" :aria-pressed="index === merge.similarIndex" @click="merge.similarIndex = index">
-          <img v-if="thumbnail" :src="thumbnail" alt="">
+      <li
+        v-for="({ item, view, thumbnail }, index) in cards"
+        :key="item.case_id"
+        :class="{ marked: index === merge.similarIndex }"
+      >
+        <button
+          type="button"
+          class="card"
+          :aria-pressed="index === merge.similarIndex"
+          @click="merge.similarIndex = index"
+        >
+          <img v-if="thumbnail" :src="thumbnail" alt="" />
           <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view?.category) }}</span>
           <span v-if="view?.address">{{ view.address }}</span>
           <span class="soft">{{ item.number }}</span>
@@ -34,7 +43,16 @@ const cards = computed(() =>
             <template v-if="view">{{ formatDateTime(view.reported_at) }} · {{ caseStateLabel(view) }}</template>
           </span>
         </button>
-        <button v-if="index === merge.similarIndex" type="button" class="button" :title="t.similarHow" @click="merge.intoSimilar">{{ selection.ids.size > 1 ? t.mergeAllInto(selection.ids.size) : t.mergeInto }} <KeyCap v-if="selection.ids.size < 2" of="m" /></button>
+        <button
+          v-if="index === merge.similarIndex"
+          type="button"
+          class="button"
+          :title="t.similarHow"
+          @click="merge.intoSimilar"
+        >
+          {{ selection.ids.size > 1 ? t.mergeAllInto(selection.ids.size) : t.mergeInto }}
+          <KeyCap v-if="selection.ids.size < 2" of="m" />
+        </button>
       </li>
     </ul>
   </section>

@@ -28,7 +28,10 @@ if (isVisit)
     <Visit v-if="isVisit" :id="task.caseId" ref="visit" @done="emit('done')" />
     <div v-else-if="['redaction', 'question', 'unheard'].includes(task.kind)" class="stack">
       <h2>{{ t.kinds[task.kind] }}</h2>
-      <p class="soft">{{ task.detail }} · <a :href="`/cases/${task.caseId}`">{{ t.openCase }}</a></p>
+      <p class="soft">
+        {{ task.detail }} ·
+        <a :href="`/cases/${task.caseId}`">{{ t.openCase }}</a>
+      </p>
       <RedactionForm v-if="task.kind === 'redaction'" :id="task.caseId" @done="emit('done')" />
       <OpenQuestion v-else-if="task.kind === 'question'" :id="task.caseId" @done="emit('done')" />
       <template v-else>
@@ -39,7 +42,9 @@ if (isVisit)
     <CasePane v-else :id="task.caseId">
       <template #now>
         <a v-if="task.kind === 'overdue'" href="/desk/urging">{{ t.allOverdue }}</a>
-        <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">{{ t.decideOnCasePage }}</a>
+        <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">
+          {{ t.decideOnCasePage }}
+        </a>
       </template>
     </CasePane>
   </div>

@@ -55,7 +55,12 @@ useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
 <template>
   <Frame ref="frame" :title="t.title" :waiting="total">
     <div class="triage">
-      <DangerAlarm class="alarm" :selected-ids="activeCaseIds" @answered="lastAnsweredDangerId = $event" @asks="isAlarmShown = $event" />
+      <DangerAlarm
+        class="alarm"
+        :selected-ids="activeCaseIds"
+        @answered="lastAnsweredDangerId = $event"
+        @asks="isAlarmShown = $event"
+      />
       <section class="list" :aria-label="t.title">
         <QueueHeader :total="total" />
         <QueueList :keeps-page-scroll="isAlarmShown" />
@@ -68,8 +73,13 @@ useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
       <section class="detail" :aria-label="queue.currentReport?.number">
         <ReportPane v-if="queue.currentReport" :report="queue.currentReport" />
         <TaskPane v-else-if="task" :key="queue.currentRow!.key" :task="task" @done="finishTask" />
-        <div v-else-if="queue.page && queue.isFiltered" class="done"><h2>{{ t.noneMatches }}</h2></div>
-        <div v-else-if="queue.page && !queue.page.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
+        <div v-else-if="queue.page && queue.isFiltered" class="done">
+          <h2>{{ t.noneMatches }}</h2>
+        </div>
+        <div v-else-if="queue.page && !queue.page.next_cursor" class="done">
+          <h2>{{ t.allDone }}</h2>
+          <p class="soft">{{ t.allDoneHow }}</p>
+        </div>
       </section>
     </div>
     <DecisionToast />

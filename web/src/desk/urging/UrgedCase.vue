@@ -13,7 +13,9 @@ const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
 <template>
   <Listing :reading="caseQuery" :empty="false" nothing="">
     <Case v-if="caseQuery.answer.value" :view="caseQuery.answer.value" layout="pane">
-      <template #now><a :href="`/cases/${id}`">{{ t.openCase }}</a></template>
+      <template #now>
+        <a :href="`/cases/${id}`">{{ t.openCase }}</a>
+      </template>
     </Case>
   </Listing>
 </template>

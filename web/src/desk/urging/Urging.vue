@@ -104,7 +104,15 @@ const exportAll = () => exporting.run(async () => (await import('./exporting')).
       <select v-model="view" class="input" :aria-label="t.title">
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
       </select>
-      <button v-if="canDownload && view === 'supervised' && rows.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
+      <button
+        v-if="canDownload && view === 'supervised' && rows.length"
+        type="button"
+        class="button"
+        :disabled="exporting.busy"
+        @click="exportAll"
+      >
+        {{ t.export }}
+      </button>
       <ErrorMessage :error="exporting.error" />
     </template>
     <UrgedCase v-if="selectedKey" :id="selectedKey" :key="selectedKey" />

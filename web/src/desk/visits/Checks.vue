@@ -31,7 +31,15 @@ function onDone() {
 <template>
   <Queue :title="t.checks.title" :rows="rows" :queue="queue" :reading="cases" :nothing="t.checks.nothing">
     <CasePane v-if="selectedKey" :id="selectedKey" :key="selectedKey">
-      <template #now="{ view }"><Actions v-model="step" :view="view" :without="['support']" :keys="{ pass_check: 'y', fail_check: 'n' }" @done="onDone" /></template>
+      <template #now="{ view }">
+        <Actions
+          v-model="step"
+          :view="view"
+          :without="['support']"
+          :keys="{ pass_check: 'y', fail_check: 'n' }"
+          @done="onDone"
+        />
+      </template>
     </CasePane>
   </Queue>
 </template>

@@ -76,14 +76,20 @@ defineExpose({ reveal, press })
 <template>
   <CasePane :id="id" ref="casePane">
     <template #top>
-      <div v-if="reporter || allowedSteps.has('record_attempt') || allowedSteps.has('record_satisfied')" class="visit stack unprinted">
+      <div
+        v-if="reporter || allowedSteps.has('record_attempt') || allowedSteps.has('record_satisfied')"
+        class="visit stack unprinted"
+      >
         <div v-if="reporter" class="person wrap">
           <p>{{ t.calling(reporter.name ?? '') }}</p>
           <a v-if="reporter.phone" :href="`tel:${reporter.phone}`">{{ reporter.phone }}</a>
           <p v-else>{{ t.noPhone }}</p>
         </div>
         <div v-else-if="allowedSteps.has('record_attempt')" class="wrap">
-          <button type="button" class="button" :class="{ main: !step }" :disabled="revealing.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
+          <button type="button" class="button" :class="{ main: !step }" :disabled="revealing.busy" @click="reveal">
+            {{ t.call }}
+            <KeyCap of="t" />
+          </button>
           <p class="soft">{{ t.callHow }}</p>
         </div>
         <ErrorMessage :error="form.error || revealing.error" />
@@ -91,18 +97,48 @@ defineExpose({ reveal, press })
           <ChoiceField v-model="values.channel" :label="t.channel" :options="t.channels" hide-label />
           <div class="heard wrap" role="group" :aria-label="t.solved">
             <strong>{{ t.solved }}</strong>
-            <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="form.busy" @click="onScoreClick($event, score)">{{ t.scores[score - 1] }} <KeyCap :of="String(score)" /></button>
+            <button
+              v-for="score in [5, 4, 3, 2, 1]"
+              :key="score"
+              type="button"
+              class="button"
+              :disabled="form.busy"
+              @click="onScoreClick($event, score)"
+            >
+              {{ t.scores[score - 1] }}
+              <KeyCap :of="String(score)" />
+            </button>
           </div>
           <div class="heard wrap">
-            <button type="button" class="button" :disabled="form.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <KeyCap of="n" /></button>
-            <button type="button" class="button" :disabled="form.busy" @click="recordNoAnswer">{{ t.nobody }} <KeyCap of="0" /></button>
-            <button v-if="allowedSteps.has('record_unreachable')" type="button" class="button" :disabled="form.busy" @click="recordUnreachable">{{ t.unreachable }}</button>
+            <button type="button" class="button" :disabled="form.busy" @click="step = 'record_dissatisfied'">
+              {{ t.notSolved }}
+              <KeyCap of="n" />
+            </button>
+            <button type="button" class="button" :disabled="form.busy" @click="recordNoAnswer">
+              {{ t.nobody }}
+              <KeyCap of="0" />
+            </button>
+            <button
+              v-if="allowedSteps.has('record_unreachable')"
+              type="button"
+              class="button"
+              :disabled="form.busy"
+              @click="recordUnreachable"
+            >
+              {{ t.unreachable }}
+            </button>
           </div>
         </template>
       </div>
     </template>
     <template #now="{ view: caseView }">
-      <DeskSteps v-if="caseView.state !== 'checked'" v-model="step" :view="caseView" :order="undefined" @done="refreshAll" />
+      <DeskSteps
+        v-if="caseView.state !== 'checked'"
+        v-model="step"
+        :view="caseView"
+        :order="undefined"
+        @done="refreshAll"
+      />
       <Actions v-else-if="step" v-model="step" :view="caseView" @done="emit('done', t.reopened)" />
     </template>
   </CasePane>

@@ -60,7 +60,9 @@ const forms = computed(() => [
     <Letterhead />
     <h1>{{ form.title }}</h1>
     <p>{{ form.note }}</p>
-    <ul><li v-for="line in [...form.lines, t.signature]" :key="line">{{ line }}</li></ul>
+    <ul>
+      <li v-for="line in [...form.lines, t.signature]" :key="line">{{ line }}</li>
+    </ul>
   </section>
 </template>
 

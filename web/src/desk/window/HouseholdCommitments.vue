@@ -28,7 +28,11 @@ const commitments = computed(
         :href="commitmentLink(commitment)"
         :title="commitment.confidential ? roundWords.confidential : commitment.about"
         note=""
-        :state="commitment.errand?.office ? roundWords.withOffice(commitment.errand.office) : formatFullDate(commitment.due_on)"
+        :state="
+          commitment.errand?.office
+            ? roundWords.withOffice(commitment.errand.office)
+            : formatFullDate(commitment.due_on)
+        "
       />
     </ul>
   </section>

@@ -23,17 +23,36 @@ const offices = code ? read(() => url('/offices/{code}', { code }), { isPushed: 
       <h1>{{ t.receipt }}</h1>
       <table>
         <tbody>
-          <tr v-if="receipt.case"><th scope="row">{{ t.number }}</th><td><strong>{{ receipt.case.number }}</strong></td></tr>
-          <tr><th scope="row">{{ t.takenAt }}</th><td>{{ formatFullDateTime(receipt.at) }}</td></tr>
-          <tr v-if="offices"><th scope="row">{{ t.window }}</th><td>{{ localized(offices.centre.name) }} {{ offices.centre.number }}</td></tr>
-          <tr><th scope="row">{{ t.kind }}</th><td>{{ t.kinds[receipt.kind] }}</td></tr>
-          <tr v-if="receipt.where && !receipt.isSecret"><th scope="row">{{ t.where }}</th><td>{{ receipt.where }}</td></tr>
+          <tr v-if="receipt.case">
+            <th scope="row">{{ t.number }}</th>
+            <td>
+              <strong>{{ receipt.case.number }}</strong>
+            </td>
+          </tr>
+          <tr>
+            <th scope="row">{{ t.takenAt }}</th>
+            <td>{{ formatFullDateTime(receipt.at) }}</td>
+          </tr>
+          <tr v-if="offices">
+            <th scope="row">{{ t.window }}</th>
+            <td>{{ localized(offices.centre.name) }} {{ offices.centre.number }}</td>
+          </tr>
+          <tr>
+            <th scope="row">{{ t.kind }}</th>
+            <td>{{ t.kinds[receipt.kind] }}</td>
+          </tr>
+          <tr v-if="receipt.where && !receipt.isSecret">
+            <th scope="row">{{ t.where }}</th>
+            <td>{{ receipt.where }}</td>
+          </tr>
         </tbody>
       </table>
       <p v-if="receipt.isSecret || receipt.text">{{ receipt.isSecret ? t.secretOnPaper : t.said(receipt.text) }}</p>
       <p v-if="receipt.answer">{{ t.answered(receipt.answer) }}</p>
       <p v-if="receipt.case">{{ receipt.isSecret ? t.howToAskSecret : t.howToAsk }}</p>
-      <p v-if="receipt.case && district?.phones.length">{{ t.ring(district.phones.map(each => [each.label, each.number].join(' '))) }}</p>
+      <p v-if="receipt.case && district?.phones.length">
+        {{ t.ring(district.phones.map(each => [each.label, each.number].join(' '))) }}
+      </p>
     </section>
   </PrintOut>
 </template>

@@ -21,7 +21,9 @@ const { answer: suggestions } = useSearch(
     <h3>{{ t.answers }}</h3>
     <ul>
       <li v-for="suggestion in suggestions.items" :key="suggestion.answer">
-        <p class="soft">{{ suggestion.at ? [suggestion.question, formatFullDate(suggestion.at)].join(' · ') : t.readyText }}</p>
+        <p class="soft">
+          {{ suggestion.at ? [suggestion.question, formatFullDate(suggestion.at)].join(' · ') : t.readyText }}
+        </p>
         <p>{{ suggestion.answer }}</p>
         <button type="button" class="button" @click="emit('chosen', suggestion.answer)">{{ t.useAnswer }}</button>
       </li>

@@ -189,30 +189,97 @@ async function submit() {
       </header>
       <AppForm :form="form" :action="submit">
         <div v-if="lastReceipt" class="done wrap">
-          <p role="status"><strong v-if="values.text || values.household || caller.phone">{{ t.previous }}</strong>{{ lastReceipt.case ? callWords.done(lastReceipt.case.number) : t.taken }}{{ lastReceipt.isSecret ? t.keptSecret : '' }} <a v-if="lastReceipt.case" :href="`/cases/${lastReceipt.case.case_id}`">{{ callWords.see }}</a></p>
+          <p role="status">
+            <strong v-if="values.text || values.household || caller.phone">{{ t.previous }}</strong>
+            {{ lastReceipt.case ? callWords.done(lastReceipt.case.number) : t.taken
+            }}{{ lastReceipt.isSecret ? t.keptSecret : '' }}
+            <a v-if="lastReceipt.case" :href="`/cases/${lastReceipt.case.case_id}`">{{ callWords.see }}</a>
+          </p>
           <Receipt :receipt="lastReceipt" />
         </div>
-        <DangerQuestion v-if="lastReceipt?.case?.certain === false" :key="lastReceipt.case.case_id" :of="lastReceipt.case.case_id" for-caller />
+        <DangerQuestion
+          v-if="lastReceipt?.case?.certain === false"
+          :key="lastReceipt.case.case_id"
+          :of="lastReceipt.case.case_id"
+          for-caller
+        />
         <p v-else-if="lastReceipt?.case?.danger" class="fault" role="alert">{{ callWords.dangerHeard }}</p>
         <template v-if="isClerk">
           <ChoiceField v-model="values.channel" :label="callWords.channel" :options="channelOptions" />
-          <div class="visitor"><ResidentPicker v-model="values.person" :household="values.household" :label="t.who" @update:household="chooseHome" /></div>
-          <div v-if="values.household"><button type="button" class="button plain" @click="chooseHome(null)">{{ t.noHousehold }}</button></div>
+          <div class="visitor">
+            <ResidentPicker
+              v-model="values.person"
+              :household="values.household"
+              :label="t.who"
+              @update:household="chooseHome"
+            />
+          </div>
+          <div v-if="values.household">
+            <button type="button" class="button plain" @click="chooseHome(null)">{{ t.noHousehold }}</button>
+          </div>
         </template>
         <div v-if="showsPhoneField" class="pair">
-          <TextField id="phone" v-model="caller.phone" name="phone" :label="callWords.phone" optional type="tel" v-bind="PhoneNumberLimits.phone" aria-describedby="phone-how" @input="onPhoneChange" @change="onPhoneChange">
-            <p id="phone-how" class="soft" role="status">{{ resident ? describePhoneOwner(resident.name) : callWords.phoneHow }}</p>
+          <TextField
+            id="phone"
+            v-model="caller.phone"
+            name="phone"
+            :label="callWords.phone"
+            optional
+            type="tel"
+            v-bind="PhoneNumberLimits.phone"
+            aria-describedby="phone-how"
+            @input="onPhoneChange"
+            @change="onPhoneChange"
+          >
+            <p id="phone-how" class="soft" role="status">
+              {{ resident ? describePhoneOwner(resident.name) : callWords.phoneHow }}
+            </p>
           </TextField>
           <div>
-            <CheckboxField v-if="resident" v-model="caller.isOther" :label="callWords.isOther" :hint="callWords.isOtherHow" />
-            <TextField v-if="!isResident" id="name" v-model="caller.name" name="name" :label="callWords.name" optional :hint="phoneOwner === 'several' ? callWords.nameOfSeveral : callWords.nameHow" v-bind="NoteCallerLimits.name" />
+            <CheckboxField
+              v-if="resident"
+              v-model="caller.isOther"
+              :label="callWords.isOther"
+              :hint="callWords.isOtherHow"
+            />
+            <TextField
+              v-if="!isResident"
+              id="name"
+              v-model="caller.name"
+              name="name"
+              :label="callWords.name"
+              optional
+              :hint="phoneOwner === 'several' ? callWords.nameOfSeveral : callWords.nameHow"
+              v-bind="NoteCallerLimits.name"
+            />
           </div>
         </div>
         <ChoiceField v-model="values.kind" :label="t.kind" :options="kindOptions" :hint="t.next[values.kind]" />
-        <TextField id="text" v-model="values.text" name="text" :label="values.kind === 'report' ? callWords.text : t.text" :hint="callWords.textHow" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && values.danger)" />
-        <CheckboxField v-if="canSettle(values)" v-model="values.settled" :label="values.kind === 'question' ? t.answeredNow : t.settled" />
+        <TextField
+          id="text"
+          v-model="values.text"
+          name="text"
+          :label="values.kind === 'report' ? callWords.text : t.text"
+          :hint="callWords.textHow"
+          rows="3"
+          v-bind="ReportCaseLimits.text"
+          :required="!(isCase && values.danger)"
+        />
+        <CheckboxField
+          v-if="canSettle(values)"
+          v-model="values.settled"
+          :label="values.kind === 'question' ? t.answeredNow : t.settled"
+        />
         <template v-if="isSettled(values) && values.kind === 'question'">
-          <TextField id="answer" v-model="values.answer" name="answer" :label="t.answer" rows="3" v-bind="RecordQuestionLimits.answer" :required="!values.household" />
+          <TextField
+            id="answer"
+            v-model="values.answer"
+            name="answer"
+            :label="t.answer"
+            rows="3"
+            v-bind="RecordQuestionLimits.answer"
+            :required="!values.household"
+          />
           <CheckboxField v-model="values.shared" :label="t.share" :hint="t.shareHow" />
         </template>
         <template v-if="isCase">
@@ -220,34 +287,75 @@ async function submit() {
           <div class="pair">
             <CheckboxField v-model="values.anonymous" :label="callWords.anonymous" :hint="callWords.anonymousHow" />
             <ComplaintField v-model="values.complaint" v-model:accused="values.accused" :text="values.text" />
-            <CheckboxField v-if="!values.anonymous && !values.complaint" v-model="values.confidential" :label="callWords.confidential" :hint="callWords.confidentialHow" />
+            <CheckboxField
+              v-if="!values.anonymous && !values.complaint"
+              v-model="values.confidential"
+              :label="callWords.confidential"
+              :hint="callWords.confidentialHow"
+            />
           </div>
           <div class="pair">
             <PlaceField v-model="values.place">
-              <p v-if="fallbackGrid" class="home" aria-live="polite"><strong>{{ callWords.homeUsed(nameOf(findPlace(fallbackGrid))) }}</strong> {{ callWords.homeUsedHow }}</p>
-              <PlaceSuggestions v-model="values.place" :text="values.text" :near="callersGrid" @named="mentionedPlaces = $event" />
+              <p v-if="fallbackGrid" class="home" aria-live="polite">
+                <strong>{{ callWords.homeUsed(nameOf(findPlace(fallbackGrid))) }}</strong>
+                {{ callWords.homeUsedHow }}
+              </p>
+              <PlaceSuggestions
+                v-model="values.place"
+                :text="values.text"
+                :near="callersGrid"
+                @named="mentionedPlaces = $event"
+              />
             </PlaceField>
             <FormField v-if="isReport" id="category" :label="callWords.category" optional :hint="callWords.categoryHow">
-              <PickField id="category" v-model="values.category" :label="callWords.category" :items="categoryOptions" :likely="typed => likelyCategories(typed, activeCategories)" />
+              <PickField
+                id="category"
+                v-model="values.category"
+                :label="callWords.category"
+                :items="categoryOptions"
+                :likely="typed => likelyCategories(typed, activeCategories)"
+              />
             </FormField>
           </div>
         </template>
         <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
-        <div><button ref="sendButton" class="button main" :disabled="form.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ form.busy ? callWords.saving : submitLabel }}</button></div>
+        <div>
+          <button
+            ref="sendButton"
+            class="button main"
+            :disabled="form.busy"
+            @mousedown.prevent
+            @mouseup="sendButton?.focus()"
+          >
+            {{ form.busy ? callWords.saving : submitLabel }}
+          </button>
+        </div>
       </AppForm>
       <aside class="beside">
         <SuggestedAnswers v-if="values.text" :text="values.text" @chosen="applyAnswer" />
         <template v-if="isReport">
-          <SimilarReports :category="values.category[0] ?? null" :point="resolvePoint(values.place)" :grid="grid" :text="values.text" />
+          <SimilarReports
+            :category="values.category[0] ?? null"
+            :point="resolvePoint(values.place)"
+            :grid="grid"
+            :text="values.text"
+          />
           <p class="soft how">{{ callWords.nearbyHow }}</p>
         </template>
         <template v-if="lookedUpPhone && showsPhoneField">
           <section>
             <h3>{{ callWords.earlier }}</h3>
-            <CallResults :key="lookedUpPhone" :search="lookedUpPhone" :empty-text="questions?.hasResults ? '' : callWords.noneEarlier" />
+            <CallResults
+              :key="lookedUpPhone"
+              :search="lookedUpPhone"
+              :empty-text="questions?.hasResults ? '' : callWords.noneEarlier"
+            />
           </section>
           <QuestionResults ref="questions" :search="lookedUpPhone" />
-          <p class="soft">{{ isClerk ? callWords.askHotline : callWords.askCentre }} <DistrictPhones v-if="isClerk" /></p>
+          <p class="soft">
+            {{ isClerk ? callWords.askHotline : callWords.askCentre }}
+            <DistrictPhones v-if="isClerk" />
+          </p>
         </template>
         <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
       </aside>

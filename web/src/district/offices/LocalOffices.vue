@@ -17,10 +17,20 @@ const workersOf = ({ workers }: Entry): string => workers.join(' · ') || t.noWo
 <template>
   <template v-if="found">
     <Office v-if="own" :of="`${t.worker} · ${localized(own.name)}`" :name="workersOf(own)" :office="own" />
-    <Office :of="localized(found.centre.name)" :name="t.centre" :office="found.centre"><p v-if="!found.centre.number" class="soft">{{ t.noNumber }}</p></Office>
+    <Office :of="localized(found.centre.name)" :name="t.centre" :office="found.centre">
+      <p v-if="!found.centre.number" class="soft">{{ t.noNumber }}</p>
+    </Office>
     <details v-if="found.grids.length > 1" class="fold">
       <summary>{{ t.allWorkers }}</summary>
-      <div class="stack"><Office v-for="each in found.grids" :key="each.code" :of="localized(each.name)" :name="workersOf(each)" :office="each" /></div>
+      <div class="stack">
+        <Office
+          v-for="each in found.grids"
+          :key="each.code"
+          :of="localized(each.name)"
+          :name="workersOf(each)"
+          :office="each"
+        />
+      </div>
     </details>
   </template>
   <button v-else-if="problem" type="button" class="button" @click="refresh">{{ words.tryAgain }}</button>

@@ -14,7 +14,14 @@ defineProps<{ of: string; name: string; office: { number: string; hours?: string
       <p v-if="office.location">{{ office.location }}</p>
       <slot />
     </div>
-    <a v-if="office.number" class="button" :href="`tel:${office.number.replace(/[^+\d]/g, '')}`" :aria-label="t.call(name, office.number)">{{ office.number }}</a>
+    <a
+      v-if="office.number"
+      class="button"
+      :href="`tel:${office.number.replace(/[^+\d]/g, '')}`"
+      :aria-label="t.call(name, office.number)"
+    >
+      {{ office.number }}
+    </a>
   </div>
 </template>
 

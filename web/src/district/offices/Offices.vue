@@ -16,8 +16,19 @@ const district = read(() => '/district', { isPushed: true }).answer
   <section class="card stack">
     <h2>{{ t.whom }}</h2>
     <LocalOffices v-if="place" :place="place" />
-    <Office v-for="each in district?.phones" :key="each.number" :of="nameOf(district!)" :name="each.label" :office="each" />
-    <Office v-if="district && !district.phones?.length" :of="t.hotlineHow" :name="t.hotline" :office="{ number: HOTLINE }" />
+    <Office
+      v-for="each in district?.phones"
+      :key="each.number"
+      :of="nameOf(district!)"
+      :name="each.label"
+      :office="each"
+    />
+    <Office
+      v-if="district && !district.phones?.length"
+      :of="t.hotlineHow"
+      :name="t.hotline"
+      :office="{ number: HOTLINE }"
+    />
     <slot />
   </section>
 </template>

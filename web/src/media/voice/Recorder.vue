@@ -116,20 +116,26 @@ onScopeDispose(() => {
       @contextmenu.prevent
     >
       <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
-        <rect x="9" y="3" width="6" height="11" rx="3" /><path d="M5.5 11a6.5 6.5 0 0 0 13 0M12 17.5V21" />
+        <rect x="9" y="3" width="6" height="11" rx="3" />
+        <path d="M5.5 11a6.5 6.5 0 0 0 13 0M12 17.5V21" />
       </svg>
       {{ label }}
     </button>
     <p v-if="!isCollapsed || state === 'recording'" class="wrap below">
       <strong v-if="state === 'recording'" role="timer">{{ t.listening(secondsLeft) }}</strong>
-      <span v-else class="soft" aria-live="polite"><b v-if="sounds.length">{{ t.ringFirst }}</b>{{ hint }}</span>
+      <span v-else class="soft" aria-live="polite">
+        <b v-if="sounds.length">{{ t.ringFirst }}</b>
+        {{ hint }}
+      </span>
       <button v-if="canAttach" type="button" class="button plain" @click="pickFile">{{ t.attach }}</button>
     </p>
-    <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attachFile">
+    <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attachFile" />
     <ErrorMessage :error="error" />
     <div v-for="({ key }, index) in sounds" :key="key" class="wrap sound">
       <audio :src="objectUrls.get(key)" :aria-label="t.recording(index + 1)" controls />
-      <button type="button" class="button plain" :aria-label="t.removeRecording(index + 1)" @click="remove(key)">{{ t.remove }}</button>
+      <button type="button" class="button plain" :aria-label="t.removeRecording(index + 1)" @click="remove(key)">
+        {{ t.remove }}
+      </button>
     </div>
   </div>
 </template>

@@ -29,12 +29,25 @@ const totalMinutes = computed(() => certificate.value?.lines.reduce((sum, { minu
     <article class="card">
       <Letterhead on-paper />
       <h1>{{ t.certificate }}</h1>
-      <p v-if="!certificate?.lines.length" role="status">{{ certificate ? t.noService : loading.error || words.loading }}</p>
+      <p v-if="!certificate?.lines.length" role="status">
+        {{ certificate ? t.noService : loading.error || words.loading }}
+      </p>
       <template v-else>
         <p>{{ t.certifies(certificate.name, formatHours(totalMinutes)) }}</p>
         <table class="table">
-          <thead><tr><th v-for="column in t.columns" :key="column" scope="col">{{ column }}</th></tr></thead>
-          <tbody><tr v-for="(line, index) in certificate.lines" :key="index"><td>{{ line.on }}</td><td>{{ line.task }}</td><td>{{ formatHours(line.minutes) }}</td><td>{{ localized(line.issuer) }}</td></tr></tbody>
+          <thead>
+            <tr>
+              <th v-for="column in t.columns" :key="column" scope="col">{{ column }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="(line, index) in certificate.lines" :key="index">
+              <td>{{ line.on }}</td>
+              <td>{{ line.task }}</td>
+              <td>{{ formatHours(line.minutes) }}</td>
+              <td>{{ localized(line.issuer) }}</td>
+            </tr>
+          </tbody>
         </table>
         <p class="seal">{{ t.seal }} {{ localized(certificate.lines[certificate.lines.length - 1]!.issuer) }}</p>
         <p class="soft">{{ t.issued(certificate.number, formatFullDate(certificate.issued_on)) }}</p>

@@ -31,7 +31,9 @@ const reportAt = (scanned: { grid: string; address: string }) => navigateWithPre
       <div v-if="card" class="stack">
         <h1>{{ localized(card.doorway) }}</h1>
         <ActiveAnnouncements :place="card.building" />
-        <button type="button" class="button main" @click="reportAt({ grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <button type="button" class="button main" @click="reportAt({ grid: card.building, address: card.doorway.zh })">
+          {{ t.reportHere }}
+        </button>
         <a class="button" :href="account ? '/records' : '/follow'">{{ account ? t.ownReports : words.byLookupCode }}</a>
         <a class="button" :href="`/nearby?place=${card.building}`">{{ t.repairs }}</a>
         <a class="button" href="/near">{{ t.near }}</a>

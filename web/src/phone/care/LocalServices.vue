@@ -33,7 +33,10 @@ const listings = computed(() =>
     <div class="stack">
       <h1>{{ t.near }}</h1>
       <div class="wrap" role="radiogroup" :aria-label="t.near">
-        <label v-for="(name, code) in kindLabels" :key="code"><input v-model="selectedKind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
+        <label v-for="(name, code) in kindLabels" :key="code">
+          <input v-model="selectedKind" class="unseen" type="radio" name="kind" :value="code" />
+          <span class="button">{{ name }}</span>
+        </label>
       </div>
       <p v-if="selectedKind === 'provider'" class="soft">{{ t.providersHow }}</p>
       <Listing :reading="reading" :empty="!listings.length" :nothing="t.nothingListed">
@@ -47,7 +50,18 @@ const listings = computed(() =>
             </div>
             <div v-if="listing.provider" class="wrap">
               <a class="button" :href="`tel:${listing.provider.phone}`">{{ listing.provider.phone }}</a>
-              <button type="button" class="button plain" @click="navigateWithPrefill('/report', { category: HOUSEHOLD_SERVICES_CATEGORY, text: t.complaint(listing.name) })">{{ t.complain }}</button>
+              <button
+                type="button"
+                class="button plain"
+                @click="
+                  navigateWithPrefill('/report', {
+                    category: HOUSEHOLD_SERVICES_CATEGORY,
+                    text: t.complaint(listing.name),
+                  })
+                "
+              >
+                {{ t.complain }}
+              </button>
             </div>
           </li>
         </ul>

@@ -49,11 +49,35 @@ async function createWatch() {
     </div>
     <AppForm v-else :form="form" :action="createWatch" :submit-label="t.save">
       <h1>{{ t.agree }}</h1>
-      <ResidentPicker v-for="(person, index) in values.people" :key="index" v-model="person.id" v-model:household="person.household" :label="[t.elder, ...t.neighbours][index]!" />
+      <ResidentPicker
+        v-for="(person, index) in values.people"
+        :key="index"
+        v-model="person.id"
+        v-model:household="person.household"
+        :label="[t.elder, ...t.neighbours][index]!"
+      />
       <ChoiceField v-model="values.weekdays" :label="t.days" :options="weekdayOptions" />
-      <SelectField id="hour" v-model="values.hour" :label="t.hour"><option v-for="hour in HOURS" :key="hour" :value="hour">{{ hour }}:00</option></SelectField>
-      <TextField id="about" v-model="values.about" name="about" :label="t.sign" v-bind="AgreeWatchLimits.about" required :placeholder="t.signHow" />
-      <TextField id="kin" v-model="values.kin" name="kin_phone" :label="t.kin" :hint="t.kinHow" type="tel" v-bind="AgreeWatchLimits.kin_phone" />
+      <SelectField id="hour" v-model="values.hour" :label="t.hour">
+        <option v-for="hour in HOURS" :key="hour" :value="hour">{{ hour }}:00</option>
+      </SelectField>
+      <TextField
+        id="about"
+        v-model="values.about"
+        name="about"
+        :label="t.sign"
+        v-bind="AgreeWatchLimits.about"
+        required
+        :placeholder="t.signHow"
+      />
+      <TextField
+        id="kin"
+        v-model="values.kin"
+        name="kin_phone"
+        :label="t.kin"
+        :hint="t.kinHow"
+        type="tel"
+        v-bind="AgreeWatchLimits.kin_phone"
+      />
       <CheckboxField v-model="values.signed" :label="t.agreed" :hint="t.rescue" required />
     </AppForm>
   </Frame>

@@ -61,22 +61,52 @@ async function recordHours() {
   <li class="card">
     <div>
       <p class="label">{{ task.about }}</p>
-      <p class="soft">{{ [t.taskStates[task.state], formatFullDate(task.on), localized(task.address)].filter(Boolean).join(' · ') }}</p>
+      <p class="soft">
+        {{ [t.taskStates[task.state], formatFullDate(task.on), localized(task.address)].filter(Boolean).join(' · ') }}
+      </p>
       <p v-if="task.joined && !task.address" role="status">{{ t.addressLater }}</p>
       <p v-if="unacceptedNames && task.state === 'offered'" class="soft">{{ t.unaccepted(unacceptedNames) }}</p>
     </div>
-    <AppForm v-if="isCareStaff && task.state === 'open'" :form="offerForm" :action="offerToTeam" :submit-label="t.offer" secondary>
-      <SelectField v-model="offerForm.values.team_id" :label="t.team" required><option v-for="team in teams" :key="team.team_id" :value="team.team_id">{{ team.name }}</option></SelectField>
+    <AppForm
+      v-if="isCareStaff && task.state === 'open'"
+      :form="offerForm"
+      :action="offerToTeam"
+      :submit-label="t.offer"
+      secondary
+    >
+      <SelectField v-model="offerForm.values.team_id" :label="t.team" required>
+        <option v-for="team in teams" :key="team.team_id" :value="team.team_id">{{ team.name }}</option>
+      </SelectField>
       <TextField v-model="offerForm.values.task" name="task" :label="t.task" v-bind="OfferTaskLimits.task" required />
     </AppForm>
-    <button v-if="task.state === 'offered' && (isCareStaff ? person : !task.own)" type="button" class="button" @click="sending.run(toggleSignUp)">{{ isSignedUp ? t.withdraw : t.signUp }}</button>
+    <button
+      v-if="task.state === 'offered' && (isCareStaff ? person : !task.own)"
+      type="button"
+      class="button"
+      @click="sending.run(toggleSignUp)"
+    >
+      {{ isSignedUp ? t.withdraw : t.signUp }}
+    </button>
     <details v-if="task.volunteers.length && task.state !== 'ended'" class="fold" :open="task.state === 'offered'">
       <summary>{{ t.record }}</summary>
       <AppForm :form="hoursForm" :action="recordHours" :submit-label="t.save" :disabled="!timeWorked.length" secondary>
-        <TextField v-for="volunteer in task.volunteers" :key="volunteer.person_id" v-model="hoursForm.values[volunteer.person_id]" :label="t.hoursOf(t.person(volunteer.name, volunteer.age))" type="number" min="0" max="12" step="0.25" />
+        <TextField
+          v-for="volunteer in task.volunteers"
+          :key="volunteer.person_id"
+          v-model="hoursForm.values[volunteer.person_id]"
+          :label="t.hoursOf(t.person(volunteer.name, volunteer.age))"
+          type="number"
+          min="0"
+          max="12"
+          step="0.25"
+        />
       </AppForm>
     </details>
     <ErrorMessage :error="sending.error" />
-    <EndCommitment v-if="isCareStaff && ['open', 'offered'].includes(task.state)" :id="task.commitment_id" :title="task.about" />
+    <EndCommitment
+      v-if="isCareStaff && ['open', 'offered'].includes(task.state)"
+      :id="task.commitment_id"
+      :title="task.about"
+    />
   </li>
 </template>

@@ -43,14 +43,32 @@ async function remove(member: MemberView) {
 <template>
   <li class="card">
     <div class="wrap">
-      <div class="name"><p class="label">{{ team.name }}</p><p class="soft">{{ [t.members(team.members), leaderLabel].filter(Boolean).join(' · ') }}</p></div>
-      <button v-if="isCareStaff ? person : !team.joined" type="button" class="button" @click="setMembership(true)">{{ t.join }}</button>
-      <button v-if="isCareStaff ? person : team.joined" type="button" class="button plain" @click="setMembership(false)">{{ t.quit }}</button>
+      <div class="name">
+        <p class="label">{{ team.name }}</p>
+        <p class="soft">{{ [t.members(team.members), leaderLabel].filter(Boolean).join(' · ') }}</p>
+      </div>
+      <button v-if="isCareStaff ? person : !team.joined" type="button" class="button" @click="setMembership(true)">
+        {{ t.join }}
+      </button>
+      <button
+        v-if="isCareStaff ? person : team.joined"
+        type="button"
+        class="button plain"
+        @click="setMembership(false)"
+      >
+        {{ t.quit }}
+      </button>
     </div>
     <p v-if="team.joined && !team.accepted" role="status">{{ team.leader ? t.awaitsLeader : t.awaitsCentre }}</p>
     <template v-if="applicants.length">
       <p class="soft">{{ t.acceptHow }}</p>
-      <div v-for="applicant in applicants" :key="applicant.person.person_id" class="wrap" role="group" :aria-label="describeResident(applicant.person)">
+      <div
+        v-for="applicant in applicants"
+        :key="applicant.person.person_id"
+        class="wrap"
+        role="group"
+        :aria-label="describeResident(applicant.person)"
+      >
         <p class="name">{{ describeResident(applicant.person) }}</p>
         <button type="button" class="button" @click="accept(applicant)">{{ t.accept }}</button>
         <button type="button" class="button plain" @click="remove(applicant)">{{ t.decline }}</button>
@@ -58,11 +76,19 @@ async function remove(member: MemberView) {
     </template>
     <details v-if="members.length" class="fold">
       <summary>{{ t.accepted(members.length) }}</summary>
-      <div v-for="member in members" :key="member.person.person_id" class="wrap" role="group" :aria-label="describeResident(member.person)">
+      <div
+        v-for="member in members"
+        :key="member.person.person_id"
+        class="wrap"
+        role="group"
+        :aria-label="describeResident(member.person)"
+      >
         <p class="name">{{ describeResident(member.person) }}</p>
         <p v-if="member.person.person_id === team.leader?.person_id" class="soft">{{ t.leader }}</p>
         <template v-else>
-          <button v-if="hasRole('clerk')" type="button" class="button plain" @click="makeLeader(member)">{{ t.makeLeader }}</button>
+          <button v-if="hasRole('clerk')" type="button" class="button plain" @click="makeLeader(member)">
+            {{ t.makeLeader }}
+          </button>
           <button type="button" class="button plain" @click="remove(member)">{{ t.remove }}</button>
         </template>
       </div>

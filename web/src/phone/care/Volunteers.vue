@@ -48,23 +48,65 @@ async function createTeam() {
       <details v-if="!hasRole('clerk') || household" class="fold">
         <summary>{{ t.ask }}</summary>
         <AppForm class="card" :form="helpForm" :action="requestHelp" :submit-label="t.save">
-          <TextField v-model="helpForm.values.about" name="about" :label="t.askWhat" :hint="t.askHow" rows="3" v-bind="AskForHelpLimits.about" required />
+          <TextField
+            v-model="helpForm.values.about"
+            name="about"
+            :label="t.askWhat"
+            :hint="t.askHow"
+            rows="3"
+            v-bind="AskForHelpLimits.about"
+            required
+          />
           <TextField v-model="helpForm.values.on" :label="t.askOn" type="date" :min="localDay()" required />
         </AppForm>
       </details>
       <p v-if="confirmation" role="status">{{ confirmation }}</p>
       <h2>{{ t.tasks }}</h2>
       <Listing :reading="reading" :empty="!overview?.tasks.length" :nothing="t.noTasks">
-        <ul v-if="overview?.tasks.length" class="stack"><TaskCard v-for="task in overview.tasks" :key="task.commitment_id" :task="task" :teams="overview.teams" :person="person" @changed="reading.refresh" /></ul>
+        <ul v-if="overview?.tasks.length" class="stack">
+          <TaskCard
+            v-for="task in overview.tasks"
+            :key="task.commitment_id"
+            :task="task"
+            :teams="overview.teams"
+            :person="person"
+            @changed="reading.refresh"
+          />
+        </ul>
       </Listing>
       <template v-if="overview?.teams.length">
         <h2>{{ t.teams }}</h2>
-        <ul class="stack"><TeamCard v-for="team in overview.teams" :key="team.team_id" :team="team" :person="person" @changed="reading.refresh" /></ul>
+        <ul class="stack">
+          <TeamCard
+            v-for="team in overview.teams"
+            :key="team.team_id"
+            :team="team"
+            :person="person"
+            @changed="reading.refresh"
+          />
+        </ul>
       </template>
-      <AppForm v-if="hasRole('clerk')" class="inline" :form="teamForm" :action="createTeam" :submit-label="t.found" secondary>
-        <TextField v-model="teamForm.values.name" name="name" :label="t.newTeam" hide-label :placeholder="t.newTeam" v-bind="FoundTeamLimits.name" required />
+      <AppForm
+        v-if="hasRole('clerk')"
+        class="inline"
+        :form="teamForm"
+        :action="createTeam"
+        :submit-label="t.found"
+        secondary
+      >
+        <TextField
+          v-model="teamForm.values.name"
+          name="name"
+          :label="t.newTeam"
+          hide-label
+          :placeholder="t.newTeam"
+          v-bind="FoundTeamLimits.name"
+          required
+        />
       </AppForm>
-      <a v-if="!isCareStaff || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
+      <a v-if="!isCareStaff || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">
+        {{ t.certificate }}
+      </a>
       <a v-if="hasRole('resident')" class="button" href="/party">{{ t.party }}</a>
     </div>
   </Frame>

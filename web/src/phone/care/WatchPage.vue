@@ -7,6 +7,8 @@ import Frame from '../Frame.vue'
 <template>
   <Frame back="/">
     <h1>{{ t.watch }}</h1>
-    <Watches><p class="soft" data-empty>{{ t.noWatch }}</p></Watches>
+    <Watches>
+      <p class="soft" data-empty>{{ t.noWatch }}</p>
+    </Watches>
   </Frame>
 </template>

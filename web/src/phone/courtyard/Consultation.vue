@@ -20,7 +20,11 @@ const consultation = consultationQuery.answer
     <Summary v-if="consultation" :matter="consultation">
       <template v-if="consultation.state === 'open'">
         <AnswerForm v-if="hasRole('resident')" :consultation="consultation" @answered="consultationQuery.refresh" />
-        <DoorAnswers v-else-if="['grid_worker', 'clerk', 'committee'].some(hasRole)" :consultation="consultation" @entered="consultationQuery.refresh" />
+        <DoorAnswers
+          v-else-if="['grid_worker', 'clerk', 'committee'].some(hasRole)"
+          :consultation="consultation"
+          @entered="consultationQuery.refresh"
+        />
       </template>
     </Summary>
   </Listing>

@@ -23,7 +23,15 @@ loadMoreWhile(reading, () => id.value !== 'all' && !selectedMatter.value)
     <Summary v-else-if="selectedMatter" :matter="selectedMatter" />
     <Listing v-else :reading="reading" :empty="!matters.length" :nothing="t.nothing">
       <ul class="stack">
-        <LinkCard v-for="each in matters" :key="each.id" :href="`/courtyard/${each.id}`" :title="each.view.title" :note="each.kind" :state="t.states[each.view.state]" :waits="each.view.state === 'open'" />
+        <LinkCard
+          v-for="each in matters"
+          :key="each.id"
+          :href="`/courtyard/${each.id}`"
+          :title="each.view.title"
+          :note="each.kind"
+          :state="t.states[each.view.state]"
+          :waits="each.view.state === 'open'"
+        />
       </ul>
     </Listing>
   </Frame>

@@ -30,21 +30,42 @@ async function send() {
     <h2>{{ t.requests }}</h2>
     <ul v-if="requests.length">
       <li v-for="request in requests" :key="request.request_id">
-        <p><b>{{ t.kinds[request.kind] }}</b>{{ ' ' }}<span class="state" :class="request.state">{{ t.states[request.state] }}</span></p>
+        <p>
+          <b>{{ t.kinds[request.kind] }}</b>
+          {{ ' ' }}
+          <span class="state" :class="request.state">{{ t.states[request.state] }}</span>
+        </p>
         <p v-if="request.text">{{ request.text }}</p>
         <p v-if="request.answer" class="answer">{{ t.answer(request.answer) }}</p>
         <p class="soft">{{ formatDateTime(request.asked_at) }}</p>
       </li>
     </ul>
-    <AppForm v-if="values.kind" class="card" :form="form" :action="send" :submit-label="t.send[values.kind]" @cancel="form.reset">
+    <AppForm
+      v-if="values.kind"
+      class="card"
+      :form="form"
+      :action="send"
+      :submit-label="t.send[values.kind]"
+      @cancel="form.reset"
+    >
       <h3>{{ t.ask[values.kind] }}</h3>
       <ul v-if="values.kind === 'deletion'" class="what">
         <li v-for="consequence in t.deletion" :key="consequence">{{ consequence }}</li>
       </ul>
-      <TextField id="asked" v-model="values.text" name="text" :label="values.kind === 'correction' ? t.whatIsWrong : t.remark" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="values.kind === 'correction'" />
+      <TextField
+        id="asked"
+        v-model="values.text"
+        name="text"
+        :label="values.kind === 'correction' ? t.whatIsWrong : t.remark"
+        rows="3"
+        v-bind="AskAboutOwnDataLimits.text"
+        :required="values.kind === 'correction'"
+      />
     </AppForm>
     <div v-else class="offered">
-      <button v-for="kind in availableKinds" :key="kind" type="button" class="button" @click="values.kind = kind">{{ t.ask[kind] }}</button>
+      <button v-for="kind in availableKinds" :key="kind" type="button" class="button" @click="values.kind = kind">
+        {{ t.ask[kind] }}
+      </button>
     </div>
   </section>
 </template>

@@ -67,7 +67,10 @@ void loadData()
         <p class="soft">{{ t.seenHow }}</p>
         <ul v-if="data.record.seen_by?.length">
           <li v-for="access in data.record.seen_by" :key="access.at">
-            <p><b v-if="access.name">{{ access.name }}</b> {{ formatFieldNames(access.fields) }}</p>
+            <p>
+              <b v-if="access.name">{{ access.name }}</b>
+              {{ formatFieldNames(access.fields) }}
+            </p>
             <p class="soft">{{ formatDateTime(access.at) }} · {{ access.reason }}</p>
           </li>
         </ul>
@@ -76,21 +79,30 @@ void loadData()
       <section>
         <h2>{{ t.register }}</h2>
         <dl v-if="personalDetails.length">
-          <div v-for="{ field, value } in personalDetails" :key="field"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
+          <div v-for="{ field, value } in personalDetails" :key="field">
+            <dt class="soft">{{ t.fields[field] }}</dt>
+            <dd>{{ value }}</dd>
+          </div>
         </dl>
         <p v-else class="nothing">{{ t.notRegistered }}</p>
       </section>
       <section v-for="{ kind, items } in places" :key="kind">
         <h2>{{ t[kind] }}</h2>
         <ul>
-          <li v-for="place in items" :key="place.since + place.address.zh"><p>{{ localized(place.address) }}</p><p class="soft">{{ formatPeriod(place) }}</p></li>
+          <li v-for="place in items" :key="place.since + place.address.zh">
+            <p>{{ localized(place.address) }}</p>
+            <p class="soft">{{ formatPeriod(place) }}</p>
+          </li>
         </ul>
       </section>
       <section v-if="data.record.notes?.length">
         <h2>{{ t.fields.home_notes }}</h2>
         <p class="soft">{{ t.notesHow }}</p>
         <ul>
-          <li v-for="(note, index) in data.record.notes" :key="index"><p>{{ note.text }}</p><p class="soft">{{ formatDateTime(note.at) }}</p></li>
+          <li v-for="(note, index) in data.record.notes" :key="index">
+            <p>{{ note.text }}</p>
+            <p class="soft">{{ formatDateTime(note.at) }}</p>
+          </li>
         </ul>
       </section>
       <DataRequests :requests="data.record.requests ?? []" @sent="loadData" />
@@ -98,28 +110,52 @@ void loadData()
         <h2>{{ t.votes }}</h2>
         <p class="soft">{{ t.votesHow }}</p>
         <ul v-if="data.votes.length">
-          <li v-for="vote in data.votes" :key="vote.entitlement_id"><a :href="`/votes/${vote.vote_id}`">{{ vote.title }}</a><p class="soft">{{ vote.used ? t.used : t.unused }}</p></li>
+          <li v-for="vote in data.votes" :key="vote.entitlement_id">
+            <a :href="`/votes/${vote.vote_id}`">{{ vote.title }}</a>
+            <p class="soft">{{ vote.used ? t.used : t.unused }}</p>
+          </li>
         </ul>
         <p v-else class="nothing">{{ t.noVotes }}</p>
       </section>
       <section v-if="answers.length">
         <h2>{{ t.answers }}</h2>
         <ul>
-          <li v-for="answer in answers" :key="answer.about + answer.at"><a :href="`/courtyard/${answer.about}`">{{ answer.title }}</a><p>{{ answer.text }}</p><p class="soft">{{ formatDateTime(answer.at) }}<template v-if="answer.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
+          <li v-for="answer in answers" :key="answer.about + answer.at">
+            <a :href="`/courtyard/${answer.about}`">{{ answer.title }}</a>
+            <p>{{ answer.text }}</p>
+            <p class="soft">
+              {{ formatDateTime(answer.at) }}
+              <template v-if="answer.kind === 'door_answer'">· {{ t.atDoor }}</template>
+            </p>
+          </li>
         </ul>
       </section>
       <section>
         <h2>{{ t.more }}</h2>
         <ul>
-          <li><a href="/records">{{ t.reports(data.reports.length) }}</a></li>
-          <li v-if="data.statements.length > answers.length"><a href="/decide">{{ t.statements(data.statements.length - answers.length) }}</a></li>
+          <li>
+            <a href="/records">{{ t.reports(data.reports.length) }}</a>
+          </li>
+          <li v-if="data.statements.length > answers.length">
+            <a href="/decide">{{ t.statements(data.statements.length - answers.length) }}</a>
+          </li>
           <li v-if="data.questions?.length">{{ t.questions(data.questions.length) }}</li>
-          <li><a href="/messages">{{ t.messages(data.messages.length) }}</a></li>
+          <li>
+            <a href="/messages">{{ t.messages(data.messages.length) }}</a>
+          </li>
         </ul>
       </section>
       <section v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</section>
       <section v-else class="save">
-        <button type="button" class="button" :disabled="downloadState === 'saving'" aria-describedby="save-how" @click="downloadAll">{{ t.save }}</button>
+        <button
+          type="button"
+          class="button"
+          :disabled="downloadState === 'saving'"
+          aria-describedby="save-how"
+          @click="downloadAll"
+        >
+          {{ t.save }}
+        </button>
         <p id="save-how" class="soft">{{ t.saveHow }}</p>
         <p role="status">{{ downloadState === 'saved' ? t.saved : '' }}</p>
       </section>

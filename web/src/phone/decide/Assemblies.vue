@@ -16,8 +16,15 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
     <h2>{{ t.kind }}</h2>
     <ul class="card-list">
       <template v-for="assembly in assemblies.items" :key="assembly.assembly_id">
-        <LinkCard :href="`/public/assemblies/${assembly.assembly_id}`" :title="assembly.title" :note="`${formatDateTime(assembly.opened_at ?? assembly.held_at)} · ${assembly.venue}`" :state="t.states[assembly.state]" />
-        <li v-if="assembly.state === 'published' && hasRole('resident')"><AssemblyObjection :assembly-id="assembly.assembly_id" /></li>
+        <LinkCard
+          :href="`/public/assemblies/${assembly.assembly_id}`"
+          :title="assembly.title"
+          :note="`${formatDateTime(assembly.opened_at ?? assembly.held_at)} · ${assembly.venue}`"
+          :state="t.states[assembly.state]"
+        />
+        <li v-if="assembly.state === 'published' && hasRole('resident')">
+          <AssemblyObjection :assembly-id="assembly.assembly_id" />
+        </li>
       </template>
     </ul>
   </section>

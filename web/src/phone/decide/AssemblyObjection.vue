@@ -25,7 +25,14 @@ async function submit() {
   <details v-else>
     <summary>{{ t.object.result }}</summary>
     <AppForm :form="form" :action="submit" :submit-label="t.handIn" secondary>
-      <TextField v-model="form.values.text" name="text" :label="assemblyWords.objectHow" rows="2" required v-bind="ObjectToAssemblyLimits.text" />
+      <TextField
+        v-model="form.values.text"
+        name="text"
+        :label="assemblyWords.objectHow"
+        rows="2"
+        required
+        v-bind="ObjectToAssemblyLimits.text"
+      />
     </AppForm>
   </details>
 </template>

@@ -66,24 +66,54 @@ function onSendError(error: unknown) {
     </div>
     <p v-if="!entitlement.co_owner">{{ t.final }}</p>
     <ErrorMessage :error="sending.error" />
-    <button type="button" class="button main" :disabled="sending.busy" @click="sending.run(send, onSendError)">{{ t.cast }}</button>
-    <button type="button" class="button plain" :disabled="sending.busy" @click="setConfirming(false)">{{ t.chooseAgain }}</button>
+    <button type="button" class="button main" :disabled="sending.busy" @click="sending.run(send, onSendError)">
+      {{ t.cast }}
+    </button>
+    <button type="button" class="button plain" :disabled="sending.busy" @click="setConfirming(false)">
+      {{ t.chooseAgain }}
+    </button>
   </section>
   <AppForm v-else :form="form" :action="reviewChoice">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
     <p class="user-text">{{ vote.text }}</p>
     <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     <dl>
-      <div><dt>{{ t.who }}</dt><dd>{{ t.electors[vote.roll_kind] }}</dd></div>
-      <div v-if="vote.closes_at"><dt>{{ t.untilWhen }}</dt><dd>{{ formatDateTime(vote.closes_at) }} <strong class="left">{{ formatRelative(Date.parse(vote.closes_at)) }}</strong></dd></div>
-      <div><dt>{{ t.modes[vote.mode] }}</dt><dd>{{ t.protects[vote.mode] }}<span>{{ t.doesNot[vote.mode] }}</span></dd></div>
+      <div>
+        <dt>{{ t.who }}</dt>
+        <dd>{{ t.electors[vote.roll_kind] }}</dd>
+      </div>
+      <div v-if="vote.closes_at">
+        <dt>{{ t.untilWhen }}</dt>
+        <dd>
+          {{ formatDateTime(vote.closes_at) }}
+          <strong class="left">{{ formatRelative(Date.parse(vote.closes_at)) }}</strong>
+        </dd>
+      </div>
+      <div>
+        <dt>{{ t.modes[vote.mode] }}</dt>
+        <dd>
+          {{ t.protects[vote.mode] }}
+          <span>{{ t.doesNot[vote.mode] }}</span>
+        </dd>
+      </div>
     </dl>
     <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
     <FormField v-slot="{ control }" name="choice" label="" group>
-      <legend>{{ t.choice }}<small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small></legend>
+      <legend>
+        {{ t.choice }}
+        <small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small>
+      </legend>
       <label v-for="option in vote.options" :key="option">
-        <input :checked="values.choice.includes(option)" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" :aria-describedby="control['aria-describedby']" @change="choose(option)">
+        <input
+          :checked="values.choice.includes(option)"
+          class="unseen"
+          :type="vote.seats > 1 ? 'checkbox' : 'radio'"
+          name="choice"
+          :value="option"
+          :aria-describedby="control['aria-describedby']"
+          @change="choose(option)"
+        />
         <span>{{ optionLabel(option) }}</span>
       </label>
     </FormField>

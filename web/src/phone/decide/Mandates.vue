@@ -26,14 +26,20 @@ async function revoke(giver: string) {
   <section v-if="mandates.answer.value?.items.length" class="card">
     <h2>{{ t.mandates }}</h2>
     <template v-for="{ giver, giver_name, holder_name } in own" :key="giver">
-      <p><strong>{{ t.mandate(giver_name, holder_name) }}</strong></p>
-      <button type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">{{ t.retractMandate }}</button>
+      <p>
+        <strong>{{ t.mandate(giver_name, holder_name) }}</strong>
+      </p>
+      <button type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">
+        {{ t.retractMandate }}
+      </button>
     </template>
     <ErrorMessage :error="sending.error" />
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>
-        <li v-for="({ giver, holder }, index) in mandates.answer.value.items" :key="index">{{ t.mandate(giver, holder) }}</li>
+        <li v-for="({ giver, holder }, index) in mandates.answer.value.items" :key="index">
+          {{ t.mandate(giver, holder) }}
+        </li>
       </ul>
     </details>
   </section>

@@ -31,13 +31,26 @@ const submit = () => form.post(path, { text: form.values.text.trim() }).finally(
     <h2>{{ t.objections }}</h2>
     <div v-for="objection in myObjections" :key="objection.objection_id">
       <p class="user-text">{{ objection.text }}</p>
-      <p v-if="objection.upheld === null" class="soft">{{ objection.due_at ? t.answerBy(formatDateTime(objection.due_at)) : t.unanswered }}</p>
-      <p v-else class="answer"><strong>{{ objection.upheld ? t.upheld : t.dismissed }}</strong> {{ objection.reason }}</p>
+      <p v-if="objection.upheld === null" class="soft">
+        {{ objection.due_at ? t.answerBy(formatDateTime(objection.due_at)) : t.unanswered }}
+      </p>
+      <p v-else class="answer">
+        <strong>{{ objection.upheld ? t.upheld : t.dismissed }}</strong>
+        {{ objection.reason }}
+      </p>
     </div>
     <details v-if="mayObject">
       <summary>{{ t.object[objectionTarget] }}</summary>
       <AppForm :form="form" :action="submit" :submit-label="t.handIn" secondary>
-        <TextField id="objection" v-model="form.values.text" name="text" :label="t.objectHow[objectionTarget]" rows="2" required v-bind="ObjectToVoteLimits.text" />
+        <TextField
+          id="objection"
+          v-model="form.values.text"
+          name="text"
+          :label="t.objectHow[objectionTarget]"
+          rows="2"
+          required
+          v-bind="ObjectToVoteLimits.text"
+        />
       </AppForm>
     </details>
   </section>

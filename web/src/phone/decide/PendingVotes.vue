@@ -10,7 +10,10 @@ const { waiting } = useMyVotes()
   <ul v-if="waiting.length">
     <li v-for="vote in waiting" :key="vote.vote_id">
       <a :href="`/votes/${vote.vote_id}`">
-        <span><strong>{{ vote.title }}</strong><small>{{ formatDeadline(vote) }}</small></span>
+        <span>
+          <strong>{{ vote.title }}</strong>
+          <small>{{ formatDeadline(vote) }}</small>
+        </span>
         <span class="go">{{ t.voteNow }}</span>
       </a>
     </li>

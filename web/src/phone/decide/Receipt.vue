@@ -28,10 +28,26 @@ async function verify() {
     <h2>{{ t.standings[ballot.state] }}</h2>
     <p v-if="!isCheckable">{{ t.meanings[ballot.state] }}</p>
     <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ t.agree }}</button>
-    <button v-if="isCheckable && !status" type="button" class="button main" :disabled="checking.busy" @click="checking.run(verify)">{{ checking.busy ? t.checking : t.check }}</button>
+    <button
+      v-if="isCheckable && !status"
+      type="button"
+      class="button main"
+      :disabled="checking.busy"
+      @click="checking.run(verify)"
+    >
+      {{ checking.busy ? t.checking : t.check }}
+    </button>
     <div v-if="status" role="status" :class="['answer', status]">
       <p>{{ status === 'missing' && ballot.state === 'unsure' ? t.missingUnsure : t.answers[status] }}</p>
-      <button v-if="status === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="checking.run(verify)">{{ t.check }}</button>
+      <button
+        v-if="status === 'unknown'"
+        type="button"
+        class="button"
+        :disabled="checking.busy"
+        @click="checking.run(verify)"
+      >
+        {{ t.check }}
+      </button>
     </div>
     <details v-if="ballot.state !== 'sending' && ballot.state !== 'agreed'">
       <summary>{{ t.receipt }}</summary>

@@ -100,18 +100,43 @@ onScopeDispose(() => clearInterval(retryTimer))
 <template>
   <Frame back="/decide">
     <Listing :reading="voteQuery" :empty="false" nothing="">
-      <article v-if="vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)" class="stack">
-        <Ballot v-if="isOpen && unusedEntitlement && !hasCast && !needsIdentityProof" :key="unusedEntitlement.entitlement_id" :vote="vote" :entitlement="unusedEntitlement" @cast="onCast" @failed="onCastFailed" />
-        <Ballot v-else-if="isOpen && respondingTo" :vote="vote" :entitlement="respondingTo" @cast="onCast" @failed="onCastFailed" />
+      <article
+        v-if="
+          vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)
+        "
+        class="stack"
+      >
+        <Ballot
+          v-if="isOpen && unusedEntitlement && !hasCast && !needsIdentityProof"
+          :key="unusedEntitlement.entitlement_id"
+          :vote="vote"
+          :entitlement="unusedEntitlement"
+          @cast="onCast"
+          @failed="onCastFailed"
+        />
+        <Ballot
+          v-else-if="isOpen && respondingTo"
+          :vote="vote"
+          :entitlement="respondingTo"
+          @cast="onCast"
+          @failed="onCastFailed"
+        />
         <template v-else>
           <header>
             <p class="state">{{ t.states[vote.state] ?? vote.state }}</p>
             <h1>{{ vote.title }}</h1>
-            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(formatDateTime(vote.opens_at)) }}</p>
-            <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(formatFullDate(vote.roll.as_of)) }}</p>
+            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">
+              {{ t.opens(formatDateTime(vote.opens_at)) }}
+            </p>
+            <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">
+              {{ t.electionDay(formatFullDate(vote.roll.as_of)) }}
+            </p>
           </header>
           <WindowLimits v-if="account?.by_window_code" class="card" />
-          <UnconfirmedPhone v-if="isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || vote.state === 'noticed')" in-vote />
+          <UnconfirmedPhone
+            v-if="isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || vote.state === 'noticed')"
+            in-vote
+          />
           <section v-else-if="isOpen && unusedEntitlement && needsIdentityProof" class="card">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
@@ -124,22 +149,46 @@ onScopeDispose(() => clearInterval(retryTimer))
             :contested="isOpen && isContested(ballot)"
             @agree="respondingTo = findEntitlement(ballot.entitlement) ?? null"
           />
-          <button v-if="isOpen && unusedEntitlement && hasCast" type="button" class="button main" @click="hasCast = false">{{ t.next }}</button>
+          <button
+            v-if="isOpen && unusedEntitlement && hasCast"
+            type="button"
+            class="button main"
+            @click="hasCast = false"
+          >
+            {{ t.next }}
+          </button>
           <section v-else-if="isOpen && usedByCoOwner && !needsIdentityProof" class="card">
             <h2>{{ t.coOwnerVoted }}</h2>
             <p>{{ t.coOwnerVotedHow }}</p>
             <button type="button" class="button" @click="respondingTo = usedByCoOwner">{{ t.contradict }}</button>
           </section>
-          <section v-else-if="isOpen && !storedBallots.length && !unusedEntitlement && entitlementQuery.answer.value" class="card">
+          <section
+            v-else-if="isOpen && !storedBallots.length && !unusedEntitlement && entitlementQuery.answer.value"
+            class="card"
+          >
             <h2>{{ entitlements.length ? t.usedTitle : t.notOnRoll }}</h2>
             <p>{{ entitlements.length ? t.used : notOnRollHint }}</p>
           </section>
-          <section v-else-if="vote.state === 'roll_published' && hasRole('resident') && !account?.by_window_code && entitlementQuery.answer.value" class="card">
+          <section
+            v-else-if="
+              vote.state === 'roll_published' &&
+              hasRole('resident') &&
+              !account?.by_window_code &&
+              entitlementQuery.answer.value
+            "
+            class="card"
+          >
             <h2>{{ entitlements.length ? t.onRoll : t.notOnRoll }}</h2>
             <p v-if="!entitlements.length">{{ notOnRollHint }}</p>
-            <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">{{ t.objectUntil(formatDateTime(vote.roll_objections_until)) }}</p>
+            <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">
+              {{ t.objectUntil(formatDateTime(vote.roll_objections_until)) }}
+            </p>
           </section>
-          <section v-for="entitlement in entitlements.filter(({ read_as }) => read_as)" :key="entitlement.entitlement_id" class="card">
+          <section
+            v-for="entitlement in entitlements.filter(({ read_as }) => read_as)"
+            :key="entitlement.entitlement_id"
+            class="card"
+          >
             <h2>{{ t.readAs(entitlement.read_as!.map(option => t.options[option]).join()) }}</h2>
             <p>{{ t.misread }}</p>
           </section>

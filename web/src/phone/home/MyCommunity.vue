@@ -33,23 +33,38 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
       <h1>{{ words.home }}</h1>
       <a class="button main" href="/report">{{ t.report }}</a>
       <section class="numbers" :aria-label="t.emergency">
-        <a v-for="(name, number) in words.emergency" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ name }}</small></a>
+        <a v-for="(name, number) in words.emergency" :key="number" class="button" :href="`tel:${number}`">
+          <b>{{ number }}</b>
+          <small>{{ name }}</small>
+        </a>
       </section>
       <ActiveAnnouncements v-if="isRegistered" />
       <ActiveAnnouncements v-else-if="areaCode" :place="areaCode" />
       <PendingReplies />
-      <template v-if="isRegistered"><PendingVotes /><Watches /></template>
+      <template v-if="isRegistered">
+        <PendingVotes />
+        <Watches />
+      </template>
       <section class="wrap services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
-        <button v-if="hasErrands" type="button" class="button" @click="navigateWithPrefill('/report', { category: ERRAND_CATEGORY })">{{ t.errand }}</button>
+        <button
+          v-if="hasErrands"
+          type="button"
+          class="button"
+          @click="navigateWithPrefill('/report', { category: ERRAND_CATEGORY })"
+        >
+          {{ t.errand }}
+        </button>
         <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>
         <a class="button" href="/public/">{{ t.site }}</a>
       </section>
       <Offices :place="areaCode">
         <template v-if="!isRegistered">
           <p v-if="!areaCode">{{ t.chooseHow }}</p>
-          <button type="button" class="button" aria-haspopup="dialog" @click="isChoosing = true">{{ areaCode ? t.change : t.choose }}</button>
+          <button type="button" class="button" aria-haspopup="dialog" @click="isChoosing = true">
+            {{ areaCode ? t.change : t.choose }}
+          </button>
         </template>
       </Offices>
     </div>

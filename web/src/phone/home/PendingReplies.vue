@@ -17,7 +17,10 @@ const pendingCases = computed(
   <ul v-if="pendingCases.length" :aria-label="t.waits">
     <li v-for="each in pendingCases" :key="each.case_id">
       <a :href="`/cases/${each.case_id}`">
-        <span><strong>{{ each.asks_you ? t.question : t.rating }}</strong><small>{{ caseTitle(each.excerpt, each.category) }}</small></span>
+        <span>
+          <strong>{{ each.asks_you ? t.question : t.rating }}</strong>
+          <small>{{ caseTitle(each.excerpt, each.category) }}</small>
+        </span>
         <span class="go">{{ each.asks_you ? t.answer : t.rate }}</span>
       </a>
     </li>

@@ -11,5 +11,8 @@ watch(answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 </script>
 
 <template>
-  <span v-if="unreadCount"><span class="unseen">{{ words.unread }} </span>{{ Math.min(unreadCount, MAX_COUNT) }}</span>
+  <span v-if="unreadCount">
+    <span class="unseen">{{ words.unread }}</span>
+    {{ Math.min(unreadCount, MAX_COUNT) }}
+  </span>
 </template>

@@ -35,23 +35,58 @@ function confirmSignOut() {
     <GuestDeletion v-if="account?.guest" />
     <ul>
       <li>
-        <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ t.elderModeHow }}</p></div>
+        <div>
+          <p class="label">{{ words.elderMode }}</p>
+          <p class="soft">{{ t.elderModeHow }}</p>
+        </div>
         <Switch :on="isElder" :label="words.elderMode" @toggle="setElder(!isElder)" />
       </li>
       <li>
         <p class="label">{{ t.language }}</p>
-        <button type="button" class="button" :lang="inChinese() ? 'en' : 'zh-CN'" @click="setLanguage(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+        <button
+          type="button"
+          class="button"
+          :lang="inChinese() ? 'en' : 'zh-CN'"
+          @click="setLanguage(inChinese() ? 'en' : 'zh-CN')"
+        >
+          {{ words.otherLanguage }}
+        </button>
       </li>
       <li>
-        <div><p class="label">{{ t.storage }}</p><p class="soft">{{ isStoragePersistent ? t.storageSafe : t.storageAtRisk }}</p><p v-if="!canStartOffline" class="soft">{{ t.noOfflineStart }}</p></div>
+        <div>
+          <p class="label">{{ t.storage }}</p>
+          <p class="soft">{{ isStoragePersistent ? t.storageSafe : t.storageAtRisk }}</p>
+          <p v-if="!canStartOffline" class="soft">{{ t.noOfflineStart }}</p>
+        </div>
       </li>
-      <li v-if="!isWindowSession && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ t.notificationsHow }}</p></div></li>
-      <li v-if="!isStaff && !isWindowSession && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ t.ownDataHow }}</p></div></li>
-      <li v-if="isStaff"><a href="/security">{{ t.security }}</a></li>
-      <li v-if="hasRole('operator')"><a href="/accounts">{{ t.staffAccounts }}</a></li>
-      <li v-if="hasRole('operator')"><a href="/reference">{{ t.referenceData }}</a></li>
-      <li v-if="hasRole('hotline') || hasRole('clerk')"><a href="/desk/window">{{ t.calls }}</a></li>
-      <li v-if="hasRole('clerk') || hasRole('committee')"><a href="/people">{{ t.residents }}</a><a href="/people#file">{{ t.importFile }}</a></li>
+      <li v-if="!isWindowSession && account?.guest !== 'lookup_code'">
+        <div>
+          <a href="/notifications">{{ words.notifications }}</a>
+          <p class="soft">{{ t.notificationsHow }}</p>
+        </div>
+      </li>
+      <li v-if="!isStaff && !isWindowSession && !account?.guest">
+        <div>
+          <a href="/data">{{ words.ownData }}</a>
+          <p class="soft">{{ t.ownDataHow }}</p>
+        </div>
+      </li>
+      <li v-if="isStaff">
+        <a href="/security">{{ t.security }}</a>
+      </li>
+      <li v-if="hasRole('operator')">
+        <a href="/accounts">{{ t.staffAccounts }}</a>
+      </li>
+      <li v-if="hasRole('operator')">
+        <a href="/reference">{{ t.referenceData }}</a>
+      </li>
+      <li v-if="hasRole('hotline') || hasRole('clerk')">
+        <a href="/desk/window">{{ t.calls }}</a>
+      </li>
+      <li v-if="hasRole('clerk') || hasRole('committee')">
+        <a href="/people">{{ t.residents }}</a>
+        <a href="/people#file">{{ t.importFile }}</a>
+      </li>
     </ul>
     <Sessions v-if="!isWindowSession" />
     <p v-if="waiting.length" class="soft">{{ t.signOutWaits(waiting.length) }}</p>

@@ -21,11 +21,26 @@ async function endSession(id = '') {
     <h2>{{ t.devices }}</h2>
     <ul>
       <li v-for="session in sessions.answer.value.items" :key="session.session_id">
-        <div><p>{{ session.device ?? t.unnamedDevice }}</p><p class="soft">{{ session.current ? t.thisDevice : t.lastUsed(formatRelative(Date.parse(session.used_at))) }}</p></div>
-        <button v-if="!session.current" type="button" class="button" :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)" @click="endSession(session.session_id)">{{ words.signOut }}</button>
+        <div>
+          <p>{{ session.device ?? t.unnamedDevice }}</p>
+          <p class="soft">
+            {{ session.current ? t.thisDevice : t.lastUsed(formatRelative(Date.parse(session.used_at))) }}
+          </p>
+        </div>
+        <button
+          v-if="!session.current"
+          type="button"
+          class="button"
+          :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)"
+          @click="endSession(session.session_id)"
+        >
+          {{ words.signOut }}
+        </button>
       </li>
     </ul>
-    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="endSession()">{{ t.signOutOthers }}</button>
+    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="endSession()">
+      {{ t.signOutOthers }}
+    </button>
   </section>
 </template>
 

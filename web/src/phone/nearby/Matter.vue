@@ -58,12 +58,25 @@ const details = computed(() => {
         <template v-if="matter">
           <div class="card">
             <MatterStatus :matter="matter" />
-            <img v-if="matter.picture" :key="matter.picture.media_id" :src="href(url('/nearby/{case_id}/picture', matter))" :alt="t.picture(named(names, matter.category))">
+            <img
+              v-if="matter.picture"
+              :key="matter.picture.media_id"
+              :src="href(url('/nearby/{case_id}/picture', matter))"
+              :alt="t.picture(named(names, matter.category))"
+            />
             <dl class="stack">
-              <div v-for="[name, value] in details" :key="name!"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></div>
+              <div v-for="[name, value] in details" :key="name!">
+                <dt class="soft">{{ name }}</dt>
+                <dd>{{ value }}</dd>
+              </div>
             </dl>
           </div>
-          <MatterActions v-if="!account || hasRole('resident') || hasRole('grid_worker')" :key="matter.case_id" :matter="matter" @sign-in="isSigningIn = true" />
+          <MatterActions
+            v-if="!account || hasRole('resident') || hasRole('grid_worker')"
+            :key="matter.case_id"
+            :matter="matter"
+            @sign-in="isSigningIn = true"
+          />
         </template>
       </Listing>
     </div>

@@ -55,12 +55,24 @@ if (pendingAction && account.value) void runAction(pendingAction)
 
 <template>
   <div class="stack">
-    <p v-if="following?.follows" role="status"><strong>{{ followingText }}</strong></p>
+    <p v-if="following?.follows" role="status">
+      <strong>{{ followingText }}</strong>
+    </p>
     <p v-if="following?.urged_today" role="status">{{ t.urgedToday }}</p>
     <template v-if="isLoaded && isOpen">
-      <button v-if="!following?.mine && !following?.affected" type="button" class="button main" :disabled="sending.busy" @click="runAction('support')">{{ words.join }}</button>
+      <button
+        v-if="!following?.mine && !following?.affected"
+        type="button"
+        class="button main"
+        :disabled="sending.busy"
+        @click="runAction('support')"
+      >
+        {{ words.join }}
+      </button>
       <template v-if="!following?.follows">
-        <button type="button" class="button" :disabled="sending.busy" @click="runAction('follow')">{{ t.follow }}</button>
+        <button type="button" class="button" :disabled="sending.busy" @click="runAction('follow')">
+          {{ t.follow }}
+        </button>
         <p class="soft">{{ t.followHow }}</p>
       </template>
       <template v-if="mayUrge">
@@ -69,7 +81,15 @@ if (pendingAction && account.value) void runAction(pendingAction)
       </template>
     </template>
     <a v-if="following?.follows" class="button" :href="`/cases/${matter.case_id}`">{{ t.whole }}</a>
-    <button v-if="following?.may_unfollow" type="button" class="button plain" :disabled="sending.busy" @click="runAction('unfollow')">{{ following.affected ? t.takeBack : t.unfollow }}</button>
+    <button
+      v-if="following?.may_unfollow"
+      type="button"
+      class="button plain"
+      :disabled="sending.busy"
+      @click="runAction('unfollow')"
+    >
+      {{ following.affected ? t.takeBack : t.unfollow }}
+    </button>
     <ErrorMessage :error="error" />
   </div>
 </template>

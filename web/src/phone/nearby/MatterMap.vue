@@ -38,5 +38,7 @@ const marks = computed(() => {
 
 <template>
   <PlaceMap v-if="places" :known="places" :marks="marks" :grid="grid" @chosen="emit('chosen', $event)" />
-  <p v-else class="soft" role="status">{{ readings.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}</p>
+  <p v-else class="soft" role="status">
+    {{ readings.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}
+  </p>
 </template>

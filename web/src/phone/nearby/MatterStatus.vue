@@ -7,7 +7,10 @@ defineProps<{ matter: PublicMatter }>()
 </script>
 
 <template>
-  <p :class="progressGroup(matter)">{{ t.states[matter.state] }}<template v-if="matter.overdue"> · {{ t.progresses.overdue }}</template></p>
+  <p :class="progressGroup(matter)">
+    {{ t.states[matter.state] }}
+    <template v-if="matter.overdue">· {{ t.progresses.overdue }}</template>
+  </p>
 </template>
 
 <style scoped>

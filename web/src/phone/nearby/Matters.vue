@@ -93,14 +93,27 @@ function formatDetails(matter: PublicMatter): string {
 <template>
   <Frame back="/">
     <div class="stack">
-      <h1>{{ t.title }}<template v-if="result?.grid"> · {{ named(names, result.grid) }}</template></h1>
+      <h1>
+        {{ t.title }}
+        <template v-if="result?.grid">· {{ named(names, result.grid) }}</template>
+      </h1>
       <div class="wrap filters">
         <SelectField v-model="selectedCommunity" :label="t.community" hide-label>
           <option value="">{{ t.district }}</option>
-          <option v-for="each in communities?.items.filter(place => !place.street_office)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <option
+            v-for="each in communities?.items.filter(place => !place.street_office)"
+            :key="each.code"
+            :value="each.code"
+          >
+            {{ nameOf(each) }}
+          </option>
         </SelectField>
-        <button type="button" class="button" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">{{ t.filter(filterCount) }}</button>
-        <button type="button" class="button" @click="filters.asMap = !filters.asMap">{{ filters.asMap ? t.list : t.map }}</button>
+        <button type="button" class="button" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">
+          {{ t.filter(filterCount) }}
+        </button>
+        <button type="button" class="button" @click="filters.asMap = !filters.asMap">
+          {{ filters.asMap ? t.list : t.map }}
+        </button>
       </div>
       <div v-if="showsFilters" class="wrap filters">
         <SelectField v-model="filters.spot" :label="t.place" :options="locationOptions" />
@@ -108,11 +121,22 @@ function formatDetails(matter: PublicMatter): string {
         <SelectField v-model="filters.progress" :label="t.progress" :options="{ '': t.all, ...t.progresses }" />
       </div>
       <template v-if="filters.asMap && result">
-        <MatterMap :key="result.grid ?? result.community ?? ''" :matters="mattersOnMap" :names="names" :grid="result.grid ?? result.community" @chosen="filters.spot = $event" />
+        <MatterMap
+          :key="result.grid ?? result.community ?? ''"
+          :matters="mattersOnMap"
+          :names="names"
+          :grid="result.grid ?? result.community"
+          @chosen="filters.spot = $event"
+        />
         <p class="soft">{{ t.mapHow }}</p>
       </template>
       <p v-if="isUnknownPlace" role="alert" class="fault">{{ t.unknownPlace }}</p>
-      <Listing v-else :reading="reading" :empty="!mattersInList.length" :nothing="allMatters.length ? t.nothingFits : t.nothing">
+      <Listing
+        v-else
+        :reading="reading"
+        :empty="!mattersInList.length"
+        :nothing="allMatters.length ? t.nothingFits : t.nothing"
+      >
         <p v-if="mattersInList.length" class="soft" role="status">{{ t.count(mattersInList.length) }}</p>
         <ul v-if="mattersInList.length" class="stack matters">
           <li v-for="each in mattersInList.slice(0, visibleCount)" :key="each.case_id">
@@ -122,15 +146,31 @@ function formatDetails(matter: PublicMatter): string {
                 <p class="soft">{{ formatDetails(each) }}</p>
                 <MatterStatus :matter="each" />
               </div>
-              <img v-if="each.preview" :src="each.preview" alt="" width="64" height="64">
+              <img v-if="each.preview" :src="each.preview" alt="" width="64" height="64" />
             </a>
           </li>
         </ul>
-        <button v-if="mattersInList.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">{{ words.showMore }}</button>
+        <button
+          v-if="mattersInList.length > visibleCount"
+          type="button"
+          class="button"
+          @click="visibleCount += PAGE_SIZE"
+        >
+          {{ words.showMore }}
+        </button>
         <p v-else-if="result?.more" class="soft">{{ t.more }}</p>
       </Listing>
-      <button v-if="filterCount" type="button" class="button" @click="Object.assign(filters, NO_FILTERS)">{{ t.showAll }}</button>
-      <button v-if="result?.grid && result.community" type="button" class="button" @click="selectPlace(result.community)">{{ t.wholeCommunity(named(names, result.community)) }}</button>
+      <button v-if="filterCount" type="button" class="button" @click="Object.assign(filters, NO_FILTERS)">
+        {{ t.showAll }}
+      </button>
+      <button
+        v-if="result?.grid && result.community"
+        type="button"
+        class="button"
+        @click="selectPlace(result.community)"
+      >
+        {{ t.wholeCommunity(named(names, result.community)) }}
+      </button>
       <a v-if="!hasDesk" href="/report" class="button main">{{ t.report }}</a>
       <p class="soft">{{ t.how }}</p>
     </div>

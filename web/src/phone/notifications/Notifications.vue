@@ -100,7 +100,9 @@ void finishLinking()
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
-    <p v-if="!preferences || !contacts.answer.value" class="soft" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
+    <p v-if="!preferences || !contacts.answer.value" class="soft" role="status">
+      {{ problem ? errorMessage(problem) : words.loading }}
+    </p>
     <template v-else>
       <p v-if="mustFollow" class="fault" role="alert">{{ t.mustFollow }}</p>
       <section>
@@ -113,25 +115,51 @@ void finishLinking()
               <p v-if="address" class="soft">{{ address }}</p>
               <button v-else type="button" class="button plain unlink" @click="unlink(channel)">{{ t.unlink }}</button>
             </div>
-            <button v-if="on && position" type="button" class="button plain" :aria-label="t.first(t.names[channel] ?? channel)" @click="moveToFront(channel)">{{ t.toFront }}</button>
+            <button
+              v-if="on && position"
+              type="button"
+              class="button plain"
+              :aria-label="t.first(t.names[channel] ?? channel)"
+              @click="moveToFront(channel)"
+            >
+              {{ t.toFront }}
+            </button>
             <Switch :on="on" :label="t.names[channel] ?? channel" @toggle="toggleChannel(channel, on)" />
           </li>
           <li v-for="channel in linkableChannels" :key="channel">
-            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browserChannel !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p><p v-if="channel === 'wechat'" class="soft">{{ t.follow }}</p></div>
-            <button v-if="browserChannel === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
+            <div>
+              <p class="label">{{ t.names[channel] }}</p>
+              <p v-if="browserChannel !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p>
+              <p v-if="channel === 'wechat'" class="soft">{{ t.follow }}</p>
+            </div>
+            <button v-if="browserChannel === channel" type="button" class="button" @click="link(channel)">
+              {{ t.link }}
+            </button>
           </li>
-          <li v-if="advice"><p>{{ t.advice[advice] }}</p></li>
+          <li v-if="advice">
+            <p>{{ t.advice[advice] }}</p>
+          </li>
         </ul>
       </section>
       <section v-if="channels.length">
         <h2>{{ t.what }}</h2>
         <ul>
           <li>
-            <div><p class="label">{{ roleWords.optional }}</p><p class="soft">{{ roleWords.optionalHow }}</p></div>
-            <Switch :on="preferences.optional" :label="roleWords.optional" @toggle="savePreferences({ optional: !preferences.optional })" />
+            <div>
+              <p class="label">{{ roleWords.optional }}</p>
+              <p class="soft">{{ roleWords.optionalHow }}</p>
+            </div>
+            <Switch
+              :on="preferences.optional"
+              :label="roleWords.optional"
+              @toggle="savePreferences({ optional: !preferences.optional })"
+            />
           </li>
           <li v-if="preferences.optional">
-            <div><p class="label">{{ t.daily }}</p><p class="soft">{{ t.dailyHow }}</p></div>
+            <div>
+              <p class="label">{{ t.daily }}</p>
+              <p class="soft">{{ t.dailyHow }}</p>
+            </div>
             <Switch :on="preferences.daily" :label="t.daily" @toggle="savePreferences({ daily: !preferences.daily })" />
           </li>
         </ul>

@@ -26,7 +26,12 @@ const hasFollowUpOrder = computed(() =>
 
 <template>
   <ul v-if="lastCompletion && !hasFollowUpOrder">
-    <ListRow :href="orderLink(lastCompletion.path)" :title="lastCompletion.title" :note="`${t.arrived} · ${formatRelative(lastCompletion.keptAt)}`" :state="lastCompletion.path.endsWith('/parts') ? t.lead : t.check" />
+    <ListRow
+      :href="orderLink(lastCompletion.path)"
+      :title="lastCompletion.title"
+      :note="`${t.arrived} · ${formatRelative(lastCompletion.keptAt)}`"
+      :state="lastCompletion.path.endsWith('/parts') ? t.lead : t.check"
+    />
   </ul>
 </template>
 

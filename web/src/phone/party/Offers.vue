@@ -42,21 +42,52 @@ const endOffer = (offer: { offer_id: string }) =>
 <template>
   <Frame back="/volunteers">
     <div class="stack">
-      <header><h1>{{ t.title }}</h1><p class="soft">{{ t.how }}</p></header>
+      <header>
+        <h1>{{ t.title }}</h1>
+        <p class="soft">{{ t.how }}</p>
+      </header>
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="offers">
           <section v-for="offer in offers.items" :key="offer.offer_id" class="card">
-            <div><h2>{{ offer.offer }}</h2><p class="soft">{{ [t.states[offer.state], nameOfCode(offer.community), nameOfCode(offer.home)].filter(Boolean).join(' · ') }}</p></div>
-            <p v-for="(service, index) in offer.services" :key="index">{{ formatFullDate(service.day) }} · {{ service.what }} · {{ t.minutes(service.minutes) }}</p>
-            <button v-if="offer.state !== 'ended'" type="button" class="button" @click="endOffer(offer)">{{ t.end }}</button>
+            <div>
+              <h2>{{ offer.offer }}</h2>
+              <p class="soft">
+                {{
+                  [t.states[offer.state], nameOfCode(offer.community), nameOfCode(offer.home)]
+                    .filter(Boolean)
+                    .join(' · ')
+                }}
+              </p>
+            </div>
+            <p v-for="(service, index) in offer.services" :key="index">
+              {{ formatFullDate(service.day) }} · {{ service.what }} · {{ t.minutes(service.minutes) }}
+            </p>
+            <button v-if="offer.state !== 'ended'" type="button" class="button" @click="endOffer(offer)">
+              {{ t.end }}
+            </button>
           </section>
           <details class="fold" :open="!offers.items.length">
             <summary>{{ offers.items.length ? t.another : t.send }}</summary>
             <AppForm class="card" :form="form" :action="sendOffer" :submit-label="t.send">
-              <TextField v-model="values.offer" name="offer" :label="t.offer" rows="3" v-bind="MakeOfferLimits.offer" required />
+              <TextField
+                v-model="values.offer"
+                name="offer"
+                :label="t.offer"
+                rows="3"
+                v-bind="MakeOfferLimits.offer"
+                required
+              />
               <TextField v-model="values.reach" name="reach" :label="t.reach" v-bind="MakeOfferLimits.reach" required />
-              <SelectField v-model="values.home" :label="t.home"><option value="">{{ t.noHome }}</option><option v-for="code in offers.homes" :key="code" :value="code">{{ nameOfCode(code) }}</option></SelectField>
-              <TextField v-model="values.certificate" name="certificate" :label="t.certificate" v-bind="MakeOfferLimits.certificate" />
+              <SelectField v-model="values.home" :label="t.home">
+                <option value="">{{ t.noHome }}</option>
+                <option v-for="code in offers.homes" :key="code" :value="code">{{ nameOfCode(code) }}</option>
+              </SelectField>
+              <TextField
+                v-model="values.certificate"
+                name="certificate"
+                :label="t.certificate"
+                v-bind="MakeOfferLimits.certificate"
+              />
               <CheckboxField v-model="values.as_volunteer" :label="t.asVolunteer" />
             </AppForm>
           </details>

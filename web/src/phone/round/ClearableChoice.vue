@@ -11,9 +11,12 @@ const groupName = useId()
 <template>
   <div>
     <label v-for="value in values" :key="value">
-      <input v-model="selected" class="unseen" type="radio" :name="groupName" :value="value"><span class="button">{{ labels[value] }}</span>
+      <input v-model="selected" class="unseen" type="radio" :name="groupName" :value="value" />
+      <span class="button">{{ labels[value] }}</span>
     </label>
-    <button v-if="selected !== null" type="button" class="button plain" @click="selected = null">{{ t.unchoose }}</button>
+    <button v-if="selected !== null" type="button" class="button plain" @click="selected = null">
+      {{ t.unchoose }}
+    </button>
   </div>
 </template>
 

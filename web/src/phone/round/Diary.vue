@@ -44,7 +44,12 @@ const exportDiary = () => downloading.run(() => download(url('/diary/file', { si
     </template>
     <Listing v-else :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
       <DiaryEntries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" show-addresses>
-        <CorrectionForm v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
+        <CorrectionForm
+          v-if="entry.correctable"
+          :key="entry.corrected_at ?? ''"
+          :entry="entry"
+          @corrected="diary.refresh"
+        />
         <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="diary.refresh" />
       </DiaryEntries>
     </Listing>

@@ -72,20 +72,43 @@ async function closeCorrection() {
       <h1>{{ errand.about }}</h1>
       <p class="soft">{{ localized(errand.address) }}</p>
       <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, formatDateTime(errand.taken_at)) }}</p>
-      <p class="label">{{ [pendingStep?.state ?? describeErrandState(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
+      <p class="label">
+        {{ [pendingStep?.state ?? describeErrandState(errand), errand.reason].filter(Boolean).join(words.colon) }}
+      </p>
     </header>
     <ErrandTerms :version="errand" />
     <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
     <div class="choice">
-      <button v-if="details.answer.value" type="button" class="button" @click="isCorrecting = true">{{ errand.principal ? t.correct : t.namePrincipal }}</button>
+      <button v-if="details.answer.value" type="button" class="button" @click="isCorrecting = true">
+        {{ errand.principal ? t.correct : t.namePrincipal }}
+      </button>
       <PrintAuthorisation :terms="toTerms(errand)" :agent="errand.agent ?? ''" :address="localized(errand.address)" />
     </div>
     <p v-if="!details.answer.value && details.problem.value" class="soft">{{ t.correctLater }}</p>
     <template v-if="!errand.ended_at && !pendingStep?.isFinal">
-      <AppForm v-if="errand.state === 'open' && !errand.lapsed && !pendingStep" class="card" :form="handInForm" :action="handIn" :submit-label="t.handIn" secondary>
-        <TextField id="office" v-model="handInForm.values.office" :label="t.office" v-bind="HandInErrandLimits.office" required />
+      <AppForm
+        v-if="errand.state === 'open' && !errand.lapsed && !pendingStep"
+        class="card"
+        :form="handInForm"
+        :action="handIn"
+        :submit-label="t.handIn"
+        secondary
+      >
+        <TextField
+          id="office"
+          v-model="handInForm.values.office"
+          :label="t.office"
+          v-bind="HandInErrandLimits.office"
+          required
+        />
       </AppForm>
-      <AppForm class="card" :form="finishForm" :action="finish" :submit-label="t.finish" :disabled="!finishForm.values.signed">
+      <AppForm
+        class="card"
+        :form="finishForm"
+        :action="finish"
+        :submit-label="t.finish"
+        :disabled="!finishForm.values.signed"
+      >
         <CheckboxField v-model="finishForm.values.signed" :label="t.returned" />
       </AppForm>
       <EndCommitment v-if="!errand.errand.originals.length" :id="id" :title="errand.about" />

@@ -81,19 +81,77 @@ async function save() {
 <template>
   <AppForm :form="form" :action="save" :submit-label="t.save">
     <h1>{{ existing ? t.correctErrand : t.takeErrand }}</h1>
-    <ResidentPicker v-model="values.person" v-model:household="values.household" :label="t.home" :error-text="t.principalLater">
+    <ResidentPicker
+      v-model="values.person"
+      v-model:household="values.household"
+      :label="t.home"
+      :error-text="t.principalLater"
+    >
       <p v-if="values.household" class="soft">{{ values.person ? t.principalReads : t.choosePrincipal }}</p>
     </ResidentPicker>
-    <TextField id="about" v-model="values.about" name="about" :label="t.matter" v-bind="TakeErrandLimits.about" required :placeholder="t.matterHow" />
-    <TextField id="scope" v-model="values.scope" name="scope" :label="t.scope" v-bind="TakeErrandLimits.scope" required :placeholder="t.scopeHow" />
-    <TextField id="deputy" v-model="values.deputy" name="deputy" :label="t.deputy" v-bind="TakeErrandLimits.deputy" required />
-    <TextField id="until" :model-value="terms.until" name="until" :label="t.until" type="date" v-bind="dateLimits" required @update:model-value="values.until = $event" />
-    <TextField id="originals" v-model="values.originals" name="originals" :label="t.originals" rows="2" :placeholder="t.originalsHow" />
-    <TextField id="copies" v-model="values.copies" name="copies" :label="t.copies" rows="2" :placeholder="t.copiesHow" />
+    <TextField
+      id="about"
+      v-model="values.about"
+      name="about"
+      :label="t.matter"
+      v-bind="TakeErrandLimits.about"
+      required
+      :placeholder="t.matterHow"
+    />
+    <TextField
+      id="scope"
+      v-model="values.scope"
+      name="scope"
+      :label="t.scope"
+      v-bind="TakeErrandLimits.scope"
+      required
+      :placeholder="t.scopeHow"
+    />
+    <TextField
+      id="deputy"
+      v-model="values.deputy"
+      name="deputy"
+      :label="t.deputy"
+      v-bind="TakeErrandLimits.deputy"
+      required
+    />
+    <TextField
+      id="until"
+      :model-value="terms.until"
+      name="until"
+      :label="t.until"
+      type="date"
+      v-bind="dateLimits"
+      required
+      @update:model-value="values.until = $event"
+    />
+    <TextField
+      id="originals"
+      v-model="values.originals"
+      name="originals"
+      :label="t.originals"
+      rows="2"
+      :placeholder="t.originalsHow"
+    />
+    <TextField
+      id="copies"
+      v-model="values.copies"
+      name="copies"
+      :label="t.copies"
+      rows="2"
+      :placeholder="t.copiesHow"
+    />
     <PrintAuthorisation :terms="terms" :agent="existing?.agent ?? account?.display_name ?? ''" :address="address" />
-    <CheckboxField v-if="needsSignature" v-model="values.signed" :label="existing ? t.isSignedAgain : t.isSigned" required />
+    <CheckboxField
+      v-if="needsSignature"
+      v-model="values.signed"
+      :label="existing ? t.isSignedAgain : t.isSigned"
+      required
+    />
     <p v-if="existing" class="soft">{{ t.earlierStays }}</p>
-    <template #buttons><button v-if="existing" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button></template>
+    <template #buttons>
+      <button v-if="existing" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
+    </template>
   </AppForm>
 </template>
 

@@ -21,7 +21,9 @@ const errands = readList(() => url('/round/errands', { household: household.valu
   <Frame back="/today">
     <h1>{{ t.allErrands }}</h1>
     <OutboxEntries :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
-    <p v-if="errands.problem.value" class="soft"><a href="/today">{{ t.errandsAtHand }}</a></p>
+    <p v-if="errands.problem.value" class="soft">
+      <a href="/today">{{ t.errandsAtHand }}</a>
+    </p>
     <HouseholdPicker v-model="household" :none-label="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
       <ul class="card-list">

@@ -137,11 +137,26 @@ usePageClass('has-sticky-buttons')
       <header>
         <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="home?.visits_about" class="soft">{{ home.visits_about }}</p>
-        <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, formatFullDate(home.visits_due_on)) }}</p>
-        <p v-if="unsentEntries.length"><a href="/diary">{{ t.unsentHere(unsentEntries.length) }}</a></p>
+        <p v-if="home?.visits_due_on" class="soft">
+          {{ t.plan(home.visits_every_days!, formatFullDate(home.visits_due_on)) }}
+        </p>
+        <p v-if="unsentEntries.length">
+          <a href="/diary">{{ t.unsentHere(unsentEntries.length) }}</a>
+        </p>
       </header>
-      <CheckboxField v-if="linkedPromise" class="card" v-model="values.isKept" :label="t.isKept" :hint="linkedPromise.about" />
-      <HouseholdPicker v-if="!routeHousehold || (isOutboxCorrection && !promiseId)" v-model="values.household" :none-label="t.noHome" @update:model-value="values.person = null" />
+      <CheckboxField
+        v-if="linkedPromise"
+        class="card"
+        v-model="values.isKept"
+        :label="t.isKept"
+        :hint="linkedPromise.about"
+      />
+      <HouseholdPicker
+        v-if="!routeHousehold || (isOutboxCorrection && !promiseId)"
+        v-model="values.household"
+        :none-label="t.noHome"
+        @update:model-value="values.person = null"
+      />
       <FormField v-if="values.household && !promiseId" :label="t.met" group>
         <ClearableChoice v-model="values.met" class="choice" :values="VISIT_OUTCOMES" :labels="t.metHow" />
       </FormField>
@@ -149,41 +164,89 @@ usePageClass('has-sticky-buttons')
         <div class="above">
           <label for="heard" class="label">{{ t.heard }}</label>
           <label class="tick">
-            <input type="checkbox" :checked="isConfidential" :disabled="linkedPromise?.confidential" aria-describedby="confidential-how" @change="values.confidential = !values.confidential">
+            <input
+              type="checkbox"
+              :checked="isConfidential"
+              :disabled="linkedPromise?.confidential"
+              aria-describedby="confidential-how"
+              @change="values.confidential = !values.confidential"
+            />
             <span>{{ t.confidential }}</span>
           </label>
         </div>
         <p v-show="isConfidential" id="confidential-how" class="soft">{{ t.confidentialHow }}</p>
-        <TextField id="heard" v-model="values.heard" label="" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="t.heardHow" />
+        <TextField
+          id="heard"
+          v-model="values.heard"
+          label=""
+          rows="3"
+          v-bind="WriteEntryLimits.heard"
+          :placeholder="t.heardHow"
+        />
       </div>
-      <SpeakerField v-if="values.household" v-model="values.person" :household="values.household" :confidential="isConfidential" />
+      <SpeakerField
+        v-if="values.household"
+        v-model="values.person"
+        :household="values.household"
+        :confidential="isConfidential"
+      />
       <div class="field">
         <CheckboxField v-model="values.promises" :label="t.promise" />
         <div v-if="values.promises" class="promise">
-          <TextField v-model="values.promise" v-bind="WriteEntryLimits.promise" :label="t.promise" hide-label :placeholder="t.promiseHow" />
+          <TextField
+            v-model="values.promise"
+            v-bind="WriteEntryLimits.promise"
+            :label="t.promise"
+            hide-label
+            :placeholder="t.promiseHow"
+          />
           <TextField v-model="values.promiseBy" type="date" :label="t.promiseBy" hide-label />
         </div>
       </div>
       <FormField v-if="values.household && !home?.visits && !promiseId" :label="t.visitAgain" group>
-        <ClearableChoice v-model="values.everyDays" class="periods" :values="VISIT_INTERVAL_DAYS" :labels="t.everyDays" />
-        <TextField v-if="values.everyDays" v-model="values.why" v-bind="WriteEntryLimits.visits_about" :label="t.why" hide-label :placeholder="t.whyHow" />
+        <ClearableChoice
+          v-model="values.everyDays"
+          class="periods"
+          :values="VISIT_INTERVAL_DAYS"
+          :labels="t.everyDays"
+        />
+        <TextField
+          v-if="values.everyDays"
+          v-model="values.why"
+          v-bind="WriteEntryLimits.visits_about"
+          :label="t.why"
+          hide-label
+          :placeholder="t.whyHow"
+        />
         <p v-if="values.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </FormField>
       <p v-if="isConfidential && !promiseId" class="soft">{{ t.reportedInConfidence }}</p>
       <div class="last">
         <button class="button main">{{ t.save }}</button>
-        <button v-if="!promiseId" id="report" type="button" class="button" @click="form.submit(saveAndReport)">{{ t.saveAndReport }}</button>
+        <button v-if="!promiseId" id="report" type="button" class="button" @click="form.submit(saveAndReport)">
+          {{ t.saveAndReport }}
+        </button>
       </div>
     </AppForm>
     <div class="stack">
       <Watches v-if="values.household" :filter="{ household: values.household }" />
-      <EndCommitment v-if="endableCommitmentId" :id="endableCommitmentId" :title="linkedPromise?.about ?? nameOf(home)" :label="promiseId ? t.noLonger : t.noMoreVisits" />
+      <EndCommitment
+        v-if="endableCommitmentId"
+        :id="endableCommitmentId"
+        :title="linkedPromise?.about ?? nameOf(home)"
+        :label="promiseId ? t.noLonger : t.noMoreVisits"
+      />
     </div>
     <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
     <section v-if="values.household && earlierEntries.answer.value?.items.length">
       <h2>{{ t.earlier }}</h2>
       <DiaryEntries v-slot="{ entry }" :items="earlierEntries.answer.value.items">
-        <CorrectionForm v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="onCorrected($event, entry)" />
+        <CorrectionForm
+          v-if="entry.correctable"
+          :key="entry.corrected_at ?? ''"
+          :entry="entry"
+          @corrected="onCorrected($event, entry)"
+        />
         <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="reload" />
       </DiaryEntries>
     </section>

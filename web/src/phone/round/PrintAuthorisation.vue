@@ -22,7 +22,9 @@ const BLANK = '＿＿＿＿'
       <p>{{ t.matter }}{{ words.colon }}{{ terms.about || BLANK }}</p>
       <p>{{ t.scope }}{{ words.colon }}{{ terms.scope || BLANK }}</p>
       <p>{{ t.until }}{{ words.colon }}{{ terms.until ? formatFullDate(terms.until) : BLANK }}</p>
-      <p v-for="original in splitLines(terms.originals)" :key="original">{{ t.originals }}{{ words.colon }}{{ original }}</p>
+      <p v-for="original in splitLines(terms.originals)" :key="original">
+        {{ t.originals }}{{ words.colon }}{{ original }}
+      </p>
       <p>{{ t.principal }}{{ words.colon }}{{ address || BLANK }}</p>
       <p class="sign">{{ t.signature }}＿＿＿＿＿＿　{{ t.signedOn }}＿＿＿＿＿＿</p>
     </section>

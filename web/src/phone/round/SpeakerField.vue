@@ -22,7 +22,12 @@ const options = computed(() => {
 </script>
 
 <template>
-  <ChoiceField v-if="options.length" v-model="person" :label="t.speaker" :options="[...options, { value: null, label: t.noSpeaker }]">
+  <ChoiceField
+    v-if="options.length"
+    v-model="person"
+    :label="t.speaker"
+    :options="[...options, { value: null, label: t.noSpeaker }]"
+  >
     <p v-if="!confidential" class="soft">{{ person ? t.speakerReads : t.nobodyReads }}</p>
   </ChoiceField>
   <p v-else-if="error" class="soft" role="status">{{ t.speakerLater }}</p>

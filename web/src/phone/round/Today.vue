@@ -132,13 +132,23 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <OutboxEntries :entries="collapsedEntries" />
     </details>
     <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
-      <h2><a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a><template v-else>{{ words.checks }}</template></h2>
+      <h2>
+        <a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a>
+        <template v-else>{{ words.checks }}</template>
+      </h2>
       <CheckRows :page="checks.answer.value" />
     </section>
     <section>
       <h2>{{ t.due }}</h2>
       <ul v-if="unsentPromises.length" class="card-list">
-        <ListRow v-for="promise in unsentPromises" :key="promise.key" :title="promise.about" :note="promise.note" :state="formatDay(promise.by)" tone="waits" />
+        <ListRow
+          v-for="promise in unsentPromises"
+          :key="promise.key"
+          :title="promise.about"
+          :note="promise.note"
+          :state="formatDay(promise.by)"
+          tone="waits"
+        />
       </ul>
       <p v-if="unsentPromises.length" class="soft">{{ t.opensOnceSent }}</p>
       <Listing :reading="round" :empty="!visitsAndPromises.length && !unsentPromises.length" :nothing="t.nothingDue">
@@ -159,15 +169,28 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     <section v-if="errands.length || unsentErrands.length">
       <h2>{{ t.errands }}</h2>
       <ul class="card-list">
-        <ListRow v-for="errand in unsentErrands" :key="errand.key" :title="errand.about" :note="errand.note" :state="errand.until" tone="waits" />
+        <ListRow
+          v-for="errand in unsentErrands"
+          :key="errand.key"
+          :title="errand.about"
+          :note="errand.note"
+          :state="errand.until"
+          tone="waits"
+        />
         <LinkCard
           v-for="commitment in errands"
           :key="commitment.commitment_id"
           :href="commitmentLink(commitment)"
           :title="commitment.about"
-          :note="[localized(commitment.address), commitment.lacks_principal && t.noPrincipal].filter(Boolean).join(' · ')"
+          :note="
+            [localized(commitment.address), commitment.lacks_principal && t.noPrincipal].filter(Boolean).join(' · ')
+          "
           :state="lastUnsentStep(commitment.commitment_id, waiting)?.state ?? describeErrandState(commitment)"
-          :late="!commitment.errand.office && !lastUnsentStep(commitment.commitment_id, waiting) && daysUntilDue(commitment) < 0"
+          :late="
+            !commitment.errand.office &&
+            !lastUnsentStep(commitment.commitment_id, waiting) &&
+            daysUntilDue(commitment) < 0
+          "
         />
       </ul>
       <p v-if="unsentErrands.length" class="soft">{{ t.opensOnceSent }}</p>
@@ -175,7 +198,10 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     <div class="links">
       <a class="button plain" href="/diary">{{ t.diary }}</a>
       <a class="button plain" href="/errands">{{ t.allErrands }}</a>
-      <a class="button plain" href="/volunteers">{{ care.volunteers }}<template v-if="openRequestCount"> ({{ openRequestCount }})</template></a>
+      <a class="button plain" href="/volunteers">
+        {{ care.volunteers }}
+        <template v-if="openRequestCount">({{ openRequestCount }})</template>
+      </a>
     </div>
   </Frame>
 </template>

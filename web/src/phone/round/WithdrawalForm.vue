@@ -21,15 +21,28 @@ async function withdraw() {
 </script>
 
 <template>
-  <button v-if="values.reason === null" type="button" class="button plain" @click="values.reason = ''">{{ t.withdraw }}</button>
+  <button v-if="values.reason === null" type="button" class="button plain" @click="values.reason = ''">
+    {{ t.withdraw }}
+  </button>
   <AppForm v-else :form="form" :action="withdraw" :submit-label="t.reallyWithdraw" secondary>
-    <p v-if="isOffline" role="status"><strong>{{ t.withdrawalNeedsNetwork }}</strong></p>
-    <TextField v-model="values.reason" name="reason" :label="t.whyWithdraw" v-bind="WithdrawEntryLimits.reason" :placeholder="t.whyWithdrawHow" required />
+    <p v-if="isOffline" role="status">
+      <strong>{{ t.withdrawalNeedsNetwork }}</strong>
+    </p>
+    <TextField
+      v-model="values.reason"
+      name="reason"
+      :label="t.whyWithdraw"
+      v-bind="WithdrawEntryLimits.reason"
+      :placeholder="t.whyWithdrawHow"
+      required
+    />
     <p class="soft">{{ t.withdrawnStays }}</p>
     <p v-if="entry.household" class="soft">{{ t.visitsAnew }}</p>
     <p v-if="entry.promise_state === 'open'" class="soft">{{ t.promiseEnds }}</p>
     <p v-if="entry.keeps" class="soft">{{ t.promiseReopens }}</p>
     <p v-if="entry.case_id" class="soft">{{ t.caseGoesOn }}</p>
-    <template #buttons><button type="button" class="button plain" @click="form.reset">{{ t.leaveAsItIs }}</button></template>
+    <template #buttons>
+      <button type="button" class="button plain" @click="form.reset">{{ t.leaveAsItIs }}</button>
+    </template>
   </AppForm>
 </template>

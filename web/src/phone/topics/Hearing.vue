@@ -38,17 +38,40 @@ const myRegistration = computed(() => registrations.answer.value?.items[0] ?? nu
           <h1>{{ hearing.title }}</h1>
         </header>
         <dl>
-          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }}</dd></div>
-          <div><dt>{{ t.where }}</dt><dd>{{ hearing.venue }}</dd></div>
+          <div v-if="hearing.held_at">
+            <dt>{{ t.when }}</dt>
+            <dd>{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }}</dd>
+          </div>
+          <div>
+            <dt>{{ t.where }}</dt>
+            <dd>{{ hearing.venue }}</dd>
+          </div>
           <div v-if="hearing.registration_until && ['noticed', 'registration'].includes(hearing.state)">
-            <dt>{{ t.registerBy }}</dt><dd>{{ formatDateTime(hearing.registration_until) }}</dd>
+            <dt>{{ t.registerBy }}</dt>
+            <dd>{{ formatDateTime(hearing.registration_until) }}</dd>
           </div>
         </dl>
-        <Participation v-if="hasRole('resident') && registrations.answer.value" :hearing="hearing" :registration="myRegistration" :minutes="registrations.answer.value" @changed="hearingQuery.refresh" />
+        <Participation
+          v-if="hasRole('resident') && registrations.answer.value"
+          :hearing="hearing"
+          :registration="myRegistration"
+          :minutes="registrations.answer.value"
+          @changed="hearingQuery.refresh"
+        />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="myRegistration?.seat ?? null" />
-        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="user-text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
-        <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="user-text">{{ hearing.report }}</p></section>
-        <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="user-text">{{ hearing.reason }}</p></section>
+        <section v-if="hearing.minutes" class="card">
+          <h2>{{ t.minutes }}</h2>
+          <p class="user-text">{{ hearing.minutes }}</p>
+          <p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p>
+        </section>
+        <section v-if="hearing.report" class="card">
+          <h2>{{ t.report }}</h2>
+          <p class="user-text">{{ hearing.report }}</p>
+        </section>
+        <section v-if="hearing.reason" class="card">
+          <h2>{{ t.outcome }}</h2>
+          <p class="user-text">{{ hearing.reason }}</p>
+        </section>
       </article>
     </Listing>
   </Frame>

@@ -23,5 +23,8 @@ const send = () => form.enqueue({ kind: 'statement', path, title: props.hearing.
   <AppForm :form="form" :action="send" :submit-label="form.files.evidence.length ? t.hand : undefined" secondary>
     <Photos v-model="form.files.evidence" :label="t.material" compact />
   </AppForm>
-  <p v-for="entry in submissions" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : words.entryStates[entry.state] }}</p>
+  <p v-for="entry in submissions" :key="entry.key" role="status">
+    {{ words.entryKinds[entry.kind] }} ·
+    {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : words.entryStates[entry.state] }}
+  </p>
 </template>

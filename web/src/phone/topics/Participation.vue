@@ -52,34 +52,79 @@ const refuseToSign = () =>
 </script>
 
 <template>
-  <AppForm v-if="!registration && hearing.state === 'registration'" class="card" :form="registerForm" :action="register" :submit-label="t.register">
+  <AppForm
+    v-if="!registration && hearing.state === 'registration'"
+    class="card"
+    :form="registerForm"
+    :action="register"
+    :submit-label="t.register"
+  >
     <h2>{{ t.register }}</h2>
     <p>{{ hearing.automatic ? t.registerAll : t.registerHow }} {{ t.nameIsSeen }}</p>
     <p class="soft">{{ t.registered(hearing.registered, hearing.seats) }}</p>
-    <ChoiceField v-model="registerForm.values.capacity" name="capacity" :label="t.capacity" :options="t.ownCapacities" required />
+    <ChoiceField
+      v-model="registerForm.values.capacity"
+      name="capacity"
+      :label="t.capacity"
+      :options="t.ownCapacities"
+      required
+    />
     <ChoiceField v-model="registerForm.values.side" name="side" :label="t.side" :options="t.sides" required />
   </AppForm>
   <section v-else-if="registration" class="card" aria-live="polite">
     <h2 v-if="registration.seat">{{ t.seat(registration.seat) }}</h2>
     <h2 v-else>{{ isPanelDrawn ? t.notDrawn : t.isRegistered }}</h2>
     <p v-if="!registration.present && (registration.seat || !isPanelDrawn)">{{ t.checkInHow }}</p>
-    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="sending.busy" @click="runAndReload(withdraw)">{{ t.withdraw }}</button>
+    <button
+      v-if="hearing.state === 'registration'"
+      type="button"
+      class="button"
+      :disabled="sending.busy"
+      @click="runAndReload(withdraw)"
+    >
+      {{ t.withdraw }}
+    </button>
     <template v-if="registration.present && hearing.state === 'open'">
-      <p v-if="isSpeaking"><strong>{{ t.speaks }}</strong></p>
+      <p v-if="isSpeaking">
+        <strong>{{ t.speaks }}</strong>
+      </p>
       <p v-else-if="queuePosition >= 0">{{ t.waits(queuePosition) }}</p>
-      <button v-else type="button" class="button main" :disabled="sending.busy" @click="runAndReload(requestFloor)">{{ t.askFloor }}</button>
+      <button v-else type="button" class="button main" :disabled="sending.busy" @click="runAndReload(requestFloor)">
+        {{ t.askFloor }}
+      </button>
       <MaterialUpload :hearing="hearing" />
     </template>
     <p v-if="registration.signed !== null && registration.on_paper">{{ t.signedOnPaper }}</p>
     <p v-else-if="registration.signed !== null">{{ registration.signed ? t.signed : t.refused }}</p>
     <template v-if="registration.present && hearing.state === 'closed'">
       <p v-if="registration.signed === null">{{ minutes.minutes ? t.signHow : t.noMinutes }}</p>
-      <section v-if="minutes.minutes"><h3>{{ t.minutes }}</h3><p class="user-text">{{ minutes.minutes }}</p></section>
+      <section v-if="minutes.minutes">
+        <h3>{{ t.minutes }}</h3>
+        <p class="user-text">{{ minutes.minutes }}</p>
+      </section>
     </template>
-    <template v-if="minutes.minutes && hearing.state === 'closed' && (registration.signed === null || registration.on_paper)">
-      <button type="button" class="button main" :disabled="sending.busy || refusalForm.busy" @click="runAndReload(sign)">{{ t.sign }}</button>
+    <template
+      v-if="minutes.minutes && hearing.state === 'closed' && (registration.signed === null || registration.on_paper)"
+    >
+      <button
+        type="button"
+        class="button main"
+        :disabled="sending.busy || refusalForm.busy"
+        @click="runAndReload(sign)"
+      >
+        {{ t.sign }}
+      </button>
       <AppForm :form="refusalForm" :action="refuseToSign" :submit-label="t.hand" :disabled="sending.busy" secondary>
-        <TextField id="reason" v-model="refusalForm.values.reason" name="reason" :label="t.refuse" rows="2" required v-bind="SignMinutesLimits.reason" :placeholder="t.refuseHow" />
+        <TextField
+          id="reason"
+          v-model="refusalForm.values.reason"
+          name="reason"
+          :label="t.refuse"
+          rows="2"
+          required
+          v-bind="SignMinutesLimits.reason"
+          :placeholder="t.refuseHow"
+        />
       </AppForm>
     </template>
     <ErrorMessage :error="sending.error" />

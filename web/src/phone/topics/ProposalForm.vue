@@ -31,7 +31,22 @@ async function submit() {
       <option value="" disabled>{{ t.chooseSubject }}</option>
       <option v-for="subject in subjects" :key="subject.code" :value="subject.code">{{ nameOf(subject) }}</option>
     </SelectField>
-    <TextField id="title" v-model="values.title" :label="t.name" v-bind="RaiseTopicLimits.title" :placeholder="t.nameHow" required />
-    <TextField id="text" v-model="values.text" :label="t.why" rows="5" v-bind="RaiseTopicLimits.text" :placeholder="t.whyHow" required />
+    <TextField
+      id="title"
+      v-model="values.title"
+      :label="t.name"
+      v-bind="RaiseTopicLimits.title"
+      :placeholder="t.nameHow"
+      required
+    />
+    <TextField
+      id="text"
+      v-model="values.text"
+      :label="t.why"
+      rows="5"
+      v-bind="RaiseTopicLimits.text"
+      :placeholder="t.whyHow"
+      required
+    />
   </AppForm>
 </template>

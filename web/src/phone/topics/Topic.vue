@@ -70,15 +70,30 @@ const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id:
           <p>{{ topic.reason }}</p>
         </section>
         <TopicProgress :topic-id="topic.topic_id" />
-        <section v-if="hasRole('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
-          <p><strong>{{ t.supporters(topic.supporters) }}</strong></p>
+        <section
+          v-if="hasRole('resident') && ['raised', 'admitted'].includes(topic.state)"
+          class="card"
+          aria-live="polite"
+        >
+          <p>
+            <strong>{{ t.supporters(topic.supporters) }}</strong>
+          </p>
           <template v-if="isSupporting">
             <p>{{ t.supported }}</p>
-            <button type="button" class="button" :disabled="sending.busy" @click="runAndReload(retractSupport)">{{ t.retract }}</button>
+            <button type="button" class="button" :disabled="sending.busy" @click="runAndReload(retractSupport)">
+              {{ t.retract }}
+            </button>
           </template>
-          <button v-else type="button" class="button main" :disabled="sending.busy" @click="runAndReload(support)">{{ t.support }}</button>
+          <button v-else type="button" class="button main" :disabled="sending.busy" @click="runAndReload(support)">
+            {{ t.support }}
+          </button>
         </section>
-        <WithdrawButton v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="runAndReload(withdraw)" />
+        <WithdrawButton
+          v-if="topic.state === 'raised' && (hasRole('resident') || hasRole('committee'))"
+          :topic-id="topic.topic_id"
+          :busy="sending.busy"
+          @confirmed="runAndReload(withdraw)"
+        />
         <ErrorMessage :error="sending.error" />
       </article>
     </Listing>

@@ -24,7 +24,9 @@ const progressLabel = ({ case_state: state, due_on: due }: WorkView): string =>
     <h2>{{ t.course }}</h2>
     <ul>
       <li v-for="(proceeding, index) in course.proceedings" :key="index">
-        <a :href="`/${PATH_BY_KIND[proceeding.kind] ?? 'courtyard'}/${proceeding.about}`">{{ t.proceedings[proceeding.kind] }} · {{ proceeding.title }}</a>
+        <a :href="`/${PATH_BY_KIND[proceeding.kind] ?? 'courtyard'}/${proceeding.about}`">
+          {{ t.proceedings[proceeding.kind] }} · {{ proceeding.title }}
+        </a>
         <strong v-if="outcomeLabel(proceeding)">{{ outcomeLabel(proceeding) }}</strong>
       </li>
     </ul>
@@ -32,7 +34,10 @@ const progressLabel = ({ case_state: state, due_on: due }: WorkView): string =>
   <section v-if="course?.work.length" class="card">
     <h2>{{ t.work }}</h2>
     <ul>
-      <li v-for="work in course.work" :key="work.case_id"><span>{{ work.text }}</span><strong>{{ progressLabel(work) }}</strong></li>
+      <li v-for="work in course.work" :key="work.case_id">
+        <span>{{ work.text }}</span>
+        <strong>{{ progressLabel(work) }}</strong>
+      </li>
     </ul>
   </section>
 </template>

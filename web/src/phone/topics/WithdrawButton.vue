@@ -16,5 +16,7 @@ function confirmWithdrawal() {
 </script>
 
 <template>
-  <button v-if="canWithdraw" type="button" class="button" :disabled="busy" @click="confirmWithdrawal">{{ t.withdrawTopic }}</button>
+  <button v-if="canWithdraw" type="button" class="button" :disabled="busy" @click="confirmWithdrawal">
+    {{ t.withdrawTopic }}
+  </button>
 </template>

@@ -6,7 +6,10 @@ import { t } from './words'
 
 <template>
   <div v-if="unreadRestore" class="restored unprinted" role="status">
-    <p><strong>{{ t.restored(formatDateTime(unreadRestore.restored_at)) }}</strong>{{ unreadRestore.known_until ? t.lostSince(formatDateTime(unreadRestore.known_until)) : t.lost }}</p>
+    <p>
+      <strong>{{ t.restored(formatDateTime(unreadRestore.restored_at)) }}</strong>
+      {{ unreadRestore.known_until ? t.lostSince(formatDateTime(unreadRestore.known_until)) : t.lost }}
+    </p>
     <button type="button" class="button" @click="acknowledge">{{ t.understood }}</button>
   </div>
 </template>

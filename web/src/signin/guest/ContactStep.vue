@@ -36,10 +36,19 @@ void form.submit(start)
 </script>
 
 <template>
-  <AppForm v-if="asksForPhone" :form="form" :action="sendWithPhone" :submit-label="isCodeSent ? t.confirm : words.sendCode">
+  <AppForm
+    v-if="asksForPhone"
+    :form="form"
+    :action="sendWithPhone"
+    :submit-label="isCodeSent ? t.confirm : words.sendCode"
+  >
     <p>{{ t.whyPhone }}</p>
     <PhoneSignIn ref="phoneFields" v-model:sent="isCodeSent" focused />
-    <template #buttons="{ disabled }"><button type="button" class="button" :disabled="disabled" @click="form.submit(sendAsGuest)">{{ t.withoutPhone }}</button></template>
+    <template #buttons="{ disabled }">
+      <button type="button" class="button" :disabled="disabled" @click="form.submit(sendAsGuest)">
+        {{ t.withoutPhone }}
+      </button>
+    </template>
   </AppForm>
   <AppForm v-else-if="form.error" :form="form" :action="start" :submit-label="t.again" />
   <p v-else role="status">{{ words.sending }}</p>

@@ -10,7 +10,9 @@ const sending = useAction()
 
 <template>
   <div class="stack">
-    <button type="button" class="button" :disabled="sending.busy" @click="sending.run(signInAsGuest)">{{ t.resume }}</button>
+    <button type="button" class="button" :disabled="sending.busy" @click="sending.run(signInAsGuest)">
+      {{ t.resume }}
+    </button>
     <ErrorMessage :error="sending.error" />
   </div>
 </template>

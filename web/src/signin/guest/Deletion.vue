@@ -22,7 +22,14 @@ async function deleteData() {
     <AppForm :form="form" :action="deleteData" :submit-label="t.deleteForGood" secondary>
       <p>{{ t.deletionHow }}</p>
       <!-- This cannot be undone, so Enter does not submit it. -->
-      <TextField id="deleted-name" v-model="values.name" name="name" :label="t.deletedName" v-bind="DeleteGuestLimits.name" @keydown.enter.prevent />
+      <TextField
+        id="deleted-name"
+        v-model="values.name"
+        name="name"
+        :label="t.deletedName"
+        v-bind="DeleteGuestLimits.name"
+        @keydown.enter.prevent
+      />
     </AppForm>
   </details>
 </template>

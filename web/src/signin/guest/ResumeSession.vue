@@ -27,6 +27,8 @@ if (code) void resume()
 <template>
   <div class="stack">
     <ErrorMessage :error="sending.error" />
-    <button type="button" class="button main" :disabled="sending.busy" @click="resume">{{ isLost ? t.beginAnew : t.resume }}</button>
+    <button type="button" class="button main" :disabled="sending.busy" @click="resume">
+      {{ isLost ? t.beginAnew : t.resume }}
+    </button>
   </div>
 </template>

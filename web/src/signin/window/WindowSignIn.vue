@@ -23,7 +23,15 @@ defineExpose({ submit })
   <div class="field">
     <p v-if="!canSendCodes" role="status">{{ t.noPhoneCodes }}</p>
     <p>{{ t.how }}</p>
-    <TextField id="window-code" v-model="code" :label="t.code" :hint="canSendCodes ? t.limits : t.limitsWithoutCodes" inputmode="numeric" v-bind="WindowCodeSignInLimits.code" required />
+    <TextField
+      id="window-code"
+      v-model="code"
+      :label="t.code"
+      :hint="canSendCodes ? t.limits : t.limitsWithoutCodes"
+      inputmode="numeric"
+      v-bind="WindowCodeSignInLimits.code"
+      required
+    />
     <button v-if="canSendCodes" type="button" class="button plain" @click="emit('usePhone')">{{ t.byPhone }}</button>
   </div>
 </template>

@@ -10,5 +10,8 @@ const isLate = computed(() => isPast(props.at))
 </script>
 
 <template>
-  <p :class="{ fault: isLate }">{{ t.due(formatDateTime(at)) }}<template v-if="isLate"> · {{ t.late }}</template></p>
+  <p :class="{ fault: isLate }">
+    {{ t.due(formatDateTime(at)) }}
+    <template v-if="isLate">· {{ t.late }}</template>
+  </p>
 </template>

@@ -68,31 +68,59 @@ const rejoin = () =>
 
 <template>
   <Listing :reading="reading" :empty="false" nothing="">
-    <WorkItem v-if="problem" :number="formatCounts(problem.summary)" :title="problemTitle(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
+    <WorkItem
+      v-if="problem"
+      :number="formatCounts(problem.summary)"
+      :title="problemTitle(problem.summary)"
+      :about="t.course(problem.summary.open, problem.closed, problem.came_back)"
+    >
       <template #now>
         <h3 v-if="status">{{ t.steps[status] }}</h3>
         <DecisionDeadline v-if="problem.summary.due_at" :at="problem.summary.due_at" />
         <template v-if="problem.effect">
           <p v-if="problem.effect.stopped" role="status">{{ t.stopped }}</p>
           <p v-else role="status">{{ problem.effect.after ? t.goesOn : t.tooEarly }}</p>
-          <p class="soft">{{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>
+          <p class="soft">
+            {{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}
+          </p>
         </template>
         <ErrorMessage :error="sending.error" />
         <RaiseTopic v-if="mode === 'topic'" :problem="problem.summary" @done="onChanged" />
         <template v-else-if="mode === 'split'">
           <p>{{ t.splitHow }}</p>
-          <button type="button" class="button main" :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length" @click="split">{{ t.splitOff(selectedCaseIds.length) }}</button>
+          <button
+            type="button"
+            class="button main"
+            :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length"
+            @click="split"
+          >
+            {{ t.splitOff(selectedCaseIds.length) }}
+          </button>
         </template>
         <template v-else-if="canDecide">
           <a v-if="status === 'referred'" class="button" href="/desk/conference">{{ t.toConference }}</a>
-          <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">{{ t.refer }}</button>
-          <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">{{ t.withdraw }}</button>
+          <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">
+            {{ t.refer }}
+          </button>
+          <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">
+            {{ t.withdraw }}
+          </button>
           <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
-          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="mode = 'split'">{{ t.split }}</button>
+          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="mode = 'split'">
+            {{ t.split }}
+          </button>
           <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
         </template>
         <button v-if="mode" type="button" class="button plain" @click="mode = ''">{{ t.cancel }}</button>
-        <button v-else-if="hasRole('committee')" type="button" class="button" :class="{ main: !status && !canDecide }" @click="mode = 'topic'">{{ t.raise }}</button>
+        <button
+          v-else-if="hasRole('committee')"
+          type="button"
+          class="button"
+          :class="{ main: !status && !canDecide }"
+          @click="mode = 'topic'"
+        >
+          {{ t.raise }}
+        </button>
         <p v-else class="soft">{{ t.whoRaises }}</p>
       </template>
       <template v-if="mode !== 'split'">
@@ -100,7 +128,9 @@ const rejoin = () =>
           <h3>{{ t.months }}</h3>
           <ol>
             <li v-for="{ month, count } in months" :key="month" class="month">
-              <time class="soft">{{ month }}</time><span class="column" :style="{ width: `${(60 * count) / maxPerMonth}%` }" />{{ count }}
+              <time class="soft">{{ month }}</time>
+              <span class="column" :style="{ width: `${(60 * count) / maxPerMonth}%` }" />
+              {{ count }}
             </li>
           </ol>
         </section>
@@ -112,7 +142,12 @@ const rejoin = () =>
         <h3>{{ t.record }}</h3>
         <ol>
           <li v-for="(decision, index) in problem.decisions" :key="index" class="entry">
-            <a v-if="decision.result_id" :href="`/${decision.step === 'topic' ? 'topics' : 'cases'}/${decision.result_id}`">{{ t.steps[decision.step] }}</a>
+            <a
+              v-if="decision.result_id"
+              :href="`/${decision.step === 'topic' ? 'topics' : 'cases'}/${decision.result_id}`"
+            >
+              {{ t.steps[decision.step] }}
+            </a>
             <span v-else>{{ t.steps[decision.step] }}</span>
             <span class="soft">{{ [formatDateTime(decision.at), decision.by_name].filter(Boolean).join(' · ') }}</span>
           </li>
@@ -122,12 +157,32 @@ const rejoin = () =>
         <h3>{{ t.cases }}</h3>
         <ol>
           <li v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" class="entry">
-            <label v-if="mode === 'split'"><input v-model="selectedCaseIds" type="checkbox" :value="report.case_id" /> {{ inOneLanguage(report.excerpt) }}</label>
+            <label v-if="mode === 'split'">
+              <input v-model="selectedCaseIds" type="checkbox" :value="report.case_id" />
+              {{ inOneLanguage(report.excerpt) }}
+            </label>
             <a v-else :href="`/cases/${report.case_id}`">{{ inOneLanguage(report.excerpt) || report.number }}</a>
-            <span class="soft">{{ [formatDateTime(report.reported_at), report.building && localized(report.building.name), report.closed_at && t.closed(formatDateTime(report.closed_at))].filter(Boolean).join(' · ') }}</span>
+            <span class="soft">
+              {{
+                [
+                  formatDateTime(report.reported_at),
+                  report.building && localized(report.building.name),
+                  report.closed_at && t.closed(formatDateTime(report.closed_at)),
+                ]
+                  .filter(Boolean)
+                  .join(' · ')
+              }}
+            </span>
           </li>
         </ol>
-        <button v-if="problem.cases.length > visibleCount" type="button" class="button" @click="visibleCount += PAGE_SIZE">{{ words.showMore }}</button>
+        <button
+          v-if="problem.cases.length > visibleCount"
+          type="button"
+          class="button"
+          @click="visibleCount += PAGE_SIZE"
+        >
+          {{ words.showMore }}
+        </button>
       </section>
     </WorkItem>
   </Listing>

@@ -50,9 +50,13 @@ function onChanged(id: string) {
           <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
         </select>
       </div>
-      <Listing :reading="problems" :empty="!rows.length" :nothing="t.none"><Rows :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="problems" :empty="!rows.length" :nothing="t.none">
+        <Rows :rows="rows" :chosen="chosen" @choose="choose" />
+      </Listing>
       <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE_SIZE">{{ t.previous }}</button>
-      <button v-if="problems.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">{{ t.next }}</button>
+      <button v-if="problems.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">
+        {{ t.next }}
+      </button>
     </template>
     <Problem v-if="chosen" :id="chosen" :key="chosen" @changed="onChanged" />
     <p v-else class="aside">{{ t.how }}</p>

@@ -34,9 +34,26 @@ async function raiseTopic() {
 <template>
   <AppForm :form="form" :action="raiseTopic" :submit-label="t.raise">
     <SelectField id="topic-subject" v-model="values.subject" name="subject" :label="t.subject" required>
-      <option v-for="subject in subjects.answer.value?.items" :key="subject.code" :value="subject.code">{{ nameOf(subject) }}</option>
+      <option v-for="subject in subjects.answer.value?.items" :key="subject.code" :value="subject.code">
+        {{ nameOf(subject) }}
+      </option>
     </SelectField>
-    <TextField id="topic-title" v-model="values.title" name="title" :label="t.topicTitle" v-bind="RaiseProblemTopicLimits.title" required />
-    <TextField id="topic-text" v-model="values.text" name="text" :label="t.topicText" rows="4" v-bind="RaiseProblemTopicLimits.text" required />
+    <TextField
+      id="topic-title"
+      v-model="values.title"
+      name="title"
+      :label="t.topicTitle"
+      v-bind="RaiseProblemTopicLimits.title"
+      required
+    />
+    <TextField
+      id="topic-text"
+      v-model="values.text"
+      name="text"
+      :label="t.topicText"
+      rows="4"
+      v-bind="RaiseProblemTopicLimits.text"
+      required
+    />
   </AppForm>
 </template>

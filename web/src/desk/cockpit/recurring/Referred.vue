@@ -44,8 +44,20 @@ function onCertified(receipt: unknown) {
         <span class="soft">{{ formatCounts(problem) }}</span>
         <DecisionDeadline v-if="problem.due_at" :at="problem.due_at" />
         <template v-if="meetingId && !resolutionCaseId">
-          <ActionForm v-if="selectedProblemId === problem.problem_id" :view="{ meeting_id: meetingId, item_id: problem.problem_id, given: { grid: problem.grid, category: problem.category ?? '' } }" step="certify_resolution" @done="onCertified" @cancel="selectedProblemId = ''" />
-          <button v-else type="button" class="button" @click="selectedProblemId = problem.problem_id">{{ t.resolve }}</button>
+          <ActionForm
+            v-if="selectedProblemId === problem.problem_id"
+            :view="{
+              meeting_id: meetingId,
+              item_id: problem.problem_id,
+              given: { grid: problem.grid, category: problem.category ?? '' },
+            }"
+            step="certify_resolution"
+            @done="onCertified"
+            @cancel="selectedProblemId = ''"
+          />
+          <button v-else type="button" class="button" @click="selectedProblemId = problem.problem_id">
+            {{ t.resolve }}
+          </button>
         </template>
       </li>
     </ul>

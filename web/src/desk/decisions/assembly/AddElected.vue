@@ -19,7 +19,14 @@ const addWinners = () =>
 </script>
 
 <template>
-  <p v-if="isAdded" role="status">{{ isCommittee ? t.officersAdded : t.electedAdded(countMembers(members)?.reps ?? 0) }} <RowLink to="representatives">{{ t.openRegister }}</RowLink></p>
-  <div v-else><button type="button" class="button main" :disabled="sending.busy" @click="addWinners">{{ isCommittee ? t.addOfficers : t.addElected }}</button></div>
+  <p v-if="isAdded" role="status">
+    {{ isCommittee ? t.officersAdded : t.electedAdded(countMembers(members)?.reps ?? 0) }}
+    <RowLink to="representatives">{{ t.openRegister }}</RowLink>
+  </p>
+  <div v-else>
+    <button type="button" class="button main" :disabled="sending.busy" @click="addWinners">
+      {{ isCommittee ? t.addOfficers : t.addElected }}
+    </button>
+  </div>
   <ErrorMessage :error="sending.error" />
 </template>

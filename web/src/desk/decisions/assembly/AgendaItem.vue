@@ -55,18 +55,39 @@ function onDone() {
 <template>
   <li>
     <h4>{{ point.question }}</h4>
-    <p v-if="point.topic_id"><RowLink :to="`topic-${point.topic_id}`">{{ t.toTopic }}</RowLink></p>
+    <p v-if="point.topic_id">
+      <RowLink :to="`topic-${point.topic_id}`">{{ t.toTopic }}</RowLink>
+    </p>
     <p v-if="point.doubted_subjects?.length" class="soft">{{ t.doubted }}</p>
     <template v-if="point.passed !== null">
-      <p><strong>{{ t.result(point.yes!, percentOfPresent(point.yes!, assembly.present!), point.passed) }}</strong> {{ t.others(point.no!, point.abstain!) }}</p>
+      <p>
+        <strong>{{ t.result(point.yes!, percentOfPresent(point.yes!, assembly.present!), point.passed) }}</strong>
+        {{ t.others(point.no!, point.abstain!) }}
+      </p>
       <progress :value="point.yes!" :max="assembly.present!" aria-hidden="true" />
       <p v-if="point.passed">{{ point.resolution }} {{ t.owner(point.owner!, formatFullDate(point.due_on!)) }}</p>
-      <p v-for="(count, index) in point.earlier" :key="index" class="soft">{{ t.earlier(count.yes, count.no, count.abstain, count.present, count.reason) }}</p>
+      <p v-for="(count, index) in point.earlier" :key="index" class="soft">
+        {{ t.earlier(count.yes, count.no, count.abstain, count.present, count.reason) }}
+      </p>
     </template>
-    <p v-for="order in work" :key="order.case_id">{{ t.handedOn }} · <WorkLine :work="order" /></p>
-    <p v-if="needsDispatch"><strong>{{ t.notHandedOn }}</strong></p>
-    <ActionForm v-if="step && isFormOpen" :key="step" :view="formView" :step="step" @done="onDone" @cancel="isFormOpen = false" />
-    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length }" @click="isFormOpen = true">{{ work.length ? stepWords.steps.add_work : stepWords.steps[step] }}</button>
+    <p v-for="order in work" :key="order.case_id">
+      {{ t.handedOn }} ·
+      <WorkLine :work="order" />
+    </p>
+    <p v-if="needsDispatch">
+      <strong>{{ t.notHandedOn }}</strong>
+    </p>
+    <ActionForm
+      v-if="step && isFormOpen"
+      :key="step"
+      :view="formView"
+      :step="step"
+      @done="onDone"
+      @cancel="isFormOpen = false"
+    />
+    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length }" @click="isFormOpen = true">
+      {{ work.length ? stepWords.steps.add_work : stepWords.steps[step] }}
+    </button>
   </li>
 </template>
 

@@ -123,20 +123,44 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       <p>{{ describeAttendance(assembly) }}</p>
       <p class="soft">{{ describeCountSource(assembly) }}</p>
       <p v-if="assembly.reason">{{ assembly.reason }}</p>
-      <p><a :href="`/public/assemblies/${assemblyId}`" target="_blank">{{ t.publicPage }}</a></p>
+      <p>
+        <a :href="`/public/assemblies/${assemblyId}`" target="_blank">{{ t.publicPage }}</a>
+      </p>
     </header>
     <div class="now whole">
       <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
       <ErrorMessage v-else-if="recordQuery.problem.value" :error="errorMessage(recordQuery.problem.value)" />
       <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">
-        <p class="quorum" role="status"><strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong> {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}</p>
+        <p class="quorum" role="status">
+          <strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong>
+          {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}
+        </p>
         <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
           <summary>{{ assembly.state === 'convened' ? t.signIn : t.lateOrLeft }}</summary>
           <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reload" />
         </details>
-        <AppForm v-if="assembly.state === 'convened'" :form="form" :action="submitOpening" :submit-label="t.open" :disabled="shortfall > 0">
-          <TextField id="present" v-model="values.headCount" name="present" :label="hasRegister ? t.presentOnPaper : t.present" type="number" :min="assembly.signed_in" :max="eligibleCount(assembly.counts)" />
-          <CheckboxField v-if="isLateEntry" v-model="values.isEnteredLater" :label="t.enteredLater(formatDateTime(assembly.held_at))" :hint="t.enteredLaterHow" />
+        <AppForm
+          v-if="assembly.state === 'convened'"
+          :form="form"
+          :action="submitOpening"
+          :submit-label="t.open"
+          :disabled="shortfall > 0"
+        >
+          <TextField
+            id="present"
+            v-model="values.headCount"
+            name="present"
+            :label="hasRegister ? t.presentOnPaper : t.present"
+            type="number"
+            :min="assembly.signed_in"
+            :max="eligibleCount(assembly.counts)"
+          />
+          <CheckboxField
+            v-if="isLateEntry"
+            v-model="values.isEnteredLater"
+            :label="t.enteredLater(formatDateTime(assembly.held_at))"
+            :hint="t.enteredLaterHow"
+          />
         </AppForm>
       </section>
       <section v-else-if="isCounted && ['open', 'closed'].includes(assembly.state)" class="next">
@@ -145,7 +169,15 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       </section>
       <section v-else-if="assembly.state === 'published'" class="next">
         <p>{{ upheldObjectionId ? t.correctFirst : t.publishedUntil(formatDateTime(assembly.certifiable_from!)) }}</p>
-        <button v-if="!upheldObjectionId" type="button" class="button main" :disabled="sending.busy || isObjectionPeriod" @click="certify">{{ t.certify }}</button>
+        <button
+          v-if="!upheldObjectionId"
+          type="button"
+          class="button main"
+          :disabled="sending.busy || isObjectionPeriod"
+          @click="certify"
+        >
+          {{ t.certify }}
+        </button>
         <details v-if="isObjectionPeriod">
           <summary>{{ t.inPerson }}</summary>
           <ObjectionForm :id="assemblyId" to="assembly" @taken="reload" />
@@ -154,21 +186,55 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       <ErrorMessage :error="sending.error" />
       <section>
         <h3>{{ t.agenda }}</h3>
-        <ol><AgendaItem v-for="point in assembly.agenda" :key="point.point_id" :assembly="assembly" :point="point" :upheld-objection-id="upheldObjectionId" @changed="onChanged" /></ol>
+        <ol>
+          <AgendaItem
+            v-for="point in assembly.agenda"
+            :key="point.point_id"
+            :assembly="assembly"
+            :point="point"
+            :upheld-objection-id="upheldObjectionId"
+            @changed="onChanged"
+          />
+        </ol>
       </section>
       <Minutes v-if="record && hasMet" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reload" />
       <section v-if="assembly.objections.length">
         <h3>{{ t.objections }}</h3>
         <div v-for="objection in assembly.objections" :key="objection.objection_id" class="objection">
           <p>{{ objection.text }}</p>
-          <p v-if="objection.answer" class="soft">{{ objection.upheld ? t.upheld : t.dismissed }} · {{ objection.answer }}</p>
-          <ActionForm v-else-if="openForm === objection.objection_id" :view="{ ...ids, objection_id: objection.objection_id, actions: [{ step: ANSWER_STEP, needs: ['upheld'] }] }" :step="ANSWER_STEP" @done="onChanged" @cancel="openForm = ''" />
-          <button v-else type="button" class="button" @click="openForm = objection.objection_id">{{ stepWords.steps[ANSWER_STEP] }}</button>
+          <p v-if="objection.answer" class="soft">
+            {{ objection.upheld ? t.upheld : t.dismissed }} · {{ objection.answer }}
+          </p>
+          <ActionForm
+            v-else-if="openForm === objection.objection_id"
+            :view="{
+              ...ids,
+              objection_id: objection.objection_id,
+              actions: [{ step: ANSWER_STEP, needs: ['upheld'] }],
+            }"
+            :step="ANSWER_STEP"
+            @done="onChanged"
+            @cancel="openForm = ''"
+          />
+          <button v-else type="button" class="button" @click="openForm = objection.objection_id">
+            {{ stepWords.steps[ANSWER_STEP] }}
+          </button>
         </div>
       </section>
-      <CorrectEntitled v-if="record && assembly.state === 'convened' && hasRole('committee')" :assembly="assembly" :members="record.members" @changed="onChanged" />
+      <CorrectEntitled
+        v-if="record && assembly.state === 'convened' && hasRole('committee')"
+        :assembly="assembly"
+        :members="record.members"
+        @changed="onChanged"
+      />
       <template v-for="step in secondarySteps" :key="step">
-        <ActionForm v-if="openForm === step" :view="{ ...ids, given: { venue: assembly.venue } }" :step="step" @done="onChanged" @cancel="openForm = ''" />
+        <ActionForm
+          v-if="openForm === step"
+          :view="{ ...ids, given: { venue: assembly.venue } }"
+          :step="step"
+          @done="onChanged"
+          @cancel="openForm = ''"
+        />
         <button v-else type="button" class="button" @click="openForm = step">{{ stepWords.steps[step] }}</button>
       </template>
     </div>

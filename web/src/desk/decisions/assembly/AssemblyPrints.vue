@@ -48,16 +48,41 @@ const publicUrl = computed(() => `/public/assemblies/${props.assembly.assembly_i
         <h1>{{ t.sheetOf(assembly.title) }}</h1>
         <p>{{ timeAndVenue }}</p>
         <table>
-          <thead><tr><th>{{ t.columns.number }}</th><th class="wide">{{ t.columns.name }}</th><th class="home">{{ t.columns.home }}</th><th class="short">{{ t.columns.signedIn }}</th><th class="wide">{{ t.columns.signature }}</th></tr></thead>
+          <thead>
+            <tr>
+              <th>{{ t.columns.number }}</th>
+              <th class="wide">{{ t.columns.name }}</th>
+              <th class="home">{{ t.columns.home }}</th>
+              <th class="short">{{ t.columns.signedIn }}</th>
+              <th class="wide">{{ t.columns.signature }}</th>
+            </tr>
+          </thead>
           <tbody>
-            <tr v-for="(personId, index) in listedIds" :key="personId"><td>{{ index + 1 }}</td><td>{{ names.name(personId) }}</td><td>{{ names.home(personId) }}</td><td>{{ signedInIds.has(personId) ? t.yes : '' }}</td><td /></tr>
-            <tr v-for="line in blankRowCount" :key="line"><td>{{ listedIds.length + line }}</td><td /><td /><td /><td /></tr>
+            <tr v-for="(personId, index) in listedIds" :key="personId">
+              <td>{{ index + 1 }}</td>
+              <td>{{ names.name(personId) }}</td>
+              <td>{{ names.home(personId) }}</td>
+              <td>{{ signedInIds.has(personId) ? t.yes : '' }}</td>
+              <td />
+            </tr>
+            <tr v-for="line in blankRowCount" :key="line">
+              <td>{{ listedIds.length + line }}</td>
+              <td />
+              <td />
+              <td />
+              <td />
+            </tr>
           </tbody>
         </table>
         <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="hasState('open', 'closed', 'published', 'certified')" :label="t.printMinutes" :prepare="names.load" numbered>
+    <PrintOut
+      v-if="hasState('open', 'closed', 'published', 'certified')"
+      :label="t.printMinutes"
+      :prepare="names.load"
+      numbered
+    >
       <section class="record">
         <Letterhead />
         <h1>{{ t.minutesOf(assembly.title) }}</h1>
@@ -69,10 +94,14 @@ const publicUrl = computed(() => `/public/assemblies/${props.assembly.assembly_i
         </template>
         <p v-if="minutes">{{ minutes.text }}</p>
         <template v-for="(point, index) in assembly.agenda" :key="index">
-          <p class="point"><strong>{{ t.numbered(index + 1, point.question) }}</strong></p>
+          <p class="point">
+            <strong>{{ t.numbered(index + 1, point.question) }}</strong>
+          </p>
           <p v-for="(line, lineIndex) in describeOutcome(assembly, point)" :key="lineIndex">{{ line }}</p>
         </template>
-        <p v-if="minutes && record.minutes.length > 1">{{ t.minutesCorrected(formatFullDateTime(minutes.written_at)) }}</p>
+        <p v-if="minutes && record.minutes.length > 1">
+          {{ t.minutesCorrected(formatFullDateTime(minutes.written_at)) }}
+        </p>
         <p class="signatures">{{ t.signatures }}</p>
         <Issuer :community="assembly.community" />
       </section>
@@ -84,10 +113,18 @@ const publicUrl = computed(() => `/public/assemblies/${props.assembly.assembly_i
         <p>{{ timeAndVenue }}</p>
         <p>{{ describeAttendance(assembly) }} {{ describeCountSource(assembly) }}</p>
         <template v-for="(point, index) in assembly.agenda" :key="index">
-          <p class="point"><strong>{{ t.numbered(index + 1, point.question) }}</strong></p>
+          <p class="point">
+            <strong>{{ t.numbered(index + 1, point.question) }}</strong>
+          </p>
           <p v-for="(line, lineIndex) in describeOutcome(assembly, point)" :key="lineIndex">{{ line }}</p>
         </template>
-        <Closing :to="publicUrl" :community="assembly.community">{{ assembly.state === 'certified' ? t.isCertified : t.objectUntil(formatFullDateTime(assembly.certifiable_from!)) }}</Closing>
+        <Closing :to="publicUrl" :community="assembly.community">
+          {{
+            assembly.state === 'certified'
+              ? t.isCertified
+              : t.objectUntil(formatFullDateTime(assembly.certifiable_from!))
+          }}
+        </Closing>
       </section>
     </PrintOut>
   </div>

@@ -76,11 +76,28 @@ async function convene() {
 <template>
   <AppForm class="convene" :form="form" :action="convene" :submit-label="t.giveNotice" :disabled="!canSubmit">
     <h3>{{ t.convene }}</h3>
-    <SelectField v-model="values.who" :label="t.who" :options="t.meetings" @change="values.typed = { ...EMPTY_MANUAL_COUNTS }" />
+    <SelectField
+      v-model="values.who"
+      :label="t.who"
+      :options="t.meetings"
+      @change="values.typed = { ...EMPTY_MANUAL_COUNTS }"
+    />
     <TextField v-model="values.title" name="title" :label="t.title" required />
-    <TextField v-model="values.heldAt" name="held_at" :label="t.heldAt" type="datetime-local" :min="toLocalMinute()" required />
+    <TextField
+      v-model="values.heldAt"
+      name="held_at"
+      :label="t.heldAt"
+      type="datetime-local"
+      :min="toLocalMinute()"
+      required
+    />
     <TextField v-model="values.venue" name="venue" :label="t.venue" required />
-    <EntitledFields v-if="registered !== undefined" v-model="values.typed" :electorate="values.who" :registered="registered" />
+    <EntitledFields
+      v-if="registered !== undefined"
+      v-model="values.typed"
+      :electorate="values.who"
+      :registered="registered"
+    />
     <ErrorMessage v-else-if="problem" :error="errorMessage(problem)" />
     <details v-if="values.who === 'representatives'" @toggle="isRegisterOpen = true">
       <summary>{{ t.keepRegister }}</summary>
@@ -90,12 +107,18 @@ async function convene() {
       <TextField v-model="point.question" :label="t.point(index + 1)" rows="2" required />
       <SelectField v-model="point.topic" :label="t.topic(index + 1)">
         <option value="">{{ t.noTopic }}</option>
-        <option v-for="topic in decidableTopics" :key="topic.topic_id" :value="topic.topic_id">{{ topic.title }}</option>
+        <option v-for="topic in decidableTopics" :key="topic.topic_id" :value="topic.topic_id">
+          {{ topic.title }}
+        </option>
       </SelectField>
       <SubjectWarning v-if="!point.topic" :text="point.question" :subject="agendaSubject(index)" />
-      <button v-if="index" type="button" class="button plain" @click="values.agenda.splice(index, 1)">{{ t.removePoint }}</button>
+      <button v-if="index" type="button" class="button plain" @click="values.agenda.splice(index, 1)">
+        {{ t.removePoint }}
+      </button>
     </div>
-    <button type="button" class="button" @click="values.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>
+    <button type="button" class="button" @click="values.agenda.push({ question: '', topic: '' })">
+      {{ t.addPoint }}
+    </button>
   </AppForm>
 </template>
 

@@ -53,11 +53,23 @@ async function save() {
 </script>
 
 <template>
-  <p v-if="hasRegisterChanged" role="status"><strong>{{ t.registerChanged }}</strong></p>
-  <AppForm v-if="isEditing && registered !== undefined" :form="form" :action="save" :submit-label="t.correctEntitled" :disabled="hasTooFewRepresentatives(electorate, values.manual, registered)" secondary @cancel="isEditing = false">
+  <p v-if="hasRegisterChanged" role="status">
+    <strong>{{ t.registerChanged }}</strong>
+  </p>
+  <AppForm
+    v-if="isEditing && registered !== undefined"
+    :form="form"
+    :action="save"
+    :submit-label="t.correctEntitled"
+    :disabled="hasTooFewRepresentatives(electorate, values.manual, registered)"
+    secondary
+    @cancel="isEditing = false"
+  >
     <h3>{{ t.correctEntitled }}</h3>
     <RepresentativeList v-if="electorate === 'representatives'" />
     <EntitledFields v-model="values.manual" :electorate="electorate" :registered="registered" />
   </AppForm>
-  <div v-else><button type="button" class="button" @click="isEditing = true">{{ t.correctEntitled }}</button></div>
+  <div v-else>
+    <button type="button" class="button" @click="isEditing = true">{{ t.correctEntitled }}</button>
+  </div>
 </template>

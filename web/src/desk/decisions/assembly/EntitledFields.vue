@@ -24,18 +24,40 @@ function prefillFromRegister() {
 
 <template>
   <template v-if="registered">
-    <p>{{ registered.m ? t.inRegister(registered.reps!, registered.m - registered.reps!) : t.onRoster(registered.n!, electorate) }}</p>
+    <p>
+      {{
+        registered.m
+          ? t.inRegister(registered.reps!, registered.m - registered.reps!)
+          : t.onRoster(registered.n!, electorate)
+      }}
+    </p>
     <CheckboxField v-model="manual.isTyped" :label="t.typeOther" @change="prefillFromRegister" />
   </template>
   <p v-else class="soft">{{ electorate === 'representatives' ? t.noRegister : t.noRoster }}</p>
   <template v-if="isManual">
     <TextField v-model="manual.number" :label="t.numberOf[electorate]" type="number" min="1" required />
-    <TextField v-if="electorate === 'representatives'" v-model="manual.officers" :label="t.officers" type="number" min="0" required />
+    <TextField
+      v-if="electorate === 'representatives'"
+      v-model="manual.officers"
+      :label="t.officers"
+      type="number"
+      min="0"
+      required
+    />
   </template>
   <template v-if="needsReason">
-    <TextField v-model="manual.reason" name="counts_reason" :label="t.whyOther" rows="2" required v-bind="limits.counts_reason" />
+    <TextField
+      v-model="manual.reason"
+      name="counts_reason"
+      :label="t.whyOther"
+      rows="2"
+      required
+      v-bind="limits.counts_reason"
+    />
     <CheckboxField v-model="manual.confirmed" :label="t.confirmOther" required />
   </template>
   <p v-if="hasTooFewRepresentatives(electorate, manual, registered)" class="fault">{{ t.fewRepresentatives }}</p>
-  <p v-else-if="eligibleCount(counts)" role="status">{{ t.entitled(eligibleCount(counts), quorum(ruleCode(electorate), counts), electorate) }} {{ t.published }}</p>
+  <p v-else-if="eligibleCount(counts)" role="status">
+    {{ t.entitled(eligibleCount(counts), quorum(ruleCode(electorate), counts), electorate) }} {{ t.published }}
+  </p>
 </template>

@@ -30,17 +30,34 @@ async function save() {
   <section class="stack">
     <h3>{{ t.minutes }}</h3>
     <AppForm v-if="isEditing || !latest" :form="form" :action="save" :submit-label="t.saveMinutes" secondary>
-      <TextField v-model="values.text" name="text" :label="t.minutesText" :hint="t.minutesHow" rows="6" required v-bind="limits.text" />
-      <p v-if="values.text && values.text !== latest?.text"><strong>{{ t.minutesUnsaved }}</strong></p>
-      <template #buttons><button v-if="latest" type="button" class="button plain" @click="isEditing = false">{{ t.close }}</button></template>
+      <TextField
+        v-model="values.text"
+        name="text"
+        :label="t.minutesText"
+        :hint="t.minutesHow"
+        rows="6"
+        required
+        v-bind="limits.text"
+      />
+      <p v-if="values.text && values.text !== latest?.text">
+        <strong>{{ t.minutesUnsaved }}</strong>
+      </p>
+      <template #buttons>
+        <button v-if="latest" type="button" class="button plain" @click="isEditing = false">{{ t.close }}</button>
+      </template>
     </AppForm>
     <template v-else>
       <p class="user-text">{{ latest.text }}</p>
-      <div><button type="button" class="button" @click="isEditing = true">{{ t.correctMinutes }}</button></div>
+      <div>
+        <button type="button" class="button" @click="isEditing = true">{{ t.correctMinutes }}</button>
+      </div>
     </template>
     <details v-if="versions.length > 1">
       <summary>{{ t.earlierMinutes }}</summary>
-      <p v-for="(version, index) in versions.slice(0, -1)" :key="index" class="user-text"><strong>{{ formatDateTime(version.written_at) }}</strong> {{ version.text }}</p>
+      <p v-for="(version, index) in versions.slice(0, -1)" :key="index" class="user-text">
+        <strong>{{ formatDateTime(version.written_at) }}</strong>
+        {{ version.text }}
+      </p>
     </details>
   </section>
 </template>

@@ -45,18 +45,41 @@ function removeMember(person_id: string) {
   <Listing v-if="!register" :reading="registerQuery" :empty="false" nothing="" />
   <section v-else class="stack" :aria-label="t.register">
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
-    <label class="tick"><input v-model="isOfficer" type="checkbox"> {{ t.addOfficer }}</label>
+    <label class="tick">
+      <input v-model="isOfficer" type="checkbox" />
+      {{ t.addOfficer }}
+    </label>
     <PersonField :label="t.addByName" :pick="({ account }) => addMember(account)" />
     <ErrorMessage :error="sending.error || names.error()" />
     <ol class="attendees">
       <li v-for="member in register.members" :key="member.person_id">
-        <span><strong>{{ names.name(member.person_id) }}</strong><small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small></span>
-        <button type="button" class="button plain" :aria-label="t.removeNamed(names.name(member.person_id))" :disabled="sending.busy" @click="removeMember(member.person_id)">{{ t.remove }}</button>
+        <span>
+          <strong>{{ names.name(member.person_id) }}</strong>
+          <small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small>
+        </span>
+        <button
+          type="button"
+          class="button plain"
+          :aria-label="t.removeNamed(names.name(member.person_id))"
+          :disabled="sending.busy"
+          @click="removeMember(member.person_id)"
+        >
+          {{ t.remove }}
+        </button>
       </li>
     </ol>
     <details v-if="register.former.length" @toggle="showsFormer = true">
       <summary>{{ t.former }}</summary>
-      <p v-for="(member, index) in formerMembers" :key="index">{{ t.served(names.name(member.person_id), seatLabel(member), formatDate(member.added_at), formatDate(member.removed_at!)) }}</p>
+      <p v-for="(member, index) in formerMembers" :key="index">
+        {{
+          t.served(
+            names.name(member.person_id),
+            seatLabel(member),
+            formatDate(member.added_at),
+            formatDate(member.removed_at!),
+          )
+        }}
+      </p>
     </details>
   </section>
 </template>

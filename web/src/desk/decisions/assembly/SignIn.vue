@@ -42,20 +42,44 @@ async function setPresent(personId: string, present: boolean) {
 <template>
   <section class="stack" :aria-label="t.signIn">
     <PersonField v-if="!record.members.length" :label="t.signInByName" :pick="({ account }) => postSignIn(account)" />
-    <SearchField v-if="record.members.length || record.signed_in.length" v-model="search" :label="record.members.length ? t.findMember : t.findArrival" is-local />
+    <SearchField
+      v-if="record.members.length || record.signed_in.length"
+      v-model="search"
+      :label="record.members.length ? t.findMember : t.findArrival"
+      is-local
+    />
     <ErrorMessage :error="sending.error || names.error()" />
     <ol v-if="record.members.length" class="attendees ticks">
       <li v-for="personId in members" :key="personId">
         <label class="tick">
-          <input type="checkbox" :checked="pending.get(personId) ?? signedInIds.has(personId)" :disabled="pending.has(personId)" @change="setPresent(personId, !signedInIds.has(personId))">
-          <span>{{ names.name(personId) }}<small class="soft">{{ names.home(personId) }}</small></span>
+          <input
+            type="checkbox"
+            :checked="pending.get(personId) ?? signedInIds.has(personId)"
+            :disabled="pending.has(personId)"
+            @change="setPresent(personId, !signedInIds.has(personId))"
+          />
+          <span>
+            {{ names.name(personId) }}
+            <small class="soft">{{ names.home(personId) }}</small>
+          </span>
         </label>
       </li>
     </ol>
     <ol v-else class="attendees">
       <li v-for="personId in arrivals" :key="personId">
-        <span><strong>{{ names.name(personId) }}</strong><small class="soft">{{ names.home(personId) }}</small></span>
-        <button type="button" class="button plain" :aria-label="t.takeBackNamed(names.name(personId))" :disabled="pending.has(personId)" @click="setPresent(personId, false)">{{ t.takeBack }}</button>
+        <span>
+          <strong>{{ names.name(personId) }}</strong>
+          <small class="soft">{{ names.home(personId) }}</small>
+        </span>
+        <button
+          type="button"
+          class="button plain"
+          :aria-label="t.takeBackNamed(names.name(personId))"
+          :disabled="pending.has(personId)"
+          @click="setPresent(personId, false)"
+        >
+          {{ t.takeBack }}
+        </button>
       </li>
     </ol>
   </section>

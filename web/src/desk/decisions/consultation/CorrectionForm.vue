@@ -63,8 +63,20 @@ async function publish() {
       <TextField v-model="values.text" name="text" :label="t.text" v-bind="limits.text" rows="3" />
       <p v-if="isConsultation(matter)" class="soft">{{ t.fixedOnceAsked }}</p>
       <PlacesField v-else v-model="values.places" :saved-places="matter.places" />
-      <TextField v-if="!isConsultation(matter)" v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
-      <TextField v-model="values.at" :label="!isConsultation(matter) ? t.when : t.until" type="datetime-local" required />
+      <TextField
+        v-if="!isConsultation(matter)"
+        v-model="values.venue"
+        name="venue"
+        :label="t.venue"
+        required
+        v-bind="limits.venue"
+      />
+      <TextField
+        v-model="values.at"
+        :label="!isConsultation(matter) ? t.when : t.until"
+        type="datetime-local"
+        required
+      />
     </template>
     <TextField v-model="values.reason" name="reason" :label="t.reason" required v-bind="limits.reason" />
     <CheckboxField v-if="step === 'correct'" v-model="values.erase_earlier" :label="t.eraseEarlier" />

@@ -36,10 +36,25 @@ loadMoreWhile(reading, () => !!chosen.value && !isNew.value && !matter.value)
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
         <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
       </div>
-      <Listing :reading="reading" :empty="!rows.length" :nothing="courtyardWords.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="reading" :empty="!rows.length" :nothing="courtyardWords.nothing">
+        <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
+      </Listing>
     </template>
-    <NewSmallMatter v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
-    <SmallMatter v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />
+    <NewSmallMatter
+      v-if="isNew"
+      :key="`new ${chosen}`"
+      class="courtyard"
+      :is-hearing="chosen === 'announce'"
+      @done="id => refresh().then(() => choose(id))"
+    />
+    <SmallMatter
+      v-else-if="matter"
+      :id="matter.id"
+      :key="matter.id"
+      class="courtyard"
+      :matter="matter.view"
+      @changed="refresh"
+    />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

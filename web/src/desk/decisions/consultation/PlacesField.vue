@@ -20,5 +20,7 @@ const placeOptions = computed(() => {
 </script>
 
 <template>
-  <FormField v-slot="{ control }" name="places" :label="t.concerned"><PickField :id="control.id" v-model="selectedCodes" :items="placeOptions" :label="t.concerned" several /></FormField>
+  <FormField v-slot="{ control }" name="places" :label="t.concerned">
+    <PickField :id="control.id" v-model="selectedCodes" :items="placeOptions" :label="t.concerned" several />
+  </FormField>
 </template>

@@ -34,10 +34,33 @@ async function publish() {
   <AppForm :form="form" :action="publish" :submit-label="t.publish">
     <p class="soft">{{ t.isPublic }}</p>
     <TextField v-model="values.attended" name="attended" :label="t.attended" type="number" required />
-    <TextField v-model="values.heard" name="heard" :label="courtyardWords.heard" required v-bind="limits.heard" rows="3" />
-    <TextField v-model="values.agreement" name="agreement" :label="courtyardWords.agreement" v-bind="limits.agreement" rows="3" />
-    <div><p class="label">{{ courtyardWords.work }}</p><WorkField id="work" v-model="values.actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
-    <TextField v-if="hearing.state === 'recorded'" v-model="values.reason" name="reason" :label="t.reason" required v-bind="limits.reason" />
+    <TextField
+      v-model="values.heard"
+      name="heard"
+      :label="courtyardWords.heard"
+      required
+      v-bind="limits.heard"
+      rows="3"
+    />
+    <TextField
+      v-model="values.agreement"
+      name="agreement"
+      :label="courtyardWords.agreement"
+      v-bind="limits.agreement"
+      rows="3"
+    />
+    <div>
+      <p class="label">{{ courtyardWords.work }}</p>
+      <WorkField id="work" v-model="values.actions" :grid="hearing.places[0]?.grid ?? undefined" />
+    </div>
+    <TextField
+      v-if="hearing.state === 'recorded'"
+      v-model="values.reason"
+      name="reason"
+      :label="t.reason"
+      required
+      v-bind="limits.reason"
+    />
     <CheckboxField v-if="hearing.state === 'recorded'" v-model="values.erase_earlier" :label="t.eraseEarlier" />
     <NumberWarning :texts="[values.heard, values.agreement, values.reason]" />
   </AppForm>

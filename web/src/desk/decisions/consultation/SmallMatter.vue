@@ -55,27 +55,73 @@ function finish() {
   <article class="stack">
     <Summary :matter="matter" />
     <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
-      <p v-for="each in matter.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryName(each.category)) }}</a></p>
-      <p class="soft">{{ t.wrongWork }} <DistrictPhones /></p>
+      <p v-for="each in matter.work" :key="each.case_id">
+        <a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryName(each.category)) }}</a>
+      </p>
+      <p class="soft">
+        {{ t.wrongWork }}
+        <DistrictPhones />
+      </p>
     </section>
-    <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="shareUrl" @focus="($event.target as HTMLInputElement).select()"></label>
+    <label class="field">
+      <span class="label">{{ t.link }}</span>
+      <input class="input" readonly :value="shareUrl" @focus="($event.target as HTMLInputElement).select()" />
+    </label>
     <div class="wrap">
-      <button v-if="matter.state === 'announced'" type="button" class="button" :class="{ main: !step }" :aria-expanded="step === 'record'" @click="toggleStep('record')">{{ t.record }}</button>
-      <button v-if="matter.state === 'open'" type="button" class="button" :aria-expanded="step === 'door'" @click="toggleStep('door')">{{ courtyardWords.door }}</button>
+      <button
+        v-if="matter.state === 'announced'"
+        type="button"
+        class="button"
+        :class="{ main: !step }"
+        :aria-expanded="step === 'record'"
+        @click="toggleStep('record')"
+      >
+        {{ t.record }}
+      </button>
+      <button
+        v-if="matter.state === 'open'"
+        type="button"
+        class="button"
+        :aria-expanded="step === 'door'"
+        @click="toggleStep('door')"
+      >
+        {{ courtyardWords.door }}
+      </button>
       <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label" :numbered="!isPoster">
         <section>
           <Letterhead />
           <Summary :matter="matter" :is-poster="isPoster" />
-          <Closing :to="isPoster ? sharePath : publicPath" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
+          <Closing :to="isPoster ? sharePath : publicPath" :community="matter.community">
+            {{ isPoster && isConsultation(matter) ? t.scan : t.follow }}
+          </Closing>
         </section>
       </PrintOut>
       <ActionMenu v-if="matter.state !== 'cancelled'">
-        <button v-for="(label, name) in menuSteps" :key="name" type="button" class="button" :aria-expanded="step === name" @click="toggleStep(name)">{{ label }}</button>
+        <button
+          v-for="(label, name) in menuSteps"
+          :key="name"
+          type="button"
+          class="button"
+          :aria-expanded="step === name"
+          @click="toggleStep(name)"
+        >
+          {{ label }}
+        </button>
       </ActionMenu>
     </div>
     <h3 v-if="step && menuSteps[step]">{{ menuSteps[step] }}</h3>
     <RecordForm v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
-    <DoorAnswers v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
-    <CorrectionForm v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
+    <DoorAnswers
+      v-else-if="step === 'door' && isConsultation(matter)"
+      :consultation="matter"
+      @entered="emit('changed')"
+    />
+    <CorrectionForm
+      v-else-if="step === 'correct' || step === 'end' || step === 'cancel'"
+      :key="step"
+      :matter="matter"
+      :step="step"
+      @done="finish"
+    />
   </article>
 </template>

@@ -34,11 +34,33 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm v-if="rollDays" :form="form" :action="submit" :submit-label="t.correctAndPublish" :aria-label="t.correctElection" @cancel="emit('done')">
+  <AppForm
+    v-if="rollDays"
+    :form="form"
+    :action="submit"
+    :submit-label="t.correctAndPublish"
+    :aria-label="t.correctElection"
+    @cancel="emit('done')"
+  >
     <p>{{ t.correctionHow(rollDays) }}</p>
     <TextField v-model="values.title" name="title" :label="t.title" v-bind="DraftVoteLimits.title" required />
     <TextField v-model="values.text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
-    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" min="1" :max="MAX_SEATS[vote.office ?? 'committee']" required />
-    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay(rollDays + 1)" :max="localDay(MAX_DAYS_AHEAD)" required />
+    <TextField
+      v-model="values.seats"
+      name="seats"
+      :label="t.seats"
+      type="number"
+      min="1"
+      :max="MAX_SEATS[vote.office ?? 'committee']"
+      required
+    />
+    <TextField
+      v-model="values.day"
+      :label="t.day"
+      type="date"
+      :min="localDay(rollDays + 1)"
+      :max="localDay(MAX_DAYS_AHEAD)"
+      required
+    />
   </AppForm>
 </template>

@@ -65,30 +65,58 @@ async function withdraw({ code, name }: CandidateView) {
 <template>
   <div class="stack">
     <p v-if="electionWithObjection" class="caution" role="note">{{ t.rollOutdated(electionWithObjection.title) }}</p>
-    <section v-if="vote.subject !== 'recall' && isAvailable('name_candidates') && (isEditingCandidates || !vote.candidates.length)" class="next">
+    <section
+      v-if="
+        vote.subject !== 'recall' && isAvailable('name_candidates') && (isEditingCandidates || !vote.candidates.length)
+      "
+      class="next"
+    >
       <h3 class="subheading">{{ t.nominate }}</h3>
       <Nomination :vote="vote" :others="otherElections" @done="finishNomination" />
     </section>
     <template v-if="isCorrectable">
-      <CorrectionForm v-if="isEditingElection" :vote="vote" @changed="emit('changed')" @done="isEditingElection = false" />
-      <div v-else><button type="button" class="button" @click="isEditingElection = true">{{ t.correctElection }}</button></div>
+      <CorrectionForm
+        v-if="isEditingElection"
+        :vote="vote"
+        @changed="emit('changed')"
+        @done="isEditingElection = false"
+      />
+      <div v-else>
+        <button type="button" class="button" @click="isEditingElection = true">{{ t.correctElection }}</button>
+      </div>
     </template>
     <Winners v-if="isFinal" :vote="vote" />
     <NextRoundForm v-if="needsNextRound && hasRole('committee')" :vote="vote" @started="emit('changed')" />
-    <Posts v-if="elections && parsePost(vote) !== 'all'" :vote="vote" :elections="elections" @started="emit('changed')" />
+    <Posts
+      v-if="elections && parsePost(vote) !== 'all'"
+      :vote="vote"
+      :elections="elections"
+      @started="emit('changed')"
+    />
     <p v-else-if="electionsQuery?.problem.value" class="fault">{{ errorMessage(electionsQuery.problem.value) }}</p>
     <section v-if="vote.candidates.length && !isFinal" class="stack" :aria-label="t.candidates">
       <h3 class="subheading">{{ t.candidatesFor(vote.seats) }}</h3>
       <ol class="ruled-list">
         <li v-for="each in vote.candidates" :key="each.code">
           <div class="wrap">
-            <strong>{{ each.name }}</strong><span class="soft">{{ each.withdrawn ? t.withdrawn : t.nominatedBy[each.nominated_by] }}</span>
-            <button v-if="isAvailable('withdraw_candidate') && !each.withdrawn" type="button" class="button plain at-end" :disabled="sending.busy" @click="withdraw(each)">{{ t.withdraw }}</button>
+            <strong>{{ each.name }}</strong>
+            <span class="soft">{{ each.withdrawn ? t.withdrawn : t.nominatedBy[each.nominated_by] }}</span>
+            <button
+              v-if="isAvailable('withdraw_candidate') && !each.withdrawn"
+              type="button"
+              class="button plain at-end"
+              :disabled="sending.busy"
+              @click="withdraw(each)"
+            >
+              {{ t.withdraw }}
+            </button>
           </div>
         </li>
       </ol>
       <ErrorMessage :error="sending.error" />
-      <div v-if="isAvailable('name_candidates') && !isEditingCandidates && vote.subject === 'election'"><button type="button" class="button" @click="isEditingCandidates = true">{{ t.correct }}</button></div>
+      <div v-if="isAvailable('name_candidates') && !isEditingCandidates && vote.subject === 'election'">
+        <button type="button" class="button" @click="isEditingCandidates = true">{{ t.correct }}</button>
+      </div>
     </section>
     <details v-if="isAvailable('give_mandate') || (vote.opens_at && isAvailable('revoke_mandate'))">
       <summary>{{ t.mandates }}</summary>

@@ -10,5 +10,10 @@ const pick = (elector: Elector) => emit('pick', elector)
 </script>
 
 <template>
-  <PersonField :label="label" :pick="pick" :reveal="each => revealName(each, reason)" :only="{ fits: each => isOnRoll(rollId, each), otherwise: t.notOnRoll }" />
+  <PersonField
+    :label="label"
+    :pick="pick"
+    :reveal="each => revealName(each, reason)"
+    :only="{ fits: each => isOnRoll(rollId, each), otherwise: t.notOnRoll }"
+  />
 </template>

@@ -64,19 +64,29 @@ async function revoke({ account, name }: Elector) {
 <template>
   <section class="stack" :aria-label="t.mandates">
     <ul v-if="mandatesQuery.answer.value?.items.length" class="ruled-list">
-      <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">{{ t.mandate(giver, holder) }}</li>
+      <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">
+        {{ t.mandate(giver, holder) }}
+      </li>
     </ul>
     <p v-else class="soft">{{ t.noMandates }}</p>
     <AppForm v-if="canRecord" :form="form" :action="recordMandate" :submit-label="t.give" secondary>
       <p class="soft">{{ t.mandateHow }}</p>
       <template v-for="side in SIDES" :key="side">
         <p v-if="picked[side]" class="wrap">
-          <span>{{ t.sides[side] }}</span><strong>{{ picked[side].name }}</strong><span class="soft">{{ picked[side].home }}</span>
+          <span>{{ t.sides[side] }}</span>
+          <strong>{{ picked[side].name }}</strong>
+          <span class="soft">{{ picked[side].home }}</span>
           <button type="button" class="button plain at-end" @click="picked[side] = null">{{ t.pickAgain }}</button>
         </p>
-        <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
+        <ElectorField
+          v-else
+          :roll-id="vote.roll!.roll_id"
+          :label="t.sides[side]"
+          :reason="t.reasons.mandate"
+          @pick="picked[side] = $event"
+        />
       </template>
-      <FormField v-slot="{ control }" :label="t.scan"><input ref="scanInput" type="file" v-bind="control"></FormField>
+      <FormField v-slot="{ control }" :label="t.scan"><input ref="scanInput" type="file" v-bind="control" /></FormField>
       <template #buttons>
         <PrintOut :label="t.printMandate">
           <section>
@@ -84,8 +94,20 @@ async function revoke({ account, name }: Elector) {
             <h1>{{ t.mandateForm }}</h1>
             <p>{{ t.mandateText(vote.title) }}</p>
             <table>
-              <thead><tr><td /><th v-for="each in t.mandateColumns" :key="each">{{ each }}</th></tr></thead>
-              <tbody><tr v-for="side in SIDES" :key="side" class="signed"><th>{{ t.sides[side] }}</th><td>{{ picked[side]?.name }}</td><td>{{ picked[side]?.home }}</td><td /></tr></tbody>
+              <thead>
+                <tr>
+                  <td />
+                  <th v-for="each in t.mandateColumns" :key="each">{{ each }}</th>
+                </tr>
+              </thead>
+              <tbody>
+                <tr v-for="side in SIDES" :key="side" class="signed">
+                  <th>{{ t.sides[side] }}</th>
+                  <td>{{ picked[side]?.name }}</td>
+                  <td>{{ picked[side]?.home }}</td>
+                  <td />
+                </tr>
+              </tbody>
             </table>
             <p>{{ t.mandateRules }}</p>
           </section>
@@ -93,7 +115,13 @@ async function revoke({ account, name }: Elector) {
       </template>
     </AppForm>
     <ErrorMessage :error="revoking.error" />
-    <ElectorField v-if="mandatesQuery.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
+    <ElectorField
+      v-if="mandatesQuery.answer.value?.items.length"
+      :roll-id="vote.roll!.roll_id"
+      :label="t.revoke"
+      :reason="t.reasons.mandate"
+      @pick="revoke"
+    />
   </section>
 </template>
 

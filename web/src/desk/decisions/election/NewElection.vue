@@ -111,9 +111,26 @@ async function submit() {
 
 <template>
   <AppForm :form="form" :action="submit" :submit-label="t.begin">
-    <ChoiceField v-if="!follows" v-model="values.office" :label="t.whoIsElected" :options="t.offices" list @change="values.seats = null" />
-    <SelectField v-if="isCommittee && !follows" v-model="values.post" :label="t.post" :options="t.posts" :hint="values.post === 'all' ? t.noPostsHow : t.postHow" @change="values.seats = null" />
-    <p v-if="duplicate && !form.busy" class="caution" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
+    <ChoiceField
+      v-if="!follows"
+      v-model="values.office"
+      :label="t.whoIsElected"
+      :options="t.offices"
+      list
+      @change="values.seats = null"
+    />
+    <SelectField
+      v-if="isCommittee && !follows"
+      v-model="values.post"
+      :label="t.post"
+      :options="t.posts"
+      :hint="values.post === 'all' ? t.noPostsHow : t.postHow"
+      @change="values.seats = null"
+    />
+    <p v-if="duplicate && !form.busy" class="caution" role="note">
+      {{ t.begunBefore }}
+      <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink>
+    </p>
     <SelectField v-if="!isCommittee" v-model="values.group" :label="t.group">
       <option :value="community">{{ t.wholeCommunity }}</option>
       <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
@@ -124,10 +141,22 @@ async function submit() {
     <TextField v-model="text" name="text" :label="t.text" v-bind="DraftVoteLimits.text" required rows="3" />
     <TextField v-model="seats" name="seats" :label="t.seats" type="number" min="1" :max="maxSeats" required />
     <ChoiceField v-model="values.rollKind" :label="t.whoVotes" :options="t.kinds" list />
-    <TextField v-model="values.day" :label="t.day" type="date" :min="localDay((rule?.roll_days ?? 0) + 1)" :max="localDay(MAX_DAYS_AHEAD)" required />
+    <TextField
+      v-model="values.day"
+      :label="t.day"
+      type="date"
+      :min="localDay((rule?.roll_days ?? 0) + 1)"
+      :max="localDay(MAX_DAYS_AHEAD)"
+      required
+    />
     <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
     <ol class="ruled-list" :aria-label="t.timetable">
-      <li v-for="[name, at] in timetable" :key="name"><div class="wrap"><span>{{ name }}</span><strong class="at-end">{{ formatDate(at) }}</strong></div></li>
+      <li v-for="[name, at] in timetable" :key="name">
+        <div class="wrap">
+          <span>{{ name }}</span>
+          <strong class="at-end">{{ formatDate(at) }}</strong>
+        </div>
+      </li>
     </ol>
   </AppForm>
 </template>

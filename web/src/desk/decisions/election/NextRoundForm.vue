@@ -35,8 +35,20 @@ async function startNextRound() {
 </script>
 
 <template>
-  <AppForm v-if="!vote.followed_by || form.busy || form.error" :form="form" :action="startNextRound" :submit-label="vote.run_off ? t.beginRunOff : t.beginAgain">
+  <AppForm
+    v-if="!vote.followed_by || form.busy || form.error"
+    :form="form"
+    :action="startNextRound"
+    :submit-label="vote.run_off ? t.beginRunOff : t.beginAgain"
+  >
     <p>{{ vote.run_off ? t.seatsLeft(vote.run_off.seats) : t.decidedNothing }}</p>
-    <TextField v-model="form.values.day" :label="t.day" type="date" :min="localDay(minDaysAhead)" :max="localDay(MAX_DAYS_AHEAD)" required />
+    <TextField
+      v-model="form.values.day"
+      :label="t.day"
+      type="date"
+      :min="localDay(minDaysAhead)"
+      :max="localDay(MAX_DAYS_AHEAD)"
+      required
+    />
   </AppForm>
 </template>

@@ -114,30 +114,66 @@ function submit() {
     <template v-else>
       <template v-if="previousCandidates.length && !vote.candidates.length">
         <p>{{ t.stoodBefore(previousCandidates.map(each => each.name)) }}</p>
-        <p v-for="(warning, at) in otherPostWarnings(previousCandidates)" :key="at" class="caution" role="note">{{ warning }}</p>
-        <div><button type="button" class="button" :disabled="form.busy" @click="form.submit(() => publish([]))">{{ t.keep }}</button></div>
+        <p v-for="(warning, at) in otherPostWarnings(previousCandidates)" :key="at" class="caution" role="note">
+          {{ warning }}
+        </p>
+        <div>
+          <button type="button" class="button" :disabled="form.busy" @click="form.submit(() => publish([]))">
+            {{ t.keep }}
+          </button>
+        </div>
       </template>
       <p class="soft">{{ vote.candidates.length ? t.replaces : t.nominationHow(vote.seats) }}</p>
       <ol v-if="nominees.length" class="ruled-list" :aria-label="t.nominees">
         <li v-for="(each, index) in nominees" :key="each.account">
           <div class="wrap">
-            <strong>{{ each.name }}</strong><span class="soft">{{ each.home }}</span>
+            <strong>{{ each.name }}</strong>
+            <span class="soft">{{ each.home }}</span>
             <button type="button" class="button plain at-end" @click="nominees.splice(index, 1)">{{ t.remove }}</button>
           </div>
-          <p v-if="otherPostWarning(each, others)" class="caution" role="status">{{ otherPostWarning(each, others) }}</p>
-          <TextField v-if="hasNamesake(each)" :model-value="distinguishingNote(each)" :label="t.mark" :hint="t.onBallot(ballotName(each))" @update:model-value="each.mark = $event" />
+          <p v-if="otherPostWarning(each, others)" class="caution" role="status">
+            {{ otherPostWarning(each, others) }}
+          </p>
+          <TextField
+            v-if="hasNamesake(each)"
+            :model-value="distinguishingNote(each)"
+            :label="t.mark"
+            :hint="t.onBallot(ballotName(each))"
+            @update:model-value="each.mark = $event"
+          />
           <div class="wrap">
-            <label v-for="(name, by) in t.nominatedBy" :key="by"><input v-model="each.by" type="radio" :name="`by ${index}`" :value="by"> {{ name }}</label>
+            <label v-for="(name, by) in t.nominatedBy" :key="by">
+              <input v-model="each.by" type="radio" :name="`by ${index}`" :value="by" />
+              {{ name }}
+            </label>
           </div>
           <template v-if="each.by === 'electors'">
             <div class="wrap">
-              <button v-for="(person, at) in each.nominators" :key="person.account" type="button" class="button plain" @click="each.nominators.splice(at, 1)">{{ t.without(person.name, person.home) }}</button>
+              <button
+                v-for="(person, at) in each.nominators"
+                :key="person.account"
+                type="button"
+                class="button plain"
+                @click="each.nominators.splice(at, 1)"
+              >
+                {{ t.without(person.name, person.home) }}
+              </button>
             </div>
-            <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addNominator(each.nominators.length)" :reason="t.reasons.candidate" @pick="addUnlessListed(each.nominators, $event)" />
+            <ElectorField
+              :roll-id="vote.roll!.roll_id"
+              :label="t.addNominator(each.nominators.length)"
+              :reason="t.reasons.candidate"
+              @pick="addUnlessListed(each.nominators, $event)"
+            />
           </template>
         </li>
       </ol>
-      <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="addUnlessListed(nominees, { ...$event, nominators: [] })" />
+      <ElectorField
+        :roll-id="vote.roll!.roll_id"
+        :label="t.addCandidate"
+        :reason="t.reasons.candidate"
+        @pick="addUnlessListed(nominees, { ...$event, nominators: [] })"
+      />
       <p v-if="duplicateMessage" role="status">{{ duplicateMessage }}</p>
     </template>
   </AppForm>

@@ -30,9 +30,20 @@ function openElection(id: string) {
       <li v-for="{ post, rounds } in rows" :key="post">
         <div class="wrap">
           <strong>{{ t.posts[post] }}</strong>
-          <button v-if="selectedPost === post" type="button" class="button plain at-end" @click="selectedPost = undefined">{{ t.notNow }}</button>
-          <button v-else-if="!rounds.length" type="button" class="button at-end" @click="selectedPost = post">{{ t.beginPost[post] }}</button>
-          <button v-else-if="vacatedSeats(rounds)" type="button" class="button at-end" @click="selectedPost = post">{{ t.beginByElection(vacatedSeats(rounds)) }}</button>
+          <button
+            v-if="selectedPost === post"
+            type="button"
+            class="button plain at-end"
+            @click="selectedPost = undefined"
+          >
+            {{ t.notNow }}
+          </button>
+          <button v-else-if="!rounds.length" type="button" class="button at-end" @click="selectedPost = post">
+            {{ t.beginPost[post] }}
+          </button>
+          <button v-else-if="vacatedSeats(rounds)" type="button" class="button at-end" @click="selectedPost = post">
+            {{ t.beginByElection(vacatedSeats(rounds)) }}
+          </button>
         </div>
         <div v-for="each in rounds" :key="each.vote_id" class="wrap">
           <span v-if="each.vote_id === vote.vote_id">{{ t.thisElection }}</span>
@@ -41,7 +52,11 @@ function openElection(id: string) {
           <span v-if="seatedWinners(each).length">{{ t.winners(seatedWinners(each).map(({ name }) => name)) }}</span>
           <span v-if="each.run_off && !each.followed_by" class="caution">{{ t.seatsLeft(each.run_off.seats) }}</span>
         </div>
-        <NewElection v-if="selectedPost === post" :follows="{ vote, post, vacated: vacatedSeats(rounds) }" @done="openElection" />
+        <NewElection
+          v-if="selectedPost === post"
+          :follows="{ vote, post, vacated: vacatedSeats(rounds) }"
+          @done="openElection"
+        />
       </li>
     </ol>
   </section>

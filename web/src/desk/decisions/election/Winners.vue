@@ -35,9 +35,17 @@ void loading.run(async () => {
     <h3 class="subheading">{{ t.members }}</h3>
     <ol class="ruled-list">
       <li v-for="(each, index) in members" :key="index">
-        <div class="wrap"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="at-end">{{ t.ballots(each.ballots) }}</span></div>
+        <div class="wrap">
+          <strong>{{ each.name }}</strong>
+          <span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span>
+          <span class="at-end">{{ t.ballots(each.ballots) }}</span>
+        </div>
       </li>
     </ol>
-    <AddElected v-if="vote.office && hasRole('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />
+    <AddElected
+      v-if="vote.office && hasRole('committee')"
+      :is-committee="vote.office === 'committee'"
+      :vote-id="vote.vote_id"
+    />
   </section>
 </template>

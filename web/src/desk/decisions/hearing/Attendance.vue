@@ -12,7 +12,23 @@ const emit = defineEmits<{ changed: [] }>()
 </script>
 
 <template>
-  <Registration v-if="['registration', 'seats_locked'].includes(hearing.state)" :hearing="hearing" :people="people.all" @changed="emit('changed')" />
-  <CheckIn v-else-if="['check_in', 'open'].includes(hearing.state)" :hearing="hearing" :panel="people.panel" @changed="emit('changed')" />
-  <Signatures v-else-if="hearing.state === 'closed' && people.minutes" :hearing="hearing" :panel="people.panel" :minutes="people.minutes" @changed="emit('changed')" />
+  <Registration
+    v-if="['registration', 'seats_locked'].includes(hearing.state)"
+    :hearing="hearing"
+    :people="people.all"
+    @changed="emit('changed')"
+  />
+  <CheckIn
+    v-else-if="['check_in', 'open'].includes(hearing.state)"
+    :hearing="hearing"
+    :panel="people.panel"
+    @changed="emit('changed')"
+  />
+  <Signatures
+    v-else-if="hearing.state === 'closed' && people.minutes"
+    :hearing="hearing"
+    :panel="people.panel"
+    :minutes="people.minutes"
+    @changed="emit('changed')"
+  />
 </template>

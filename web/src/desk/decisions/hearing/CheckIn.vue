@@ -33,9 +33,20 @@ const toggleCheckIn = ({ registration_id, present }: Participant) =>
     <p v-if="!matches.length" role="status">{{ t.notOnPanel }}</p>
     <ul>
       <li v-for="person in matches" :key="person.registration_id">
-        <span>{{ person.name }} <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span></span>
+        <span>
+          {{ person.name }}
+          <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>
+        </span>
         <strong v-if="person.present">{{ t.isHere }}</strong>
-        <button type="button" class="button" :class="{ plain: person.present }" :aria-label="`${person.name} ${person.present ? t.undo : t.checkIn}`" @click="toggleCheckIn(person)">{{ person.present ? t.undo : t.checkIn }}</button>
+        <button
+          type="button"
+          class="button"
+          :class="{ plain: person.present }"
+          :aria-label="`${person.name} ${person.present ? t.undo : t.checkIn}`"
+          @click="toggleCheckIn(person)"
+        >
+          {{ person.present ? t.undo : t.checkIn }}
+        </button>
       </li>
     </ul>
   </section>

@@ -61,12 +61,25 @@ watch(
       <p class="soft">{{ speaking ? t.speaking : t.free }}</p>
       <template v-if="speaking">
         <h3>{{ speakerLabel(speaking) }}</h3>
-        <p class="time" role="timer">{{ remainingMs > 0 ? formatCountdown(remainingMs) : t.timeUp }}<span v-if="speaking.paused_at" class="paused">{{ t.paused }}</span></p>
+        <p class="time" role="timer">
+          {{ remainingMs > 0 ? formatCountdown(remainingMs) : t.timeUp }}
+          <span v-if="speaking.paused_at" class="paused">{{ t.paused }}</span>
+        </p>
       </template>
       <div class="wrap">
-        <button v-if="nextSpeech" type="button" class="button main" :disabled="sending.busy" @click="giveFloor(nextSpeech)">{{ t.next(nextSpeech.seat) }}</button>
+        <button
+          v-if="nextSpeech"
+          type="button"
+          class="button main"
+          :disabled="sending.busy"
+          @click="giveFloor(nextSpeech)"
+        >
+          {{ t.next(nextSpeech.seat) }}
+        </button>
         <template v-if="speaking">
-          <button type="button" class="button" :disabled="sending.busy" @click="togglePause">{{ speaking.paused_at ? t.resume : t.pause }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="togglePause">
+            {{ speaking.paused_at ? t.resume : t.pause }}
+          </button>
           <button type="button" class="button" :disabled="sending.busy" @click="endSpeech">{{ t.end }}</button>
         </template>
       </div>
@@ -77,15 +90,28 @@ watch(
       <ol v-if="floor.waiting.length">
         <li v-for="speech in floor.waiting" :key="speech.asked_at + speech.seat">
           <span>{{ speakerLabel(speech) }}</span>
-          <button v-if="floor.eligible.includes(speech)" type="button" class="button plain" :disabled="sending.busy" :aria-label="t.next(speech.seat)" @click="giveFloor(speech)">{{ t.give }}</button>
+          <button
+            v-if="floor.eligible.includes(speech)"
+            type="button"
+            class="button plain"
+            :disabled="sending.busy"
+            :aria-label="t.next(speech.seat)"
+            @click="giveFloor(speech)"
+          >
+            {{ t.give }}
+          </button>
         </li>
       </ol>
       <p v-else class="soft">{{ t.nobodyWaits }}</p>
       <AppForm class="inline" :form="form" :action="addToQueue" :submit-label="t.add" secondary>
-        <SelectField id="seat" v-model="form.values.seat" :label="t.ask" required><option v-for="{ seat, name } in attendees" :key="seat!" :value="seat">{{ t.seat(seat!) }} {{ name }}</option></SelectField>
+        <SelectField id="seat" v-model="form.values.seat" :label="t.ask" required>
+          <option v-for="{ seat, name } in attendees" :key="seat!" :value="seat">{{ t.seat(seat!) }} {{ name }}</option>
+        </SelectField>
       </AppForm>
     </div>
-    <p><a :href="`/desk/floor#${hearingId}`" target="_blank" class="button">{{ t.openScreen }}</a></p>
+    <p>
+      <a :href="`/desk/floor#${hearingId}`" target="_blank" class="button">{{ t.openScreen }}</a>
+    </p>
   </section>
 </template>
 

@@ -53,11 +53,16 @@ const rows = computed(() => [
 <template>
   <Panes :title="t.atWindow" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="hearings" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="hearings" :empty="!rows.length" :nothing="t.nothing">
+        <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
+      </Listing>
     </template>
     <article v-if="selectedAssembly" :key="selectedAssembly.assembly_id" class="stack">
       <h2>{{ selectedAssembly.title }}</h2>
-      <p>{{ assemblyWords.objectUntil(formatMeetingTime(selectedAssembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a></p>
+      <p>
+        {{ assemblyWords.objectUntil(formatMeetingTime(selectedAssembly.certifiable_from!)) }}
+        <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a>
+      </p>
       <ObjectionForm :id="chosen" to="assembly" />
     </article>
     <VoteAtWindow v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />

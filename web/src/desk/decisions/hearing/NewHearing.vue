@@ -51,10 +51,39 @@ async function announce() {
   <AppForm :form="form" :action="announce" :submit-label="t.announce" :aria-label="t.announce">
     <TextField v-model="values.title" name="title" :label="t.title" required v-bind="limits.title" />
     <TextField v-model="values.venue" name="venue" :label="t.venue" required v-bind="limits.venue" />
-    <TextField v-model="values.held_at" name="held_at" :label="t.heldAt" type="datetime-local" required :min="toLocalMinute(earliestStart)" />
-    <TextField v-model="values.registration_until" name="registration_until" :label="t.until" type="datetime-local" required :min="toLocalMinute()" :max="values.held_at" />
-    <TextField v-model="values.seats" name="seats" :label="t.seats" type="number" required v-bind="numberLimits('seats')" />
-    <TextField v-model="values.speech_minutes" name="speech_minutes" :label="t.speechMinutes" type="number" required v-bind="numberLimits('speech_minutes')" />
+    <TextField
+      v-model="values.held_at"
+      name="held_at"
+      :label="t.heldAt"
+      type="datetime-local"
+      required
+      :min="toLocalMinute(earliestStart)"
+    />
+    <TextField
+      v-model="values.registration_until"
+      name="registration_until"
+      :label="t.until"
+      type="datetime-local"
+      required
+      :min="toLocalMinute()"
+      :max="values.held_at"
+    />
+    <TextField
+      v-model="values.seats"
+      name="seats"
+      :label="t.seats"
+      type="number"
+      required
+      v-bind="numberLimits('seats')"
+    />
+    <TextField
+      v-model="values.speech_minutes"
+      name="speech_minutes"
+      :label="t.speechMinutes"
+      type="number"
+      required
+      v-bind="numberLimits('speech_minutes')"
+    />
     <TextField v-model="values.draw_source" name="draw_source" :label="t.source" required v-bind="limits.draw_source" />
     <section v-if="dates" class="card" :aria-label="t.preview" aria-live="polite">
       <p>{{ t.today }}</p>

@@ -31,21 +31,47 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
         <Letterhead />
         <h1>{{ t.noticeOf(hearing.title) }}</h1>
         <p v-if="!hearing.title.includes(topicText)">{{ topicText }}</p>
-        <p><strong>{{ timeAndVenue }}</strong></p>
+        <p>
+          <strong>{{ timeAndVenue }}</strong>
+        </p>
         <p>{{ t.closes(formatMeetingTime(hearing.registration_until!, true)) }} {{ t.howToRegister }}</p>
-        <p>{{ hearing.automatic ? t.seating(hearing.seats) : t.drawing(hearing.seats) }} {{ t.drawnBy(hearing.draw_source) }}</p>
+        <p>
+          {{ hearing.automatic ? t.seating(hearing.seats) : t.drawing(hearing.seats) }}
+          {{ t.drawnBy(hearing.draw_source) }}
+        </p>
         <p>{{ t.speechLimit(hearing.speech_minutes) }}</p>
-        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.noticedOn(formatMeetingTime(hearing.noticed_at!, true)) }}</Closing>
+        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">
+          {{ t.noticedOn(formatMeetingTime(hearing.noticed_at!, true)) }}
+        </Closing>
       </section>
     </PrintOut>
-    <PrintOut v-if="hearing.panel && (isUpcoming || hearing.state === 'open')" :label="t.printSheet" :prepare="reveal" numbered>
+    <PrintOut
+      v-if="hearing.panel && (isUpcoming || hearing.state === 'open')"
+      :label="t.printSheet"
+      :prepare="reveal"
+      numbered
+    >
       <section>
         <Letterhead />
         <h1>{{ t.sheetOf(hearing.title) }}</h1>
         <p>{{ timeAndVenue }}</p>
         <table>
-          <thead><tr><th class="seat">{{ t.askHow }}</th><th>{{ t.name }}</th><th class="capacity">{{ t.capacity }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
-          <tbody><tr v-for="person in people.panel" :key="person.registration_id"><td>{{ person.seat }}</td><td>{{ person.name }}</td><td>{{ topicWords.capacities[person.capacity] }}</td><td /></tr></tbody>
+          <thead>
+            <tr>
+              <th class="seat">{{ t.askHow }}</th>
+              <th>{{ t.name }}</th>
+              <th class="capacity">{{ t.capacity }}</th>
+              <th class="signature">{{ t.signature }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="person in people.panel" :key="person.registration_id">
+              <td>{{ person.seat }}</td>
+              <td>{{ person.name }}</td>
+              <td>{{ topicWords.capacities[person.capacity] }}</td>
+              <td />
+            </tr>
+          </tbody>
         </table>
         <Issuer :community="hearing.community" />
       </section>
@@ -56,11 +82,26 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
         <h1>{{ t.minutesOf(hearing.title) }}</h1>
         <p>{{ timeAndVenue }} {{ t.attendance(hearing.present, hearing.panel) }}</p>
         <p>{{ people.minutes.text }}</p>
-        <p v-for="opinion in hearing.opinions" :key="opinion.opinion_id"><strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>{{ t.wording(opinion.text, opinion.earlier) }}</p>
+        <p v-for="opinion in hearing.opinions" :key="opinion.opinion_id">
+          <strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>
+          {{ t.wording(opinion.text, opinion.earlier) }}
+        </p>
         <p>{{ t.readFirst }}</p>
         <table>
-          <thead><tr><th class="seat">{{ t.askHow }}</th><th>{{ t.name }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
-          <tbody><tr v-for="person in attendees" :key="person.registration_id"><td>{{ person.seat }}</td><td>{{ person.name }}</td><td>{{ signatureLabel(person) }}</td></tr></tbody>
+          <thead>
+            <tr>
+              <th class="seat">{{ t.askHow }}</th>
+              <th>{{ t.name }}</th>
+              <th class="signature">{{ t.signature }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="person in attendees" :key="person.registration_id">
+              <td>{{ person.seat }}</td>
+              <td>{{ person.name }}</td>
+              <td>{{ signatureLabel(person) }}</td>
+            </tr>
+          </tbody>
         </table>
         <Issuer :community="hearing.community" />
       </section>
@@ -69,11 +110,30 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
       <section>
         <Letterhead />
         <h1>{{ t.reportOf(hearing.title) }}</h1>
-        <p>{{ timeAndVenue }} {{ t.attendance(hearing.present, hearing.panel) }} {{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p>
+        <p>
+          {{ timeAndVenue }} {{ t.attendance(hearing.present, hearing.panel) }}
+          {{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}
+        </p>
         <p>{{ hearing.report }}</p>
         <table v-if="hearing.opinions.length">
-          <thead><tr><th>{{ t.opinion }}</th><th class="signature">{{ t.answer }}</th></tr></thead>
-          <tbody><tr v-for="opinion in hearing.opinions" :key="opinion.opinion_id"><td><strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>{{ t.wording(opinion.text, opinion.earlier) }}</td><td><strong>{{ topicWords.answers[opinion.answer!] }}</strong> {{ opinion.reason }}</td></tr></tbody>
+          <thead>
+            <tr>
+              <th>{{ t.opinion }}</th>
+              <th class="signature">{{ t.answer }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="opinion in hearing.opinions" :key="opinion.opinion_id">
+              <td>
+                <strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>
+                {{ t.wording(opinion.text, opinion.earlier) }}
+              </td>
+              <td>
+                <strong>{{ topicWords.answers[opinion.answer!] }}</strong>
+                {{ opinion.reason }}
+              </td>
+            </tr>
+          </tbody>
         </table>
         <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.scan }}</Closing>
       </section>

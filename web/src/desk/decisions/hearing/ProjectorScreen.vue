@@ -38,7 +38,11 @@ onUnmounted(() => {
       <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(reading.at.value)) }}</p>
     </header>
     <section v-if="floor.speaking" class="speaking" :class="{ over: remainingMs <= 0 }">
-      <p class="who"><strong>{{ t.seat(floor.speaking.seat) }}</strong> {{ t.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span></p>
+      <p class="who">
+        <strong>{{ t.seat(floor.speaking.seat) }}</strong>
+        {{ t.sides[floor.speaking.side] }}
+        <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span>
+      </p>
       <p class="time" role="timer">{{ timerText }}</p>
     </section>
     <section v-else class="speaking">
@@ -46,11 +50,20 @@ onUnmounted(() => {
       <p class="who">{{ t.present(hearing.present, hearing.panel) }}</p>
     </section>
     <footer v-if="nextSpeech">
-      <p><span>{{ t.nextUp }}</span>{{ ' ' }}<strong>{{ t.seat(nextSpeech.seat) }}</strong></p>
-      <p v-if="laterSeats.length" class="then"><span>{{ t.thenCome }}</span> {{ laterSeats.join(' · ') }}</p>
+      <p>
+        <span>{{ t.nextUp }}</span>
+        {{ ' ' }}
+        <strong>{{ t.seat(nextSpeech.seat) }}</strong>
+      </p>
+      <p v-if="laterSeats.length" class="then">
+        <span>{{ t.thenCome }}</span>
+        {{ laterSeats.join(' · ') }}
+      </p>
     </footer>
   </main>
-  <main v-else class="screen"><p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p></main>
+  <main v-else class="screen">
+    <p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p>
+  </main>
 </template>
 
 <style scoped>

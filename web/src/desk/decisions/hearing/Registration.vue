@@ -64,17 +64,37 @@ async function withdraw({ registration_id, name }: Participant) {
   <section class="participants" :aria-label="t.registration">
     <h3>{{ t.registered(hearing.registered, hearing.seats) }}</h3>
     <PersonField v-if="isRegistrationOpen" :label="t.whoRegisters" :pick="selectResident" :outsider="outsider" />
-    <AppForm v-if="isRegistrationOpen && applicant" class="card" :form="form" :action="register" :submit-label="t.register">
-      <p role="status"><strong>{{ applicant.label }}</strong></p>
+    <AppForm
+      v-if="isRegistrationOpen && applicant"
+      class="card"
+      :form="form"
+      :action="register"
+      :submit-label="t.register"
+    >
+      <p role="status">
+        <strong>{{ applicant.label }}</strong>
+      </p>
       <SelectField v-model="values.capacity" name="capacity" :label="t.capacity" :options="topicWords.capacities" />
       <ChoiceField v-model="values.side" name="side" :label="t.side" :options="t.sides" list required />
     </AppForm>
     <ErrorMessage :error="withdrawing.error" />
     <ul>
       <li v-for="person in people" :key="person.registration_id">
-        <span>{{ person.name }} <span class="soft">{{ topicWords.capacities[person.capacity] }} · {{ t.sides[person.side] }}</span></span>
+        <span>
+          {{ person.name }}
+          <span class="soft">{{ topicWords.capacities[person.capacity] }} · {{ t.sides[person.side] }}</span>
+        </span>
         <span v-if="hearing.panel">{{ person.seat ? t.seat(person.seat) : t.notDrawn }}</span>
-        <button v-if="isRegistrationOpen" type="button" class="button plain" :disabled="withdrawing.busy" :aria-label="`${person.name} ${t.withdraw}`" @click="withdrawing.run(() => withdraw(person))">{{ t.withdraw }}</button>
+        <button
+          v-if="isRegistrationOpen"
+          type="button"
+          class="button plain"
+          :disabled="withdrawing.busy"
+          :aria-label="`${person.name} ${t.withdraw}`"
+          @click="withdrawing.run(() => withdraw(person))"
+        >
+          {{ t.withdraw }}
+        </button>
       </li>
     </ul>
   </section>

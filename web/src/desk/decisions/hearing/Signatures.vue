@@ -52,14 +52,59 @@ const recordRefusal = () =>
     <ErrorMessage :error="sending.error" />
     <ul>
       <li v-for="person in attendees" :key="person.registration_id">
-        <span>{{ person.name }} <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>{{ ' ' }}<strong>{{ signatureLabel(person) }}</strong></span>
+        <span>
+          {{ person.name }}
+          <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>
+          {{ ' ' }}
+          <strong>{{ signatureLabel(person) }}</strong>
+        </span>
         <template v-if="person.signed === null || person.on_paper">
-          <button v-if="!person.signed" type="button" class="button" :aria-label="`${person.name} ${t.signs}`" @click="recordSignature(person)">{{ t.signs }}</button>
-          <button v-if="!person.absent" type="button" class="button plain" :aria-label="`${person.name} ${t.hasLeft}`" @click="recordAbsence(person)">{{ t.hasLeft }}</button>
-          <button type="button" class="button plain" :aria-expanded="refusal.registrationId === person.registration_id" :aria-label="`${person.name} ${t.refuses}`" @click="refusal.registrationId = person.registration_id">{{ t.refuses }}</button>
+          <button
+            v-if="!person.signed"
+            type="button"
+            class="button"
+            :aria-label="`${person.name} ${t.signs}`"
+            @click="recordSignature(person)"
+          >
+            {{ t.signs }}
+          </button>
+          <button
+            v-if="!person.absent"
+            type="button"
+            class="button plain"
+            :aria-label="`${person.name} ${t.hasLeft}`"
+            @click="recordAbsence(person)"
+          >
+            {{ t.hasLeft }}
+          </button>
+          <button
+            type="button"
+            class="button plain"
+            :aria-expanded="refusal.registrationId === person.registration_id"
+            :aria-label="`${person.name} ${t.refuses}`"
+            @click="refusal.registrationId = person.registration_id"
+          >
+            {{ t.refuses }}
+          </button>
         </template>
-        <AppForm v-if="refusal.registrationId === person.registration_id" class="inline" :form="refusalForm" :action="recordRefusal" :submit-label="t.refuses" secondary @cancel="refusal.registrationId = ''">
-          <TextField v-model="refusal.reason" name="reason" :label="t.why" hide-label :placeholder="t.why" v-bind="SignMinutesLimits.reason" required />
+        <AppForm
+          v-if="refusal.registrationId === person.registration_id"
+          class="inline"
+          :form="refusalForm"
+          :action="recordRefusal"
+          :submit-label="t.refuses"
+          secondary
+          @cancel="refusal.registrationId = ''"
+        >
+          <TextField
+            v-model="refusal.reason"
+            name="reason"
+            :label="t.why"
+            hide-label
+            :placeholder="t.why"
+            v-bind="SignMinutesLimits.reason"
+            required
+          />
         </AppForm>
       </li>
     </ul>

@@ -9,7 +9,10 @@ defineProps<{ vote: VoteView; entries: Entered[] }>()
 
 <template>
   <dl>
-    <div v-for="({ choice }, index) in entries" :key="index"><dt>{{ t.readings[index] }}</dt><dd>{{ choiceName(vote, choice) }}</dd></div>
+    <div v-for="({ choice }, index) in entries" :key="index">
+      <dt>{{ t.readings[index] }}</dt>
+      <dd>{{ choiceName(vote, choice) }}</dd>
+    </div>
   </dl>
   <p v-if="new Set(entries.map(each => each.scan_sha256)).size > 1" class="soft">{{ t.filesDiffer }}</p>
 </template>

@@ -31,13 +31,29 @@ async function saveHandedOut() {
 <template>
   <section :aria-label="t.counts">
     <dl>
-      <div><dt>{{ t.handedOut }}</dt><dd>{{ slips.handed_out ?? '–' }}</dd></div>
-      <div v-for="{ name, count } in counts" :key="name"><dt>{{ name }}</dt><dd>{{ count }}</dd></div>
+      <div>
+        <dt>{{ t.handedOut }}</dt>
+        <dd>{{ slips.handed_out ?? '–' }}</dd>
+      </div>
+      <div v-for="{ name, count } in counts" :key="name">
+        <dt>{{ name }}</dt>
+        <dd>{{ count }}</dd>
+      </div>
     </dl>
     <p v-if="disputedCount" class="soft">{{ t.differingHow }}</p>
     <template v-if="hasRole('clerk')">
       <AppForm v-if="isEditing" class="inline" :form="form" :action="saveHandedOut" :submit-label="t.save" secondary>
-        <TextField v-model="form.values.count" name="handed_out" type="number" :min="slips.handed_in" max="1000000" :label="t.record" hide-label :placeholder="t.handedOut" required />
+        <TextField
+          v-model="form.values.count"
+          name="handed_out"
+          type="number"
+          :min="slips.handed_in"
+          max="1000000"
+          :label="t.record"
+          hide-label
+          :placeholder="t.handedOut"
+          required
+        />
       </AppForm>
       <button v-else type="button" class="button plain" @click="isEditing = true">{{ t.record }}</button>
     </template>

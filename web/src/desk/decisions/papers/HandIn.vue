@@ -75,22 +75,65 @@ async function undo() {
   <section>
     <h3>{{ t.handIn }}</h3>
     <ChoiceField v-model="channel" :label="t.how" :options="t.channels" />
-    <AppForm class="inline" role="search" :form="searchForm" :action="search" :submit-label="t.find" :disabled="registering.busy">
-      <TextField ref="addressField" v-model="searchForm.values.address" type="search" :label="t.address" hide-label :placeholder="t.address" v-bind="HomeSearchLimits.address" required />
+    <AppForm
+      class="inline"
+      role="search"
+      :form="searchForm"
+      :action="search"
+      :submit-label="t.find"
+      :disabled="registering.busy"
+    >
+      <TextField
+        ref="addressField"
+        v-model="searchForm.values.address"
+        type="search"
+        :label="t.address"
+        hide-label
+        :placeholder="t.address"
+        v-bind="HomeSearchLimits.address"
+        required
+      />
     </AppForm>
     <p v-if="notice" class="told" role="status">{{ notice }}</p>
     <ErrorMessage :error="registering.error" />
     <details v-if="undoableEntry" :key="undoableEntry.id">
       <summary>{{ t.wrong(entryLabel(undoableEntry)) }}</summary>
-      <AppForm class="inline" :form="undoForm" :action="undo" :submit-label="t.undo" :disabled="registering.busy" secondary>
-        <TextField v-model="undoForm.values.reason" name="reason" :label="t.why" hide-label :placeholder="t.why" v-bind="CorrectHandInLimits.reason" required />
+      <AppForm
+        class="inline"
+        :form="undoForm"
+        :action="undo"
+        :submit-label="t.undo"
+        :disabled="registering.busy"
+        secondary
+      >
+        <TextField
+          v-model="undoForm.values.reason"
+          name="reason"
+          :label="t.why"
+          hide-label
+          :placeholder="t.why"
+          v-bind="CorrectHandInLimits.reason"
+          required
+        />
       </AppForm>
     </details>
     <p v-if="matches && !matches.items.length && !matches.hasMore" role="status">{{ t.notFound }}</p>
     <ul v-else-if="matches?.items.length" ref="matchList">
       <li v-for="entry in matches.items" :key="entry.id">
-        <span><strong>{{ entry.name }}</strong>{{ ' ' }}<span class="soft">{{ entry.electors }}</span></span>
-        <button type="button" class="button" :disabled="registering.busy" :aria-label="`${t.register} ${entryLabel(entry)}`" @click="registering.run(() => register(entry))">{{ t.register }}</button>
+        <span>
+          <strong>{{ entry.name }}</strong>
+          {{ ' ' }}
+          <span class="soft">{{ entry.electors }}</span>
+        </span>
+        <button
+          type="button"
+          class="button"
+          :disabled="registering.busy"
+          :aria-label="`${t.register} ${entryLabel(entry)}`"
+          @click="registering.run(() => register(entry))"
+        >
+          {{ t.register }}
+        </button>
       </li>
     </ul>
     <p v-if="matches?.hasMore" class="soft">{{ t.more }}</p>

@@ -63,7 +63,13 @@ onScopeDispose(() => clearInterval(pollTimer))
     <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
     <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
-    <SlipForm v-else-if="vote.mode === 'secret' || envelopeCache" :key="envelopeCache?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="envelopeCache?.envelopes" />
+    <SlipForm
+      v-else-if="vote.mode === 'secret' || envelopeCache"
+      :key="envelopeCache?.ids ?? ''"
+      :vote="vote"
+      :slips="slips"
+      :envelopes="envelopeCache?.envelopes"
+    />
     <ErrorMessage :error="loadingEnvelopes.error" />
     <details v-if="isOpen && vote.subject !== 'question'">
       <summary>{{ electionWords.mandates }}</summary>

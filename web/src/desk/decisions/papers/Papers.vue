@@ -32,7 +32,9 @@ const rows = computed<Row[]>(() =>
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing">
+        <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
+      </Listing>
     </template>
     <PaperBallots v-if="chosen" :key="chosen" :vote-id="chosen" />
     <p v-else class="aside">{{ t.choose }}</p>

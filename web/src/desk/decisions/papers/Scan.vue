@@ -20,7 +20,7 @@ onScopeDispose(revokeImageUrl)
 
 <template>
   <figure>
-    <img v-if="imageUrl" :src="imageUrl" :alt="t.scan(number)">
+    <img v-if="imageUrl" :src="imageUrl" :alt="t.scan(number)" />
     <p v-else class="soft">{{ t.notShown }}</p>
   </figure>
 </template>

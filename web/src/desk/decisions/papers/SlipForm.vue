@@ -103,28 +103,67 @@ void restored.then(() => {
 <template>
   <section class="entry">
     <div class="tools">
-      <label v-if="!envelopes" class="scans"><input class="unseen" type="file" multiple accept="image/*,application/pdf" aria-describedby="scans-how" @change="form.submit(() => loadScans($event))"><span class="button">{{ t.scans }}</span></label>
+      <label v-if="!envelopes" class="scans">
+        <input
+          class="unseen"
+          type="file"
+          multiple
+          accept="image/*,application/pdf"
+          aria-describedby="scans-how"
+          @change="form.submit(() => loadScans($event))"
+        />
+        <span class="button">{{ t.scans }}</span>
+      </label>
       <p v-if="!envelopes" id="scans-how" class="soft">{{ scans.size ? t.scansTaken(scans.size) : t.scansHow }}</p>
-      <ChoiceField v-if="disputedSlips.length || isResolving" v-model="isResolving" :label="t.entering" hide-label :options="modes" />
+      <ChoiceField
+        v-if="disputedSlips.length || isResolving"
+        v-model="isResolving"
+        :label="t.entering"
+        hide-label
+        :options="modes"
+      />
     </div>
-    <p v-if="scans.size && numbersWithoutScan.length" class="missing">{{ t.scansMissing(numbersWithoutScan.join('、')) }}</p>
+    <p v-if="scans.size && numbersWithoutScan.length" class="missing">
+      {{ t.scansMissing(numbersWithoutScan.join('、')) }}
+    </p>
     <div v-if="currentNumber" class="slip">
       <Scan v-if="scans.has(currentNumber)" :number="currentNumber" :file="scans.get(currentNumber)!" />
       <div class="now">
         <h3 v-if="envelopes">{{ envelopes[currentNumber - 1]!.name }}</h3>
         <ol class="keys" :aria-label="t.choice(currentNumber)">
-          <li v-for="(option, index) in vote.options" :key="option"><KeyCap :of="String(index + 1)" alone /> {{ optionName(vote, option) }}</li>
-          <li><KeyCap of="0" alone /> {{ t.invalidSlip }}</li>
+          <li v-for="(option, index) in vote.options" :key="option">
+            <KeyCap :of="String(index + 1)" alone />
+            {{ optionName(vote, option) }}
+          </li>
+          <li>
+            <KeyCap of="0" alone />
+            {{ t.invalidSlip }}
+          </li>
         </ol>
         <ConflictingEntries v-if="conflictingEntries" :vote="vote" :entries="conflictingEntries" />
         <AppForm :form="form" :action="enterSlip" :submit-label="t.enterThis">
           <div class="line">
             <label for="choice">{{ envelopes ? t.entering : t.number(currentNumber) }}</label>
-            <input id="choice" ref="field" v-model="values.digits" class="input" inputmode="numeric" autocomplete="off" :aria-label="t.choice(currentNumber)" aria-describedby="choice-how" :aria-invalid="!!form.error" @keydown.backspace="onBackspace">
+            <input
+              id="choice"
+              ref="field"
+              v-model="values.digits"
+              class="input"
+              inputmode="numeric"
+              autocomplete="off"
+              :aria-label="t.choice(currentNumber)"
+              aria-describedby="choice-how"
+              :aria-invalid="!!form.error"
+              @keydown.backspace="onBackspace"
+            />
             <output for="choice">{{ preview }}</output>
           </div>
           <p id="choice-how" class="soft">{{ t.keysHow }}</p>
-          <template #buttons><button v-if="slipNumbers.length > 1" type="button" class="button" @click="showNextSlip">{{ t.skip }}</button></template>
+          <template #buttons>
+            <button v-if="slipNumbers.length > 1" type="button" class="button" @click="showNextSlip">
+              {{ t.skip }}
+            </button>
+          </template>
         </AppForm>
         <RecentEntries :vote="vote" :lines="lines" :envelopes="envelopes" />
       </div>

@@ -111,7 +111,13 @@ async function submit() {
 
 <template>
   <div class="stack">
-    <AppForm v-show="!showsProcedureForm" :form="form" :action="submit" :submit-label="beginsAsTopic ? t.publish : t.next" :aria-label="t.start">
+    <AppForm
+      v-show="!showsProcedureForm"
+      :form="form"
+      :action="submit"
+      :submit-label="beginsAsTopic ? t.publish : t.next"
+      :aria-label="t.start"
+    >
       <template v-if="!topic">
         <h2>{{ t.start }}</h2>
         <TextField v-model="values.title" name="title" :label="t.title" required v-bind="RaiseTopicLimits.title" />
@@ -121,22 +127,39 @@ async function submit() {
           <option :value="ELECTION">{{ t.election }}</option>
           <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </SelectField>
-        <SubjectWarning v-if="!showsProcedureForm && values.subject && values.subject !== ELECTION" :text="withBackground(values.title, values.text)" :subject="values.subject" :is-met="({ code }) => code === values.subject" />
+        <SubjectWarning
+          v-if="!showsProcedureForm && values.subject && values.subject !== ELECTION"
+          :text="withBackground(values.title, values.text)"
+          :subject="values.subject"
+          :is-met="({ code }) => code === values.subject"
+        />
       </template>
       <ScopeField v-show="values.subject !== ELECTION" v-model="values.selection" @resolved="places = $event" />
       <FormField v-slot="{ control }" :label="t.procedure" group>
         <label v-for="{ value, isDisabled, hint } in procedureOptions" :key="value" class="tick">
-          <input v-model="procedure" type="radio" :name="control.id" :value="value" :disabled="isDisabled" required>
-          <span>{{ t.procedures[value] }} <strong v-if="value === suggestedProcedure">{{ t.proposed }}</strong><small v-if="isDisabled || value === procedure" class="soft">{{ hint }}</small></span>
+          <input v-model="procedure" type="radio" :name="control.id" :value="value" :disabled="isDisabled" required />
+          <span>
+            {{ t.procedures[value] }}
+            <strong v-if="value === suggestedProcedure">{{ t.proposed }}</strong>
+            <small v-if="isDisabled || value === procedure" class="soft">{{ hint }}</small>
+          </span>
         </label>
       </FormField>
     </AppForm>
     <template v-if="showsProcedureForm">
-      <div><button type="button" class="button plain" @click="showsProcedureForm = false">{{ t.back }}</button></div>
+      <div>
+        <button type="button" class="button plain" @click="showsProcedureForm = false">{{ t.back }}</button>
+      </div>
       <NewVote v-if="procedure === 'vote'" :matter="matter" @done="finish" />
       <Convene v-else-if="procedure === 'assembly'" :matter="matter" @done="finish" />
       <NewElection v-else-if="procedure === 'election'" :matter="matter" @done="finish" />
-      <ActionForm v-else-if="procedure === 'draft'" :view="{ given: voteDefaults }" step="draft" @done="finish(($event as VoteReceipt).vote_id)" @cancel="showsProcedureForm = false" />
+      <ActionForm
+        v-else-if="procedure === 'draft'"
+        :view="{ given: voteDefaults }"
+        step="draft"
+        @done="finish(($event as VoteReceipt).vote_id)"
+        @cancel="showsProcedureForm = false"
+      />
       <NewSmallMatter v-else :matter="matter" :is-hearing="procedure === 'small_hearing'" @done="finish" />
     </template>
   </div>

@@ -60,13 +60,26 @@ watchEffect(() => {
 
 <template>
   <FormField name="places" :label="t.concerned" group>
-    <label v-if="!partsOnly" class="tick"><input v-model="selection.isEverybody" type="radio" :name="id" :value="true">{{ t.everybody }}</label>
-    <label v-if="!partsOnly" class="tick"><input v-model="selection.isEverybody" type="radio" :name="id" :value="false">{{ t.some }}</label>
+    <label v-if="!partsOnly" class="tick">
+      <input v-model="selection.isEverybody" type="radio" :name="id" :value="true" />
+      {{ t.everybody }}
+    </label>
+    <label v-if="!partsOnly" class="tick">
+      <input v-model="selection.isEverybody" type="radio" :name="id" :value="false" />
+      {{ t.some }}
+    </label>
     <template v-if="!selection.isEverybody">
       <label :for="`${id}places`">{{ t.places }}</label>
       <PickField :id="`${id}places`" v-model="selection.keys" :items="placeOptions" :label="t.places" several />
       <template v-for="building in pickedBuildings" :key="building.code">
-        <ChoiceField v-if="doorwayOptions(building.code).length > 1" :model-value="selection.doorways[building.code] ?? []" :label="t.doorways(nameOf(building))" :options="doorwayOptions(building.code)" list @update:model-value="selection.doorways[building.code] = $event" />
+        <ChoiceField
+          v-if="doorwayOptions(building.code).length > 1"
+          :model-value="selection.doorways[building.code] ?? []"
+          :label="t.doorways(nameOf(building))"
+          :options="doorwayOptions(building.code)"
+          list
+          @update:model-value="selection.doorways[building.code] = $event"
+        />
       </template>
       <ErrorMessage :error="loading.error" />
     </template>

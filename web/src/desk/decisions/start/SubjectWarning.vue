@@ -26,7 +26,9 @@ const unmetSubjects = computed(() => suggested.value?.items.filter(each => !prop
 
 <template>
   <div v-if="unmetSubjects.length" role="status">
-    <p v-for="each in unmetSubjects" :key="each.code" class="caution">{{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}</p>
+    <p v-for="each in unmetSubjects" :key="each.code" class="caution">
+      {{ (each.hearing ? t.mayNeedHearing : t.mayNeedOwners)(nameOf(each)) }}
+    </p>
     <p class="soft">{{ t.doubtedHow }}</p>
   </div>
 </template>

@@ -118,11 +118,26 @@ async function announce() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="announce" :submit-label="form.busy ? t.announcing : t.announce" :disabled="!!rollError">
+  <AppForm
+    :form="form"
+    :action="announce"
+    :submit-label="form.busy ? t.announcing : t.announce"
+    :disabled="!!rollError"
+  >
     <TextField v-model="values.title" name="title" :label="t.title" required v-bind="DraftVoteLimits.title" />
     <TextField v-model="values.question" :label="t.text" rows="2" required v-bind="DraftVoteLimits.text" />
-    <TextField v-if="!repeats" v-model="values.background" :label="t.background" rows="3" v-bind="DraftVoteLimits.text" />
-    <SelectField v-model="electorate" :label="t.who" :options="allowedElectorates.map(value => ({ value, label: t.electorates[value] }))" />
+    <TextField
+      v-if="!repeats"
+      v-model="values.background"
+      :label="t.background"
+      rows="3"
+      v-bind="DraftVoteLimits.text"
+    />
+    <SelectField
+      v-model="electorate"
+      :label="t.who"
+      :options="allowedElectorates.map(value => ({ value, label: t.electorates[value] }))"
+    />
     <SubjectWarning :text="fullText" :subject="matter.subject || null" :is-met="meetsOwnersRule" />
     <CheckboxField v-if="electorateRules.kind !== 'owners'" v-model="values.isSecret" :label="t.secret" />
     <CheckboxField v-model="values.important" :label="t.important" />
@@ -130,11 +145,21 @@ async function announce() {
       <TextField v-model="values.study.studied_on" :label="t.studiedOn" type="date" required :max="localDay()" />
       <TextField v-model="values.study.text" :label="t.study" rows="2" required v-bind="RecordStudyLimits.text" />
     </template>
-    <TextField v-model="opens" :label="t.opens" type="datetime-local" required :min="toLocalMinute(now() + noticeDays * DAY_MS)" />
+    <TextField
+      v-model="opens"
+      :label="t.opens"
+      type="datetime-local"
+      required
+      :min="toLocalMinute(now() + noticeDays * DAY_MS)"
+    />
     <TextField v-model="closes" :label="t.closes" type="datetime-local" required :min="opens" />
     <section class="card" :aria-label="t.preview" aria-live="polite">
-      <p v-if="rollSize !== undefined"><strong>{{ t[electorateRules.kind](rollSize) }}</strong></p>
-      <p v-if="rule">{{ turnoutNeeded(rule, electorateRules.kind, rollSize) }} {{ supportNeeded(rule, electorateRules.kind) }}</p>
+      <p v-if="rollSize !== undefined">
+        <strong>{{ t[electorateRules.kind](rollSize) }}</strong>
+      </p>
+      <p v-if="rule">
+        {{ turnoutNeeded(rule, electorateRules.kind, rollSize) }} {{ supportNeeded(rule, electorateRules.kind) }}
+      </p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>
     <ErrorMessage :error="rollError" />

@@ -32,7 +32,9 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <VoteScope :vote="vote" />
         <p v-if="vote.candidates.length && vote.subject !== 'recall'">{{ t.seats(vote.seats) }}</p>
-        <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
+        <p v-if="vote.candidates.length">
+          {{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}
+        </p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
         <VoteThresholds :vote="vote" />
@@ -46,8 +48,20 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <p>{{ t.asOf(formatDate(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
         <p v-if="vote.roll_objections_until">{{ t.mayObject(formatDateTime(vote.roll_objections_until)) }}</p>
         <table class="names">
-          <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
-          <tbody><tr v-for="(each, index) in roll" :key="each.id"><td>{{ index + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
+          <thead>
+            <tr>
+              <th>{{ t.number }}</th>
+              <th>{{ t.flat }}</th>
+              <th>{{ t.electors }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="(each, index) in roll" :key="each.id">
+              <td>{{ index + 1 }}</td>
+              <td>{{ each.name }}</td>
+              <td>{{ each.electors }}</td>
+            </tr>
+          </tbody>
         </table>
         <Issuer :community="vote.community" />
       </section>
@@ -56,11 +70,15 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
       <section v-for="each in ballots" :key="each?.id ?? ''">
         <Letterhead />
         <h1>{{ t.ballotOf(vote.title) }}</h1>
-        <p v-if="each"><strong>{{ each.name }}</strong></p>
+        <p v-if="each">
+          <strong>{{ each.name }}</strong>
+        </p>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
         <ol class="boxes" :class="{ many: vote.options.length > MAX_SINGLE_COLUMN_OPTIONS }">
-          <li v-for="(option, index) in vote.options" :key="option">{{ t.box(index + 1, optionName(vote, option)) }}</li>
+          <li v-for="(option, index) in vote.options" :key="option">
+            {{ t.box(index + 1, optionName(vote, option)) }}
+          </li>
         </ol>
         <p v-if="each">{{ t.namedHow }}</p>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>

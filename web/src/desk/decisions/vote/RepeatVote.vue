@@ -28,6 +28,8 @@ function openNewVote(id: string) {
   <section v-if="!vote.followed_by || isOpen" class="stack">
     <p>{{ t.decidedNothing }}</p>
     <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="openNewVote" />
-    <div v-else><button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button></div>
+    <div v-else>
+      <button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button>
+    </div>
   </section>
 </template>

@@ -19,7 +19,10 @@ const recountPath = computed(() => `/recount/${props.vote.vote_id}#${props.diges
     <QrCode :to="`/public/votes/${vote.vote_id}`" />
     <p><slot /></p>
     <Issuer :community="vote.community" />
-    <a v-if="digest" :href="recountPath"><QrCode :to="recountPath" />{{ t.scanToRecount }}</a>
+    <a v-if="digest" :href="recountPath">
+      <QrCode :to="recountPath" />
+      {{ t.scanToRecount }}
+    </a>
   </div>
 </template>
 
