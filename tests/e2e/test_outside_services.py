@@ -117,7 +117,7 @@ def test_inside_wechat_a_linked_resident_needs_no_code_and_is_told_how_to_save(d
         page.get_by_role("navigation").wait_for()
         assert (codes, page.url) == (["abc"], f"{district.base}/me")
 
-        page.get_by_role("link", name="我的个人信息").click()
+        page.get_by_role("link", name="我的资料").click()
         page.get_by_text("在浏览器打开").wait_for()
         assert page.get_by_role("button", name="下载").count() == 0
         page.go_back()
