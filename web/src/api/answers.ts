@@ -31,7 +31,7 @@ const withoutLimit = (address: string): string => address.replace(/[?&]limit=\d+
 interface ReadOptions<Address, Value> {
   ask?: (address: Address) => Promise<Value>
   /** The server pushes updates, so `refreshAll` skips this request. */
-  isPushed?: boolean
+  skipRefreshAll?: boolean
   /** Never cache the answer on the device. */
   isPrivate?: boolean | (() => boolean)
   /** Select the part of the answer to cache; all of it by default. */
@@ -64,7 +64,7 @@ export const read: <T extends Target<'get'>>(
 /** Like `read`, for any cache key; `ask` loads the value. */
 export function readAddress<Address extends string, Value>(
   address: () => Address,
-  { ask = call, isPushed, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {},
+  { ask = call, skipRefreshAll, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {},
 ): Reading<Value> {
   const answer = shallowRef<Value | null>(null)
   const at = shallowRef(0)
@@ -120,7 +120,7 @@ export function readAddress<Address extends string, Value>(
     }
   }
 
-  if (!isPushed) refreshers.add(refresh)
+  if (!skipRefreshAll) refreshers.add(refresh)
   onScopeDispose(() => {
     isDisposed = true
     refreshers.delete(refresh)

@@ -14,7 +14,7 @@ export function useHouseholdMembers(household: () => string | null): {
   error: Ref<string>
 } {
   if (hasRole('grid_worker') && !hasRole('clerk')) {
-    const { answer, problem } = read(() => '/round/people', { isPushed: true, stored: redactLedger })
+    const { answer, problem } = read(() => '/round/people', { skipRefreshAll: true, stored: redactLedger })
     const people = computed(() => answer.value?.households[household() ?? ''] ?? [])
     const isMissing = () => household() && !people.value.length && problem.value
     return { people, error: computed(() => (isMissing() ? errorMessage(problem.value) : '')) }

@@ -10,7 +10,7 @@ const STALE_AFTER_MS = 90_000
 
 /** Load the district's figures and keep them up to date while the page is open. */
 export function readOverview() {
-  const reading = read(() => '/figures/overview', { isPushed: true })
+  const reading = read(() => '/figures/overview', { skipRefreshAll: true })
   const unsubscribe = watchOverview(reading.set)
   const timer = setInterval(() => {
     if (Date.now() - reading.at.value > STALE_AFTER_MS) void reading.refresh()
@@ -34,7 +34,7 @@ export function readOverview() {
 
 /** Load the map's outlines once; they rarely change. */
 export function readMap() {
-  const { answer, problem } = read(() => '/reference/outlines', { isPushed: true })
+  const { answer, problem } = read(() => '/reference/outlines', { skipRefreshAll: true })
   const outlines = computed(() => (answer.value?.features.length ? answer.value : null))
   return {
     outlines,

@@ -29,8 +29,8 @@ const code = computed({
   get: () => selectedCode.value ?? communities.value.find(isOffered)?.code ?? '',
   set: value => (selectedCode.value = value),
 })
-const reading = read(() => url('/communities/{code}', { code: code.value }), { isPushed: true })
-const directory = read(() => '/directory', { isPushed: true })
+const reading = read(() => url('/communities/{code}', { code: code.value }), { skipRefreshAll: true })
+const directory = read(() => '/directory', { skipRefreshAll: true })
 const overview = reading.answer
 const facilityKind = ref('shop')
 const editing = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)

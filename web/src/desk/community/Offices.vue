@@ -12,7 +12,7 @@ import { t } from './words'
 
 /** The phone numbers and office hours shown on residents' home page and on doorway cards. */
 const props = defineProps<{ community: string }>()
-const { answer, refresh } = read(() => url('/offices/{code}', { code: props.community }), { isPushed: true })
+const { answer, refresh } = read(() => url('/offices/{code}', { code: props.community }), { skipRefreshAll: true })
 const offices = computed(() => (answer.value ? [answer.value.centre, ...answer.value.grids] : []))
 const editedOffice = ref<PublicOffice | null>(null)
 const officeTitle = ({ code, name }: PublicOffice): string =>

@@ -26,13 +26,13 @@ function onlyForRange<Value extends DateRange>(reading: Reading<Value>, days: ()
 
 export const readReview = (days: () => DateRange) =>
   onlyForRange(
-    read(() => url('/figures/review', days()), { isPushed: true }),
+    read(() => url('/figures/review', days()), { skipRefreshAll: true }),
     days,
   )
 
 export const readWorkload = (days: () => DateRange, { canWait = false } = {}) =>
   onlyForRange(
-    read(() => url('/figures/workload', days()), { isPushed: true, canWait }),
+    read(() => url('/figures/workload', days()), { skipRefreshAll: true, canWait }),
     days,
   )
 

@@ -42,7 +42,7 @@ const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 const isClerk = hasRole('clerk')
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter() })
 const { values } = form
-const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: redactHomes }).answer : null
+const homes = isClerk ? read(() => '/round/homes', { skipRefreshAll: true, stored: redactHomes }).answer : null
 const codeDelivery = read(() => '/sessions/code-delivery', { canWait: true })
 const phoneOwner = ref<PhoneOwner>(null)
 const questions = ref<InstanceType<typeof QuestionResults>>()

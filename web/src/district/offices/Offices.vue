@@ -9,7 +9,7 @@ import { t } from './words'
 defineProps<{ place: string }>()
 /** The same in every city, for a district that has entered no number of its own. */
 const HOTLINE = '12345'
-const district = read(() => '/district', { isPushed: true }).answer
+const district = read(() => '/district', { skipRefreshAll: true }).answer
 </script>
 
 <template>

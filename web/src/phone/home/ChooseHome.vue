@@ -10,7 +10,7 @@ import Sheet from '../../ui/Sheet.vue'
 
 /** Lets an unregistered user choose where they live. It is stored only on this device. */
 const isOpen = defineModel<boolean>({ required: true })
-const communities = read(() => url('/reference/places', { tier: 'community' }), { isPushed: true }).answer
+const communities = read(() => url('/reference/places', { tier: 'community' }), { skipRefreshAll: true }).answer
 const options = computed(() => [
   ...(communities.value?.items ?? []).filter(({ code }) => places.value.some(({ parent }) => parent === code)),
   ...places.value.filter(each => each.tier === 'building' && isOffered(each)),

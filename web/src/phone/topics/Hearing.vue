@@ -16,7 +16,7 @@ import Participation from './Participation.vue'
 /** A resident's view of a hearing: schedule, participation, opinions and outcome. */
 const hearingId = id.value
 const registrations = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
-  isPushed: true,
+  skipRefreshAll: true,
 })
 /** Refresh the registration too; with a stale one, a newly drawn panel member would briefly see "not drawn". */
 async function fetchHearing(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {

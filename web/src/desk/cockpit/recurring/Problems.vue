@@ -21,7 +21,7 @@ const offset = ref(0)
 // Counting all problems is too costly to repeat whenever a case changes.
 const problems = read(() => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }), {
   isPrivate: true,
-  isPushed: true,
+  skipRefreshAll: true,
 })
 void readNames()
 
