@@ -15,52 +15,53 @@ import { isAtSignIn } from './welcome'
 import { t } from './words'
 
 /** Pages for a wall or a projector have no controls. */
-const DISPLAYS = ['/cockpit/wall', '/desk/floor']
+const DISPLAY_PATHS = ['/cockpit/wall', '/desk/floor']
 
+/** The logins to choose from; null while the role list is closed. */
 const people = shallowRef<DemoLogin[] | null>(null)
 const switching = useAction()
 const toggleRoles = () => switching.run(async () => (people.value = people.value ? null : await offeredLogins()))
 /** These roles have many accounts. Prefer the one that the visitor's report is waiting for. */
 const PER_UNIT_ROLES = ['grid_worker', 'department', 'clerk']
-const choose = ({ login, role }: DemoLogin) =>
+const switchRole = ({ login, role }: DemoLogin) =>
   switching.run(async () => {
     const stage = PER_UNIT_ROLES.includes(role) ? await stageOfLastReport() : null
     await (stage?.role === role ? switchTo(loginOf(stage), stage.address) : switchTo(login))
   })
-const open = (stage: Stage) =>
+const openStage = (stage: Stage) =>
   switching.run(() =>
     isActor(account.value, stage) && !signedOut.value
       ? navigate(stage.address)
       : switchTo(loginOf(stage), stage.address),
   )
 
-function start() {
+function startTour() {
   people.value = null
   begin()
-  return open(FIRST_STAGE)
+  return openStage(FIRST_STAGE)
 }
 </script>
 
 <template>
-  <aside v-if="!DISPLAYS.includes(path)" class="unprinted" :aria-label="t.demo">
+  <aside v-if="!DISPLAY_PATHS.includes(path)" class="unprinted" :aria-label="t.demo">
     <div class="controls">
       <p>
         <strong>{{ t.demo }}</strong>
         <span class="soft">{{ t.invented }}</span>
       </p>
-      <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="start">
+      <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="startTour">
         {{ t.begin }}
       </button>
       <button v-else-if="tour?.isPaused" type="button" class="button" @click="resume">{{ t.resume }}</button>
       <button v-else-if="tour" type="button" class="button plain" @click="leave">{{ t.leave }}</button>
       <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>
     </div>
-    <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="choose" />
+    <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="switchRole" />
     <div v-if="isAtSignIn && !tour" class="welcome">
       <p>{{ t.about }}</p>
-      <button type="button" class="button" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <button type="button" class="button" :disabled="switching.busy" @click="startTour">{{ t.begin }}</button>
     </div>
-    <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
+    <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="openStage" @restart="startTour" />
     <ErrorMessage :error="switching.error" />
   </aside>
 </template>

@@ -20,15 +20,15 @@ const task = computed(() => stage.value?.task ?? '')
 const isInRole = computed(() => !!stage.value && isActor(account.value, stage.value) && !signedOut.value)
 const isOnPage = computed(() => isInRole.value && path.value === stage.value?.address)
 const instruction = computed(() => t.instructions[task.value])
-const isUnreadable = ref(false)
+const hasRefreshFailed = ref(false)
 const lacksForm = ref(false)
 
-const reading = useAction()
+const refreshing = useAction()
 function refresh() {
   if (document.hidden || task.value === 'done') return
-  void reading.run(
-    () => refreshStage().then(() => (isUnreadable.value = false)),
-    () => (isUnreadable.value = true),
+  void refreshing.run(
+    () => refreshStage().then(() => (hasRefreshFailed.value = false)),
+    () => (hasRefreshFailed.value = true),
   )
 }
 refresh()
@@ -42,7 +42,12 @@ watch(task, (_next, last) => {
 })
 
 const restart = () => (['done', 'left'].includes(task.value) || confirm(t.reallyAgain)) && emit('restart')
-const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.value]!, task.value !== 'report')))
+
+async function fillFormWithExample() {
+  const isLampLit = task.value !== 'report'
+  const hasForm = await fillExample(t.examples[task.value]!, isLampLit)
+  lacksForm.value = !hasForm
+}
 </script>
 
 <template>
@@ -58,8 +63,8 @@ const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.
       </li>
     </ol>
     <p role="status">
-      {{ isUnreadable ? t.unreadable : stage ? t.tasks[stage.task] : t.waiting }}
-      <strong v-if="isOnPage && !isUnreadable">{{ lacksForm ? t.openFormFirst : '' }} {{ instruction }}</strong>
+      {{ hasRefreshFailed ? t.unreadable : stage ? t.tasks[stage.task] : t.waiting }}
+      <strong v-if="isOnPage && !hasRefreshFailed">{{ lacksForm ? t.openFormFirst : '' }} {{ instruction }}</strong>
     </p>
     <div class="buttons">
       <button
@@ -71,7 +76,7 @@ const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.
       >
         {{ isInRole ? t.openPage : t.continueAs(words.roles[stage.role]!) }}
       </button>
-      <button v-else-if="t.examples[task]" type="button" class="button main" @click="fill">{{ t.fill }}</button>
+      <button v-else-if="t.examples[task]" type="button" class="button main" @click="fillFormWithExample">{{ t.fill }}</button>
       <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="restart">
         {{ t.again }}
       </button>

@@ -21,7 +21,7 @@ const loadTour = (): Tour | null => JSON.parse(localStorage.tour ?? 'null')
 export const tour = shallowRef(loadTour())
 export const stage = shallowRef<Stage | null>(null)
 
-function save(next: Tour | null): void {
+function saveTour(next: Tour | null): void {
   tour.value = next
   localStorage.tour = JSON.stringify(next)
 }
@@ -39,10 +39,10 @@ async function dispatcherToken(device: string): Promise<string> {
   return (await request<SessionOpened>('/sessions', { method: 'POST', body })).token
 }
 
-/** The session's device name tells demo/auto_replies.py to leave this case to the visitor. */
+/** Open the tour's own session. Its device name tells demo/auto_replies.py to leave this case to the visitor. */
 async function openSession(number: string): Promise<void> {
   const token = await dispatcherToken(`tour ${number}`)
-  if (tour.value?.report?.number === number) save({ ...tour.value, token })
+  if (tour.value?.report?.number === number) saveTour({ ...tour.value, token })
 }
 
 function closeSession(): void {
@@ -51,7 +51,7 @@ function closeSession(): void {
 
 export function begin(): void {
   closeSession()
-  save({ begunAt: Date.now() })
+  saveTour({ begunAt: Date.now() })
   stage.value = FIRST_STAGE
 }
 
@@ -59,11 +59,11 @@ export function begin(): void {
 export function leave(): void {
   closeSession()
   const isUnfinished = tour.value?.report && stage.value?.task !== 'done'
-  save(isUnfinished ? { ...tour.value!, token: '', isPaused: true } : null)
+  saveTour(isUnfinished ? { ...tour.value!, token: '', isPaused: true } : null)
   stage.value = null
 }
 
-export const resume = (): void => save(tour.value && { ...tour.value, isPaused: false })
+export const resume = (): void => saveTour(tour.value && { ...tour.value, isPaused: false })
 
 async function readStage(caseId: string, token: string | undefined): Promise<Stage | null> {
   const ids = { case_id: caseId }
@@ -79,9 +79,9 @@ export async function stageOfLastReport(): Promise<Stage | null> {
   const caseId: string | undefined = localStorage.lastDemoReport
   const token = caseId && (await dispatcherToken('demo').catch(() => ''))
   if (!token) return null
-  const found = await readStage(caseId, token).catch(() => null)
+  const caseStage = await readStage(caseId, token).catch(() => null)
   await request('/sessions/current', { method: 'DELETE' }, token).catch(() => {})
-  return found
+  return caseStage
 }
 
 /** Reload the tour's stage from its case. Throws if the request fails. */
@@ -90,11 +90,11 @@ export async function refreshStage(): Promise<void> {
   if (!report) return void (stage.value = FIRST_STAGE)
   if (!tour.value?.token) await openSession(report.number)
   try {
-    const found = await readStage(report.case_id, tour.value?.token)
-    if (tour.value?.report?.case_id === report.case_id) stage.value = found
+    const caseStage = await readStage(report.case_id, tour.value?.token)
+    if (tour.value?.report?.case_id === report.case_id) stage.value = caseStage
   } catch (error) {
     if (!(error instanceof Problem && error.status === 401)) throw error
-    save(tour.value && { ...tour.value, token: '' })
+    saveTour(tour.value && { ...tour.value, token: '' })
   }
 }
 
@@ -106,7 +106,7 @@ watch(
     if (!current || current.report || !hasRole('resident')) return
     const sent = all.find(({ kind, keptAt, caseId }) => kind === 'report' && keptAt >= current.begunAt && caseId)
     if (!sent) return
-    save({ ...current, report: { case_id: sent.caseId!, number: sent.number ?? '' } })
+    saveTour({ ...current, report: { case_id: sent.caseId!, number: sent.number ?? '' } })
     stage.value = null
   },
   { immediate: true },

@@ -6,7 +6,7 @@ import { deviceName } from '../session/device'
 import { leaveAccount, hasRole } from '../session/session'
 
 const PAUSE_MS = 100
-const MOST_PAUSES = 50
+const MAX_PAUSES = 50
 
 export const offeredLogins = async (): Promise<DemoLogin[]> => (await api.get('/sessions/demo')).items
 
@@ -18,7 +18,7 @@ async function sendPending(): Promise<void> {
   await flushOutbox()
   if (!hasRole('dispatcher')) return
   const decisions = await import('../case/centre/triageDecisions')
-  for (let pauses = 0; decisions.pendingDecisions.size && pauses < MOST_PAUSES; pauses++) {
+  for (let pauses = 0; decisions.pendingDecisions.size && pauses < MAX_PAUSES; pauses++) {
     decisions.sendDueDecisions(true)
     await sleep(PAUSE_MS)
   }

@@ -4,7 +4,7 @@ import type { t } from './words'
 /** What the tour asks for next, of whom and on which page. */
 export interface Stage {
   task: keyof typeof t.tasks
-  /** Which of the six steps it belongs to, from 1; 0 outside the loop. */
+  /** Which of the six steps it belongs to, from 1; 7 when done, 0 if the case has left the usual course. */
   step: number
   role: string
   /** The grid, community or department for which the role must work. */
@@ -13,12 +13,13 @@ export interface Stage {
 }
 
 export const FIRST_STAGE: Stage = { task: 'report', step: 1, role: 'resident', address: '/report' }
-const COMMUNITY = 'COM'
+const COMMUNITY_DEPARTMENT_CODE = 'COM'
 const LOGIN_PREFIXES: Record<string, string> = { grid_worker: 'worker', department: 'officer' }
 
 export const loginOf = ({ role, unit }: Stage): string =>
   unit ? `${LOGIN_PREFIXES[role] ?? role}-${unit.toLowerCase()}` : role
 
+/** Return whether an account has the role and unit that a stage waits for. */
 export const isActor = (account: Account | null, { role, unit }: Stage): boolean =>
   !!account?.roles.includes(role) && (!unit || [account.grid, account.community, account.department].includes(unit))
 
@@ -50,6 +51,7 @@ export function stageOf(view: CaseView, orders: OrderView[]): Stage | null {
   }
 }
 
+/** Return the stage of a dispatched case; null while the case and its orders have yet to catch up with each other. */
 function stageOfOrders(orders: OrderView[], caseAddress: string): Stage | null {
   if (!orders.length || orders.some(({ state }) => state === 'completed')) return null
   const order = orders.find(({ state }) => state === 'offered' || state === 'signed')
@@ -58,6 +60,6 @@ function stageOfOrders(orders: OrderView[], caseAddress: string): Stage | null {
   // The lead completes an order after its co-handlers.
   const coHandler = order.parts?.find(({ part, state }) => isSigned && part !== 'lead' && state === 'open')
   const unit = (coHandler ?? order).department
-  const actor = unit === COMMUNITY ? { role: 'clerk', unit: order.community } : { role: 'department', unit }
+  const actor = unit === COMMUNITY_DEPARTMENT_CODE ? { role: 'clerk', unit: order.community } : { role: 'department', unit }
   return { task: isSigned ? 'complete' : 'sign', step: 3, ...actor, address: `/orders/${order.order_id}` }
 }

@@ -1,4 +1,4 @@
 import { ref } from 'vue'
 
-/** On the sign-in page, the demo's bar introduces the product. */
+/** True on the sign-in page, where the demo's bar introduces the product. */
 export const isAtSignIn = ref(false)

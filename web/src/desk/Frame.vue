@@ -31,6 +31,7 @@ defineExpose({ counts })
 /** Counters that have no tab of their own, and the tab that shows each. */
 const TAB_BY_COUNTER: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
 const currentTabName = [...tabs, ...more].find(isCurrent)?.name
+/** Return a tab's counter, if anything is waiting there. */
 const findCount = (name: string) =>
   counts.value?.items
     .map(each => (each.desk === currentTabName ? { ...each, waiting: props.waiting ?? each.waiting } : each))
@@ -46,7 +47,7 @@ useKeys(
     },
     { keys: ['?'], name: () => t.help, does: () => (isHelpOpen.value = true) },
   ],
-  true,
+  /* isFallback */ true,
 )
 
 const wideScreen = matchMedia('(min-width: 60rem)')

@@ -1,7 +1,7 @@
 import type { KnownValues } from './checks/check'
 import type { WorkerReply, WorkerTask } from './counter'
 
-/** Created when the page loads, so that it still works if the network drops. */
+/** The recount worker. It starts with the page, so that it still works if the network drops. */
 const worker = new Worker(new URL('./counter.ts', import.meta.url), { type: 'module' })
 
 type Result = Exclude<WorkerReply, { kind: 'progress' }>

@@ -1,5 +1,6 @@
 /* eslint-disable no-control-regex -- JSON's grammar names the control characters. */
-/** A strict JSON parser. `JSON.parse` silently accepts duplicate keys and rounds large numbers. */
+// A strict JSON parser. `JSON.parse` silently accepts duplicate keys and rounds large numbers.
+
 export type Json = null | boolean | number | string | Json[] | JsonObject
 export interface JsonObject {
   [name: string]: Json

@@ -12,10 +12,12 @@ interface Limits {
 
 export interface Rule extends Limits {
   code: string
+  /** The body of rules that it belongs to, such as `CN-2026`. */
   set: string
   effective_from: string
   subject: string
   electorates: string[]
+  /** Inequalities: how many must ask for a vote. `valid_if` is the quorum, `passes_if` the majority. */
   demand: string[]
   valid_if: string[]
   passes_if: string[]
@@ -62,39 +64,40 @@ const RESIDENTS = ['adults', 'households']
 const DELEGATES = ['delegates']
 const REPRESENTATIVES = ['representatives']
 const OWNERS = ['owners']
-const HALF = '2p > n'
-const TWO_THIRDS = '3p > 2n'
-const MORE_THAN_HALF = '2y > p'
-const A_THIRD = '3y >= p'
+// n: entries of the roll; p: ballots cast; y: yes votes. decision-rules.md lists the other letters.
+const HALF_QUORUM = '2p > n'
+const TWO_THIRDS_QUORUM = '3p > 2n'
+const MAJORITY = '2y > p'
+const A_THIRD_IN_FAVOUR = '3y >= p'
 const DEMAND_2026 = '10a >= N, 3r >= reps'
 const OWNERS_QUORUM = '3P_area >= 2T_area, 3P_heads >= 2T_heads'
 
 const ALL_RULES = [
-  rule('CN-1990.residents', 'question', RESIDENTS, '5a >= n, 3g >= groups', HALF, MORE_THAN_HALF),
+  rule('CN-1990.residents', 'question', RESIDENTS, '5a >= n, 3g >= groups', HALF_QUORUM, MAJORITY),
   rule(
     'CN-1990.delegates',
     'question',
     DELEGATES,
     '5a >= N, 3g >= groups',
-    `n >= 2groups, n <= 3groups, ${HALF}`,
-    MORE_THAN_HALF,
+    `n >= 2groups, n <= 3groups, ${HALF_QUORUM}`,
+    MAJORITY,
   ),
-  rule('CN-2026.residents', 'question', RESIDENTS, DEMAND_2026, HALF, MORE_THAN_HALF, { notice_days: 10 }),
-  rule('CN-2026.assembly', 'question', REPRESENTATIVES, '5r >= reps', '5reps >= 4m, 3p >= 2m', MORE_THAN_HALF),
-  rule('CN-2026.election', 'election', RESIDENTS, '', HALF, MORE_THAN_HALF, { ...ELECTION_LIMITS, proxies: 3 }),
+  rule('CN-2026.residents', 'question', RESIDENTS, DEMAND_2026, HALF_QUORUM, MAJORITY, { notice_days: 10 }),
+  rule('CN-2026.assembly', 'question', REPRESENTATIVES, '5r >= reps', '5reps >= 4m, 3p >= 2m', MAJORITY),
+  rule('CN-2026.election', 'election', RESIDENTS, '', HALF_QUORUM, MAJORITY, { ...ELECTION_LIMITS, proxies: 3 }),
   rule(
     'CN-2026.election.representatives',
     'election',
     REPRESENTATIVES,
     '',
-    TWO_THIRDS,
-    MORE_THAN_HALF,
+    TWO_THIRDS_QUORUM,
+    MAJORITY,
     ELECTION_LIMITS,
   ),
-  rule('CN-2026.run_off', 'run_off', RESIDENTS, '', HALF, A_THIRD, { ...ELECTION_LIMITS, proxies: 3 }),
-  rule('CN-2026.run_off.representatives', 'run_off', REPRESENTATIVES, '', TWO_THIRDS, A_THIRD, ELECTION_LIMITS),
-  rule('CN-2026.recall', 'recall', RESIDENTS, DEMAND_2026, HALF, MORE_THAN_HALF, { proxies: 3 }),
-  rule('CN-2026.recall.representatives', 'recall', REPRESENTATIVES, DEMAND_2026, TWO_THIRDS, MORE_THAN_HALF),
+  rule('CN-2026.run_off', 'run_off', RESIDENTS, '', HALF_QUORUM, A_THIRD_IN_FAVOUR, { ...ELECTION_LIMITS, proxies: 3 }),
+  rule('CN-2026.run_off.representatives', 'run_off', REPRESENTATIVES, '', TWO_THIRDS_QUORUM, A_THIRD_IN_FAVOUR, ELECTION_LIMITS),
+  rule('CN-2026.recall', 'recall', RESIDENTS, DEMAND_2026, HALF_QUORUM, MAJORITY, { proxies: 3 }),
+  rule('CN-2026.recall.representatives', 'recall', REPRESENTATIVES, DEMAND_2026, TWO_THIRDS_QUORUM, MAJORITY),
   rule(
     'CN-OWNERS.ordinary',
     'question',

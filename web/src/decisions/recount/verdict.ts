@@ -11,7 +11,9 @@ export interface EvaluatedInequality {
 
 export interface Outcome {
   valid: boolean
+  /** Null if too few took part, or if only the quorum was tested. */
   passed: boolean | null
+  /** The deciding inequalities with their numbers, such as `2y > p: 120 > 100`. */
   decided_by: string
   inequalities: EvaluatedInequality[]
 }
@@ -24,6 +26,7 @@ function evaluateTerm(term: string, counts: Counts): bigint {
   return BigInt(factor || 1) * BigInt(counts[name!]!)
 }
 
+/** Return the sign to print between two values. A base of zero is not compared: it reads `0 of 0`. */
 function relationSign(left: bigint, right: bigint): string {
   if (!right) return 'of'
   if (left === right) return '='

@@ -102,15 +102,15 @@ function checkKnownValues(bundle: Bundle, digest: string, known: KnownValues, re
   const hasBoardValues = known.root || known.digest || known.rollRoot || known.ruleHash
   const runIfGiven = (check: CheckName, isGiven: unknown, run: () => Failure, why = 'notGiven'): Finding =>
     isGiven ? toFinding(check, run()) : { check, state: 'skipped', why, what: [] }
-  const counted = new Map(userReceipts.length ? receipts?.map((each, index) => [each, bundle.ballots![index]!]) : [])
+  const ballotsByReceipt = new Map(userReceipts.length ? receipts?.map((each, index) => [each, bundle.ballots![index]!]) : [])
   const receiptFinding = (given: string): Finding => {
     const finding = runIfGiven(
       'receipt',
       given && receipts,
-      () => checkReceipt(counted, given),
+      () => checkReceipt(ballotsByReceipt, given),
       given ? 'openVote' : 'notGiven',
     )
-    return finding.state === 'agrees' ? { ...finding, what: choiceForReceipt(counted, given) } : finding
+    return finding.state === 'agrees' ? { ...finding, what: choiceForReceipt(ballotsByReceipt, given) } : finding
   }
   return [
     runIfGiven('key', key, () => (key!.toLowerCase() === bundle.key ? undefined : ['otherKey', bundle.key])),

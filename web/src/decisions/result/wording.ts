@@ -59,7 +59,8 @@ export function turnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?
     if (!['p', 'P_heads', 'P_area'].includes(part)) return []
     const threshold = describeThreshold(op, formatFraction(numerator, denominator))
     if (part === 'P_area') return t.turnoutArea(threshold)
-    const minimum = size ? Math.ceil((size * numerator + Number(op === '>')) / denominator) : 0
+    const strictMargin = op === '>' ? 1 : 0
+    const minimum = size ? Math.ceil((size * numerator + strictMargin) / denominator) : 0
     if (kind === 'households') return t.turnoutHouseholds(threshold) + (minimum ? t.fewestHouseholds(minimum) : '')
     return t.turnoutPeople(threshold) + (minimum ? t.fewestPeople(minimum) : '')
   })

@@ -11,7 +11,8 @@ export type ReceiptStatus = 'counted' | 'doubtful' | 'missing' | 'unknown'
 
 /** Recount a vote on this device, and look for a receipt among its ballots. */
 export async function verifyReceipt(voteId: string, receipt: string): Promise<ReceiptStatus> {
-  const bundle = await fetchBundle(voteId, true)
+  const isSignedIn = true
+  const bundle = await fetchBundle(voteId, isSignedIn)
   const result =
     bundle && (await recountInWorker(await bundle.arrayBuffer(), { receipts: [receipt] }, () => {}).catch(() => null))
   if (result?.kind !== 'counted') return 'unknown'

@@ -14,6 +14,7 @@ import AccountPage from './AccountPage.vue'
 import InviteForm from './InviteForm.vue'
 import { ACCOUNT_FILTERS, workplaceName, loadPlaces, loadStaff, formatRoles, staff, type AccountFilter } from './staff'
 
+/** Selected in place of an account id to open the staff file. */
 const STAFF_FILE_KEY = 'file'
 const StaffFile = defineAsyncComponent(() => import('../staffing/StaffFile.vue'))
 

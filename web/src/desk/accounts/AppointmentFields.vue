@@ -11,6 +11,7 @@ import { communities, departments, grids, PLACE_KIND_BY_ROLE, formatRoles } from
 const appointment = defineModel<AppointmentGiven>({ required: true })
 
 const ROLES = Object.keys(t.roles).filter(role => role !== 'resident')
+/** The roles as one dropdown value, joined by spaces. Changing it clears the place. */
 const role = computed({
   get: () => appointment.value.roles.join(' '),
   set: value =>

@@ -15,14 +15,14 @@ const emit = defineEmits<{ done: [] }>()
 const form = useForm({ draft: false, initial: { successor: '' } })
 const { values } = form
 
-// Those who already work at the same place come first.
-const candidates = computed(() => {
+/** Those who already work at the same place come first. */
+const possibleSuccessors = computed(() => {
   const active = (staff.value ?? []).filter(
     colleague => colleague.state !== 'closed' && colleague.account_id !== props.account.account_id,
   )
-  const distance = (colleague: StaffAccount) =>
-    Number(colleague.community !== props.account.community || colleague.department !== props.account.department)
-  return active.sort((a, b) => distance(a) - distance(b))
+  const worksElsewhere = (colleague: StaffAccount) =>
+    colleague.community !== props.account.community || colleague.department !== props.account.department
+  return active.sort((a, b) => Number(worksElsewhere(a)) - Number(worksElsewhere(b)))
 })
 
 async function closeAccount() {
@@ -38,7 +38,7 @@ async function closeAccount() {
     <SelectField v-model="values.successor" name="successor" :label="t.successor" required>
       <option value="" disabled>{{ t.choosePlace }}</option>
       <option value="nobody">{{ t.noSuccessor }}</option>
-      <option v-for="colleague in candidates" :key="colleague.account_id" :value="colleague.account_id">
+      <option v-for="colleague in possibleSuccessors" :key="colleague.account_id" :value="colleague.account_id">
         {{
           [colleague.display_name, formatRoles(colleague.roles), workplaceName(colleague)].filter(Boolean).join(' · ')
         }}

@@ -11,7 +11,8 @@ import { account, signIn } from '../../session/session'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** The page behind an invitation link. The token is in the URL fragment, which browsers do not send to servers. */
+// The page behind an invitation link. The token is in the URL fragment, which browsers do not send to servers.
+
 const token = ref(location.hash.slice(1))
 const TOKEN_LENGTH = 43
 // Completing the link in the address bar does not load the page again.

@@ -14,7 +14,8 @@ import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** The identity provider redirects here. Its code works only once, so it is removed from the URL. */
+// The identity provider redirects here. Its code works only once, so it is removed from the URL.
+
 const query = new URLSearchParams(location.search)
 const authorization = { authorization_code: query.get('code') ?? '', state: query.get('state') ?? '' }
 history.replaceState(null, '', location.pathname)

@@ -13,7 +13,8 @@ import { account, pendingSignIn } from '../../session/session'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** Sets up a second factor in three steps: check the password, confirm a code from the app, show recovery codes. */
+// Sets up a second factor in three steps: check the password, confirm a code from the app, show recovery codes.
+
 const form = useForm({
   draft: false,
   keepValues: true,
@@ -25,6 +26,7 @@ const form = useForm({
   },
 })
 const { values } = form
+/** Replacing a second factor takes `currentCode` from the old one, then `code` from the new one. */
 const needsCurrentCode = ref(false)
 const enrolment = ref<SecondFactorOffered>()
 const recoveryCodes = ref<string[]>()

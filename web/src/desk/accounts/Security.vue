@@ -8,7 +8,8 @@ import { words } from '../../words/words'
 import { t } from '../words'
 import StandalonePage from './StandalonePage.vue'
 
-/** Changes the user's password, and links to the second-factor setup. */
+// Changes the user's password, and links to the second-factor setup.
+
 const form = useForm({ draft: false, initial: { current: '', new: '' } })
 const { values } = form
 const isChanged = ref(false)

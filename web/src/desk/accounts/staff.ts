@@ -19,7 +19,7 @@ export const staff = shallowRef<StaffAccount[] | null>(null)
 export const communities = shallowRef<PlaceView[]>([])
 export const grids = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
-/** A slip lets its holder set a password, so slips are kept in memory only. */
+/** Paper invitations yet to be printed. Each lets its holder set a password, so they are kept in memory only. */
 export const unprintedSlips = shallowRef<InvitationSlip[]>([])
 
 /** Return whether a link points to localhost, and so would not work on another device. */
@@ -59,7 +59,7 @@ export async function loadPlaces({ reload = false } = {}): Promise<void> {
   departments.value = departmentPage.items
 }
 
-/** Roles that are not listed apply to the whole district. */
+/** The kind of place that a role is appointed to. Other roles apply to the whole district. */
 export const PLACE_KIND_BY_ROLE: Record<string, 'grid' | 'community' | 'department'> = {
   grid_worker: 'grid',
   clerk: 'community',

@@ -21,14 +21,15 @@ import Frame from '../Frame.vue'
 import AnnouncementCard from './AnnouncementCard.vue'
 import { t } from './words'
 
-/** Sends an announcement (通知) to all residents of the selected places. */
+// Sends an announcement (通知) to all residents of the selected places.
+
 const DEBOUNCE_MS = 300
 const form = useForm({
   draft: 'announcement',
   initial: { places: [] as string[], text: '', danger: false, public: true },
 })
 const { values } = form
-const announcements = read(() => '/announcements')
+const announcementsQuery = read(() => '/announcements')
 const previewRequest = computed(() => ({ places: values.places, text: values.text, danger: values.danger }))
 const { answer: preview, error: previewError } = useSearch(
   () => (values.places.length ? JSON.stringify(previewRequest.value) : ''),
@@ -50,6 +51,7 @@ const placeOptions = computed(() =>
 const isWarningShortened = computed(
   () => values.danger && (preview.value?.wechat_shortened || preview.value?.sms_changes?.includes('length')),
 )
+/** How the text is altered for SMS, apart from what `isWarningShortened` already reports. */
 const smsChanges = computed(() => preview.value?.sms_changes?.filter(each => each !== 'length' || !values.danger))
 
 watch(
@@ -64,7 +66,7 @@ async function loadPreview() {
 
 async function send() {
   recipientCount.value = (await form.post('/announcements', values)).persons
-  void announcements.refresh()
+  void announcementsQuery.refresh()
 }
 
 usePageClass('has-sticky-buttons')
@@ -121,13 +123,13 @@ usePageClass('has-sticky-buttons')
       </section>
       <section class="history">
         <h3>{{ t.earlier }}</h3>
-        <Listing :reading="announcements" :empty="!announcements.answer.value?.items.length" :nothing="t.none">
+        <Listing :reading="announcementsQuery" :empty="!announcementsQuery.answer.value?.items.length" :nothing="t.none">
           <ul>
             <AnnouncementCard
-              v-for="announcement in announcements.answer.value?.items"
+              v-for="announcement in announcementsQuery.answer.value?.items"
               :key="announcement.announcement_id"
               :announcement="announcement"
-              @ended="announcements.refresh"
+              @ended="announcementsQuery.refresh"
             />
           </ul>
         </Listing>

@@ -28,16 +28,18 @@ const emit = defineEmits<{ done: [notice: string] }>()
 const orderQuery = read(() => url('/orders/{order_id}', { order_id: props.id }))
 const order = orderQuery.answer
 
+/** The action whose form is open, or ''. */
 const step = ref('')
 const sending = useAction()
 const allowedSteps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
 const suggestedDepartment = computed(() => order.value?.ending?.suggested)
 /** Departments that already returned this case. Redirecting to one of them needs the full form. */
 const earlierReturners = ref<string[]>()
-const isDisputed = computed(() => !!earlierReturners.value?.includes(suggestedDepartment.value ?? ''))
+const suggestsEarlierReturner = computed(() => !!earlierReturners.value?.includes(suggestedDepartment.value ?? ''))
 const canFollowSuggestion = computed(() => {
+  // `designates`: the case was returned twice, so the next department cannot return it.
   const isHistoryKnown = !order.value?.designates || !!earlierReturners.value
-  return allowedSteps.value.has('redirect') && !!suggestedDepartment.value && isHistoryKnown && !isDisputed.value
+  return allowedSteps.value.has('redirect') && !!suggestedDepartment.value && isHistoryKnown && !suggestsEarlierReturner.value
 })
 const departmentName = computed(() => nameOfCode(order.value?.department))
 /** The order needs no decision: it was opened from a link, or a colleague was quicker. */
@@ -94,7 +96,7 @@ const NOTICE_BY_STEP: Record<string, () => string> = {
   redirect: () => t.redirected,
   recall: () => t.recalled,
 }
-/** The form clears `step` before it emits `done`. */
+/** The action that was opened last. The form clears `step` before it emits `done`. */
 let lastStep = ''
 watch(step, opened => (lastStep = opened || lastStep))
 const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
@@ -113,7 +115,7 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
         <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <TimeLeft v-else :due="order.redirect_by" />
         <Designation :order="order" />
-        <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggestedDepartment)) }}</p>
+        <p v-if="suggestsEarlierReturner" class="notice">{{ t.disputed(nameOfCode(suggestedDepartment)) }}</p>
         <template v-if="!step">
           <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">
             {{ t.grant }}

@@ -13,8 +13,10 @@ import Queue from '../queue/Queue.vue'
 import Approval from './Approval.vue'
 import { t } from './words'
 
-/** 审批: the queue of departments' requests, returned orders and unsigned orders. */
+// 审批: the queue of departments' requests, returned orders and unsigned orders.
+
 const KINDS = ['approval', 'redirect', 'signature'] as const
+const PAGE_SIZE = 50
 const FIRST_PAGE_SIZE = 10
 const VIEWS = Object.fromEntries(
   Object.entries(t.views).map(([key, name]) => [
@@ -24,8 +26,9 @@ const VIEWS = Object.fromEntries(
 )
 const filter = ref<Record<string, string>>({})
 const listsByKind = KINDS.map(waiting =>
-  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), 50, { first: FIRST_PAGE_SIZE }),
+  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), PAGE_SIZE, { first: FIRST_PAGE_SIZE }),
 )
+/** The three lists as one: the first list's loading state, with paging across all. */
 const combinedList = {
   ...listsByKind[0]!,
   hasMore: () => listsByKind.some(({ hasMore }) => hasMore()),
@@ -49,6 +52,7 @@ const rows = computed<QueueRow[]>(() =>
     .filter((_, index) => !filter.value.waiting || filter.value.waiting === KINDS[index])
     .flatMap(({ answer }) => (answer.value?.items ?? []).map(order => ({ order, names: answer.value?.names })))
     .filter(({ order }) => !justDecidedIds.value.has(order.order_id))
+    // Dangers first, then the earliest deadline.
     .sort((a, b) => Number(!!b.order.danger) - Number(!!a.order.danger) || sortTime(a.order) - sortTime(b.order))
     .map(({ order, names }) => ({
       key: order.order_id,

@@ -13,25 +13,27 @@ import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { t } from './words'
 
-/** 归档: the queue of closed cases, which can be sealed singly or in bulk. */
+// 归档: the queue of closed cases, which can be sealed singly or in bulk.
+
+const PAGE_SIZE = 100
 const FILTER = { archivable: 'true', order: 'oldest' } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: t.all, parameters: FILTER } }
 const filter = ref<Record<string, string>>(FILTER)
-const cases = readList(() => filteredUrl('/cases', filter.value), 100)
-const rows = computed(() => toQueueRows(cases.answer.value))
+const casesQuery = readList(() => filteredUrl('/cases', filter.value), PAGE_SIZE)
+const rows = computed(() => toQueueRows(casesQuery.answer.value))
 const sending = useAction()
 const queue = useQueue(() => rows.value, [{ keys: ['a'], name: () => t.archiveIt, does: () => void archive() }], {
   canPick: true,
 })
 const { selectedKey, checkedKeys, notice } = queue
 queue.resetOnChange(() => filter.value)
-const caseIds = computed(() => (checkedKeys.value.length ? checkedKeys.value : [selectedKey.value].filter(Boolean)))
+const idsToArchive = computed(() => (checkedKeys.value.length ? checkedKeys.value : [selectedKey.value].filter(Boolean)))
 
 async function archive() {
-  if (!caseIds.value.length || !confirm(t.reallyArchive(caseIds.value.length))) return
+  if (!idsToArchive.value.length || !confirm(t.reallyArchive(idsToArchive.value.length))) return
   await sending.run(
     async () => {
-      const items = caseIds.value.map(id => ({ case_id: id }))
+      const items = idsToArchive.value.map(id => ({ case_id: id }))
       const { items: outcomes } = await api.post('/cases/bulk', { step: 'archive', items })
       const refused = outcomes.filter(outcome => outcome.problem)
       const archivedCount = outcomes.length - refused.length
@@ -43,7 +45,7 @@ async function archive() {
         .join(' ')
       if (outcomes.some(outcome => outcome.case_id === selectedKey.value && !outcome.problem)) queue.advance()
       checkedKeys.value = refused.map(outcome => outcome.case_id)
-      await cases.refresh()
+      await casesQuery.refresh()
     },
     () => (notice.value = sending.error),
   )
@@ -51,7 +53,7 @@ async function archive() {
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="cases" :nothing="t.nothing" can-pick>
+  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
     <template #bulk>
       <button type="button" class="button main" :disabled="sending.busy" @click="archive">

@@ -11,9 +11,10 @@ import Rows from '../Rows.vue'
 import Setting from './Setting.vue'
 import { t } from './words'
 
-/** 自动派单: the automatically dispatched cases, and the settings. */
+// 自动派单: the automatically dispatched cases, and the settings.
+
 const DispatchedCase = defineAsyncComponent(() => import('./DispatchedCase.vue'))
-const SETTINGS = 'settings'
+const SETTINGS_KEY = 'settings'
 const { answer: page, problem } = read(() => '/automatic-dispatch/cases', { isPrivate: true })
 const { chosen, choose } = useChoice()
 const items = computed(() => page.value?.items ?? [])
@@ -40,13 +41,13 @@ const summary = computed(() => {
     : t.none
 })
 
-function move(by: number) {
+function moveSelection(by: number) {
   const row = rows.value[rows.value.findIndex(({ key }) => key === chosen.value) + by]
   if (row) choose(row.key)
 }
 useKeys([
-  { keys: ['j'], name: () => t.next, does: () => move(1) },
-  { keys: ['k'], name: () => t.previous, does: () => move(-1) },
+  { keys: ['j'], name: () => t.next, does: () => moveSelection(1) },
+  { keys: ['k'], name: () => t.previous, does: () => moveSelection(-1) },
 ])
 </script>
 
@@ -56,11 +57,11 @@ useKeys([
       <div class="tools">
         <h2>{{ t.title }}</h2>
         <p class="soft" role="status">{{ summary }}</p>
-        <button type="button" class="button" @click="choose(SETTINGS)">{{ t.settings }}</button>
+        <button type="button" class="button" @click="choose(SETTINGS_KEY)">{{ t.settings }}</button>
       </div>
       <Rows :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
-    <DispatchedCase v-if="chosen && chosen !== SETTINGS" :id="chosen" :key="chosen" />
+    <DispatchedCase v-if="chosen && chosen !== SETTINGS_KEY" :id="chosen" :key="chosen" />
     <Setting v-else />
   </Panes>
 </template>

@@ -2,7 +2,8 @@
 import { read } from '../../api/answers'
 import { t } from './words'
 
-/** Tells the triage desk that automatic dispatch is on, or has stopped by itself. */
+// Tells the triage desk that automatic dispatch is on, or has stopped by itself.
+
 const setting = read(() => '/automatic-dispatch', { canWait: true }).answer
 </script>
 

@@ -10,16 +10,17 @@ import SelectField from '../../forms/SelectField.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** Turns automatic dispatch on or off, and estimates its share of reports at each precision. */
+// Turns automatic dispatch on or off, and estimates its share of reports at each precision.
+
 const PRECISIONS = [99, 98, 97, 96, 95, 94, 93, 92, 91, 90].map(value => ({ value, label: `${value}%` }))
 const { answer: setting, problem, refresh } = read(() => '/automatic-dispatch')
 const form = useForm({ draft: false, initial: () => ({ percent: setting.value?.precision_percent ?? 0 }) })
 const { values } = form
 const forecast = computed(() => {
-  const { reach, learned_cases: has, needed_cases: needs } = setting.value!
+  const { reach, learned_cases: learnedCases, needed_cases: neededCases } = setting.value!
   const estimate = reach.find(each => each.precision_percent === values.percent)
   if (estimate) return t.takes(Math.round(100 * estimate.share))
-  return has < needs ? t.tooFew(has, needs) : t.unreached
+  return learnedCases < neededCases ? t.tooFew(learnedCases, neededCases) : t.unreached
 })
 const isEnabledButNotReady = computed(() => {
   const { enabled, reach, precision_percent: required } = setting.value!
@@ -28,7 +29,8 @@ const isEnabledButNotReady = computed(() => {
 
 function describeSetting(change: AutomaticSetting | undefined): string {
   if (change?.enabled) return t.on(change.precision_percent)
-  return change && !change.saved_by ? t.fellBack : t.off
+  const hasStoppedItself = change && !change.saved_by
+  return hasStoppedItself ? t.fellBack : t.off
 }
 
 async function save(enabled: boolean) {

@@ -5,7 +5,8 @@ import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import QuestionResults from './QuestionResults.vue'
 
-/** Lets clerks search the questions they answered. The hotline's own search already includes them. */
+// Lets clerks search the questions they answered. The hotline's own search already includes them.
+
 const search = ref('')
 const questions = ref<InstanceType<typeof QuestionResults>>()
 </script>

@@ -30,7 +30,10 @@ export async function findOrCreateCaller(
   return (await post('/people/callers/notes', { phone, ...(name && { name }) })).caller
 }
 
-/** The current caller. Survives navigation, but is never stored on the device. */
+/**
+ * The current caller. Survives navigation, but is never stored on the device.
+ * `isOther`: the caller is not the resident registered under this phone number.
+ */
 export const caller = ref({ phone: '', name: '', isOther: false })
 export const clearCaller = (): void => void (caller.value = { phone: '', name: '', isOther: false })
 watch(() => account.value?.account_id, clearCaller)

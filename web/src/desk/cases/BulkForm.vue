@@ -35,7 +35,8 @@ const isHandOver = step === 'handOver'
 const form = useForm({ draft: isHandOver && 'bulk-hand-over', initial: { category: '', lead: '', to: '', note: '' } })
 const { values } = form
 const colleaguesUrl = url('/cases/{case_id}/colleagues', rows[0]!)
-const colleagues = isHandOver ? read(() => colleaguesUrl, { isPrivate: true }) : undefined
+const colleaguesQuery = isHandOver ? read(() => colleaguesUrl, { isPrivate: true }) : undefined
+/** In a merge, the case that the others are merged into. */
 const mainCase = computed(() => (step === 'merge' ? classifiedFirst(rows, undefined)[0] : undefined))
 const targets = computed(() => rows.filter(row => row !== mainCase.value))
 
@@ -97,15 +98,15 @@ async function submit() {
         <option value="">{{ t.usualLead }}</option>
       </SelectField>
     </template>
-    <template v-if="colleagues">
+    <template v-if="colleaguesQuery">
       <SelectField
         v-model="values.to"
         :label="t.colleague"
-        :options="colleagues.answer.value?.items.map(item => ({ value: item.account_id, label: item.name }))"
+        :options="colleaguesQuery.answer.value?.items.map(item => ({ value: item.account_id, label: item.name }))"
         required
         autofocus
       />
-      <ErrorMessage v-if="colleagues.problem.value" :error="errorMessage(colleagues.problem.value)" />
+      <ErrorMessage v-if="colleaguesQuery.problem.value" :error="errorMessage(colleaguesQuery.problem.value)" />
       <TextField v-model="values.note" :label="t.note" rows="3" v-bind="AddNoteLimits.text" required />
     </template>
     <p v-if="step === 'archive'" class="soft">{{ t.archiveHow }}</p>

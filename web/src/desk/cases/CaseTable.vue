@@ -24,14 +24,15 @@ import SavedViews from './SavedViews.vue'
 import { useSelection } from './selection'
 import { t } from './words'
 
-/** 案件: one table of every case that somebody may see. */
+// 案件: one table of every case that somebody may see.
+
 const PAGE_SIZE = 50
 void readNames()
 const filters = useFilters()
 // Kept in the history entry, so that going back from a case restores the page.
 const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
 watch(offset, current => history.replaceState({ offset: current }, ''))
-const reading = readByPost(
+const pageQuery = readByPost(
   (): Body<'/cases/table'> => ({
     ...toRequestBody(filters.value),
     offset: offset.value,
@@ -40,11 +41,11 @@ const reading = readByPost(
   }),
   body => api.post('/cases/table', body),
 )
-const page = reading.answer
+const page = pageQuery.answer
 const rows = computed(() => page.value?.items ?? [])
 const rowCount = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
 const summary = computed(() => {
-  if (!page.value || !reading.isCurrent.value) return ''
+  if (!page.value || !pageQuery.isCurrent.value) return ''
   const { total, open, late, related } = page.value
   return related && !total ? t.noExactMatch : t.totals(total, open, late)
 })
@@ -74,11 +75,12 @@ watch(
   { flush: 'sync' },
 )
 
-function finish(errors: Map<string, string>, message: string) {
+/** Show the result of a bulk action. Only the cases that failed stay selected. */
+function onBulkDone(errors: Map<string, string>, message: string) {
   errorsByCase.value = errors
   notice.value = message
   for (const id of [...selection.ids]) if (!errors.has(id)) selection.ids.delete(id)
-  void reading.refresh()
+  void pageQuery.refresh()
 }
 
 const searchField = ref<InstanceType<typeof CaseSearch>>()
@@ -101,8 +103,8 @@ useKeys([
   { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveFocus(-1) },
   { keys: ['enter', 'o'], name: () => t.openCase, does: () => rowLinks()[focusedIndex()]?.click() },
   { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id) },
-  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, true) },
-  { keys: ['*'], name: () => t.selectPage, does: () => reading.isCurrent.value && selection.toggleAll() },
+  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, /* asRange */ true) },
+  { keys: ['*'], name: () => t.selectPage, does: () => pageQuery.isCurrent.value && selection.toggleAll() },
   { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
   { keys: ['n'], name: () => t.nextPage, does: () => turnPage(1) },
   { keys: ['p'], name: () => t.previousPage, does: () => turnPage(-1) },
@@ -121,23 +123,23 @@ useKeys([
       <FilterChips v-model="filters" />
       <div class="wrap actions">
         <strong role="status">{{ summary }}</strong>
-        <span v-if="page?.related && reading.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
+        <span v-if="page?.related && pageQuery.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
         <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">
           {{ t.selected(selected.length) }} · {{ t.clear }}
           <KeyCap of="escape" />
         </button>
-        <BulkActions :rows="selected" @done="finish" />
+        <BulkActions :rows="selected" @done="onBulkDone" />
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
-      <Listing :reading="reading" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
+      <Listing :reading="pageQuery" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
         <Rows
           v-if="rows.length"
           v-model="filters"
           :rows="rows"
           :selection="selection"
           :errors="errorsByCase"
-          :aria-busy="!reading.isCurrent.value"
+          :aria-busy="!pageQuery.isCurrent.value"
         />
       </Listing>
       <template v-if="page && !rows.length && filters.q && hasRole('clerk')">

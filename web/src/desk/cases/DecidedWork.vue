@@ -7,10 +7,10 @@ import { t } from './words'
 
 /** Search results among work assigned by meetings. Its text is stored with the decision, so the table's search misses it. */
 const props = defineProps<{ search: string }>()
-const READERS = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
+const READER_ROLES = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
 const DEBOUNCE_MS = 300
 const { answer: results } = useSearch(
-  () => (READERS.some(hasRole) ? props.search : ''),
+  () => (READER_ROLES.some(hasRole) ? props.search : ''),
   q => api.post('/decided-work/search', { q, community: account.value?.community ?? null }),
   DEBOUNCE_MS,
 )

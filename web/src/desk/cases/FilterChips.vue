@@ -26,6 +26,7 @@ const chips = computed(() => {
   ]
   return all.flatMap(([label, removal]) => (label ? [{ label, removal }] : []))
 })
+/** The sentence that explains how the listed cases are counted, if there is one. */
 const formula = computed(() => {
   const { figure, due, open, department, step } = filters.value
   const text: unknown = Reflect.get(cockpitWords.formulas, figure ?? due ?? (open || department ? 'open' : ''))

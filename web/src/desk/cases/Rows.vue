@@ -20,10 +20,12 @@ const SORTABLE_COLUMNS = ['due', 'step', 'department', 'category', 'place', 'rep
 type Column = (typeof SORTABLE_COLUMNS)[number]
 
 function sortDirection(column: Column): 'ascending' | 'descending' | undefined {
+  // Unless a sort is chosen, the newest reports come first.
   const { sort = 'reported', descending = !filters.value.sort } = filters.value
   if (column !== sort) return undefined
   return descending ? 'descending' : 'ascending'
 }
+/** Sort ascending, or descending if the column is already ascending. */
 const sortBy = (sort: Column) =>
   (filters.value = mergeFilters(filters.value, { sort, descending: sortDirection(sort) === 'ascending' || undefined }))
 const ARROWS = { ascending: '↑', descending: '↓' }

@@ -26,11 +26,11 @@ const presets = computed<Record<string, TableFilters>>(() => ({
   ...(!hasRole('department') && { [t.handedOver]: { handed_over: true, sort: 'due' } }),
 }))
 
-const saved = read(() => '/me/filters', { canWait: true })
+const savedViewsQuery = read(() => '/me/filters', { canWait: true })
 const savedViews = computed(
-  () => saved.answer.value?.items.filter(({ list }) => ['table', 'cases'].includes(list)) ?? [],
+  () => savedViewsQuery.answer.value?.items.filter(({ list }) => ['table', 'cases'].includes(list)) ?? [],
 )
-/** Views saved for the `cases` list have `order` in place of `sort`. */
+/** Return a saved view's filters. Views saved for the `cases` list have `order` in place of `sort`. */
 const toFilters = ({ parameters }: SavedFilter): TableFilters =>
   parseFilters({ ...parameters, ...(parameters.order === 'oldest' && { sort: 'reported' }) })
 /** Search words are left out, because they may name somebody. */
@@ -43,9 +43,9 @@ async function saveView() {
   const name = form.values.name.trim()
   await api.put(url('/me/filters/{name}', { name }), { list: 'table', parameters: parametersToSave.value })
   isDialogOpen.value = false
-  void saved.refresh()
+  void savedViewsQuery.refresh()
 }
-const deleteView = (name: string) => api.delete(url('/me/filters/{name}', { name })).then(saved.refresh, saved.refresh)
+const deleteView = (name: string) => api.delete(url('/me/filters/{name}', { name })).then(savedViewsQuery.refresh, savedViewsQuery.refresh)
 
 function applyView(view: SavedFilter | undefined) {
   if (view) filters.value = toFilters(view)

@@ -18,7 +18,7 @@ const RETRY_DELAY_S = 2
 const MIN_SATISFIED_SCORE = 4
 
 const toDate = (at: string | null): Date | null => (at ? new Date(at) : null)
-/** The closure `satisfied` stands for any score. */
+/** Say how a case was closed. `satisfied` is stored for any score, so a low one is labelled as only rated. */
 const closureLabel = ({ closure, score }: ExportedCase): string | undefined =>
   closure === 'satisfied' && score && score < MIN_SATISFIED_SCORE ? t.rated : archiveWords.closures[closure ?? '']
 
@@ -55,7 +55,8 @@ export async function fetchExportRows(ids: string[], triesLeft = TRIES): Promise
     return (await api.post('/cases/table/rows', { case_ids: ids })).items
   } catch (error) {
     const problem = error instanceof Problem ? error : null
-    if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error
+    const isPermanent = problem && problem.status < 500 && problem.status !== 429
+    if (triesLeft <= 1 || isPermanent) throw error
     await sleep(1000 * (problem?.retryAfterS ?? RETRY_DELAY_S))
     return fetchExportRows(ids, triesLeft - 1)
   }
@@ -70,7 +71,7 @@ export async function exportCases(
   onProgress: (done: number, all: number) => void,
   signal: AbortSignal,
 ): Promise<number | null> {
-  const [ids] = await Promise.all([Array.isArray(source) ? source : fetchCaseIds(source), readNames(true)])
+  const [ids] = await Promise.all([Array.isArray(source) ? source : fetchCaseIds(source), readNames(/* force */ true)])
   const workbook = new Workbook(COLUMNS.map(([name, width]) => ({ name: t.columns[name], width })))
   let written = 0
   for (let done = 0; done < ids.length && !signal.aborted; done += BATCH_SIZE) {

@@ -33,8 +33,8 @@ export const mergeFilters = (filters: TableFilters, changes: PartialFilters): Ta
 /** Convert filters for the API. A dissolved community's cases are matched wherever they have moved. */
 export function toRequestBody(filters: TableFilters): Body<'/cases/table/ids'> {
   const { community, ...others } = filters
-  const hasEnded = !filters.work && communities.value.some(each => each.code === community && !isOffered(each))
-  return (hasEnded ? { ...others, ever_in: community } : filters) as Body<'/cases/table/ids'>
+  const isDissolved = !filters.work && communities.value.some(each => each.code === community && !isOffered(each))
+  return (isDissolved ? { ...others, ever_in: community } : filters) as Body<'/cases/table/ids'>
 }
 
 export const toOptions = (items: { code: string; name_zh: string; name_en: string }[]) =>
@@ -50,15 +50,15 @@ export function readByPost<Request, Value>(
   request: () => Request,
   ask: (body: Request) => Promise<Value>,
 ): PostReading<Value> {
-  const key = (): string => JSON.stringify(request())
-  const keys = new WeakMap<object, string>()
-  const reading = readAddress(key, {
+  const currentKey = (): string => JSON.stringify(request())
+  const keyByAnswer = new WeakMap<object, string>()
+  const query = readAddress(currentKey, {
     isPrivate: true,
     async ask(requestKey) {
       const answer = await ask(request())
-      keys.set(answer as object, requestKey)
+      keyByAnswer.set(answer as object, requestKey)
       return answer
     },
   })
-  return { ...reading, isCurrent: computed(() => keys.get(reading.answer.value as object) === key()) }
+  return { ...query, isCurrent: computed(() => keyByAnswer.get(query.answer.value as object) === currentKey()) }
 }

@@ -6,13 +6,14 @@ export interface Piece {
 /** Split a text at the words that a search found, whatever their case and width. Words that touch become one piece. */
 export function splitAtMatches(text: string, words: readonly string[]): Piece[] {
   const characters = Array.from(text)
-  const plain = characters.map(each => each.normalize('NFKC').toLowerCase())
+  const normalized = characters.map(each => each.normalize('NFKC').toLowerCase())
   const pieces: Piece[] = []
-  let end = 0
+  let matchEnd = 0 // Exclusive.
   characters.forEach((character, at) => {
-    const rest = plain.slice(at).join('')
-    for (const word of words) if (rest.startsWith(word)) end = Math.max(end, at + Array.from(word).length)
-    const [last, isMatch] = [pieces[pieces.length - 1], at < end]
+    const rest = normalized.slice(at).join('')
+    for (const word of words) if (rest.startsWith(word)) matchEnd = Math.max(matchEnd, at + Array.from(word).length)
+    const last = pieces[pieces.length - 1]
+    const isMatch = at < matchEnd
     if (last?.isMatch === isMatch) last.text += character
     else pieces.push({ text: character, isMatch })
   })

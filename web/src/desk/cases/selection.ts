@@ -13,16 +13,16 @@ export function useSelection(listedIds: () => readonly string[]): Selection {
   const ids = shallowReactive(new Set<string>())
   const setSelected = (caseIds: readonly string[], isSelected: boolean): void =>
     caseIds.forEach(id => (isSelected ? ids.add(id) : ids.delete(id)))
-  let last = ''
+  let lastToggledId = ''
   return {
     ids,
     toggle(id, asRange = false) {
       if (!id) return
       const all = listedIds()
-      const [from, to] = [all.indexOf(last), all.indexOf(id)]
+      const [from, to] = [all.indexOf(lastToggledId), all.indexOf(id)]
       const isRange = asRange && from >= 0 && to >= 0
       setSelected(isRange ? all.slice(Math.min(from, to), Math.max(from, to) + 1) : [id], !ids.has(id))
-      last = id
+      lastToggledId = id
     },
     toggleAll: () => setSelected(listedIds(), !listedIds().every(id => ids.has(id))),
   }

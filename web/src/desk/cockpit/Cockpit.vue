@@ -22,10 +22,11 @@ import RecentActivity from './RecentActivity.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
-/** 驾驶舱: the district's live dashboard. Every number links to its cases and explains how it is counted. */
+// 驾驶舱: the district's live dashboard. Every number links to its cases and explains how it is counted.
+
 const MAX_COMMUNITIES = 5
 const MAX_HOLDERS = 5
-const { reading, overview, steps, late, today } = readOverview()
+const { reading: overviewQuery, overview, steps, late, today } = readOverview()
 const { outlines, isFictional, hasNoMap } = readMap()
 const hasDutyList = hasRole('inspector') || hasRole('operator') || hasRole('dispatcher')
 void readNames()
@@ -45,7 +46,7 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
           <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
         </div>
       </header>
-      <Listing :reading="reading" :empty="false" nothing="">
+      <Listing :reading="overviewQuery" :empty="false" nothing="">
         <template v-if="overview">
           <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
           <Steps :steps="steps" class="card whole" />

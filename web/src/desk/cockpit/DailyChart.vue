@@ -10,6 +10,7 @@ import { t } from './words'
 /** A bar chart of reports per day, with an equivalent table. Each bar links to its cases. */
 const props = defineProps<{ days: PeriodCount[] }>()
 const maxReported = computed(() => Math.max(1, ...props.days.map(({ reported }) => reported)))
+/** Link to a day's cases; with `counts`, only to those in the figure's numerator. */
 const caseTableUrl = ({ since, until }: PeriodCount, figure = 'reported', counts?: true) =>
   figureCasesUrl({ figure, since, until, counts })
 const tooltip = ({ since, reported }: PeriodCount) => `${formatShortDate(since)} ${t.reported} ${formatCount(reported)}`

@@ -16,7 +16,7 @@ import { t } from './words'
  */
 const props = defineProps<{ overview: Overview; outlines: Outlines; named?: string[] }>()
 /** Narrower grids show a number only for overdue cases. */
-const MIN_ROOM_FOR_COUNT = 25
+const MIN_WIDTH_FOR_COUNT = 25
 /** In SVG units, at the map's usual width on each screen. */
 const FONT_SIZE = { wall: 37, desk: 22 }
 const LATIN_WIDTH_RATIO = 0.52
@@ -39,12 +39,12 @@ const shapes = computed(() =>
 )
 const shapesWithCount = computed(() =>
   shapes.value.filter(
-    ({ shape, count }) => count.late || (showsOpenCounts && count.open && shape.room > MIN_ROOM_FOR_COUNT),
+    ({ shape, count }) => count.late || (showsOpenCounts && count.open && shape.room > MIN_WIDTH_FOR_COUNT),
   ),
 )
-/** A string, so that labels are laid out again only when the set of overdue grids changes. */
+/** The codes of overdue shapes, joined so that labels are laid out again only when the set changes. */
 const lateCodes = computed(() => shapes.value.flatMap(({ shape, count }) => (count.late ? [shape.code] : [])).join())
-/** Names avoid each other and overdue badges. At a desk, they also avoid every spot where a count may appear. */
+/** Community names, placed clear of each other, of overdue badges and, at a desk, of wherever a count may appear. */
 const nameLabels = computed(() => {
   const countPositions = isWall ? [] : drawing.value.grids.map(({ at }) => at)
   const fontSize = FONT_SIZE[isWall ? 'wall' : 'desk']

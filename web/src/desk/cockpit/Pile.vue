@@ -7,6 +7,7 @@ const props = defineProps<{ cases: number; late: number; casesPerDot: number; co
 const ROWS = 5
 const PITCH = 10
 const countDots = (cases: number) => Math.ceil(cases / props.casesPerDot)
+/** Return the SVG path of the dots `from` up to but excluding `to`, column by column. A dot is a zero-length line. */
 function dotsPath(from: number, to: number): string {
   let commands = ''
   for (let n = from; n < to; n++) commands += `M${Math.floor(n / ROWS) * PITCH + 5} ${(n % ROWS) * PITCH + 5}h0`

@@ -11,7 +11,7 @@ import { t } from './words'
 /** Ranks communities by completion rate or departments by on-time rate, with their open and overdue cases. */
 const props = defineProps<{ overview: Overview; groups: 'communities' | 'departments' }>()
 const COLLAPSED_ROWS = 8
-const MINIMUM_VOLUME = 10
+const MIN_CASES_FOR_RANK = 10
 const KINDS = {
   communities: { scope: 'community', figure: 'completion', name: () => t.completion },
   departments: { scope: 'department', figure: 'on_time', name: () => t.onTime },
@@ -88,7 +88,7 @@ const caseTableUrl = (group: string) =>
     </table>
     <p v-if="groups === 'communities'" class="soft">{{ t.completionHow }}</p>
     <p v-if="visibleRows.some(({ rate }) => rate?.few && rate.denominator)" class="soft">
-      {{ t.fewHow(MINIMUM_VOLUME) }}
+      {{ t.fewHow(MIN_CASES_FOR_RANK) }}
     </p>
     <button
       v-if="rows.length > COLLAPSED_ROWS"

@@ -10,11 +10,12 @@ import { t } from './words'
 
 /** Shows how many cases are at each of the six steps, and how many have reached it. */
 const props = defineProps<{ steps: (StepCount & { reached: number })[] }>()
+const LAST_STEP = 6
 const isWall = inject(IS_WALL, false)
 const scale = computed(() => pileScale(props.steps))
 /** The step's name and how many cases have reached it. The wall display has no room for the name. */
 const caption = ({ step, reached }: { step: number; reached: number }) =>
-  [!isWall && t.step(step), step < 6 && t.reached(formatCount(reached))].filter(Boolean).join(' · ')
+  [!isWall && t.step(step), step < LAST_STEP && t.reached(formatCount(reached))].filter(Boolean).join(' · ')
 </script>
 
 <template>

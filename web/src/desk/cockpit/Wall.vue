@@ -16,13 +16,14 @@ import RecentActivity from './RecentActivity.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
-/** The dashboard for a wall display: legible at a glance from five metres, with no controls or scrolling. */
+// The dashboard for a wall display: legible at a glance from five metres, with no controls or scrolling.
+
 const MAX_COMMUNITIES = 5
 const MAX_HOLDERS = 3
 const MAX_MONTHS = 6
 const MAX_MOVEMENTS = 3
-const { reading, overview, steps, late, today } = readOverview()
-const { problem } = reading
+const { reading: overviewQuery, overview, steps, late, today } = readOverview()
+const { problem } = overviewQuery
 const { outlines, isFictional, hasNoMap } = readMap()
 const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], MAX_COMMUNITIES))
 const formatDay = (at: string) => formatAs(at, { month: 'long', day: 'numeric', weekday: 'short' })

@@ -7,6 +7,7 @@ import { t } from './words'
 export interface Holder {
   name: string
   cases: number
+  /** The URL of the table that lists these cases. */
   path: string
 }
 

@@ -10,17 +10,17 @@ const STALE_AFTER_MS = 90_000
 
 /** Load the district's figures and keep them up to date while the page is open. */
 export function readOverview() {
-  const reading = read(() => '/figures/overview', { skipRefreshAll: true })
-  const unsubscribe = watchOverview(reading.set)
+  const overviewQuery = read(() => '/figures/overview', { skipRefreshAll: true })
+  const unsubscribe = watchOverview(overviewQuery.set)
   const timer = setInterval(() => {
-    if (Date.now() - reading.at.value > STALE_AFTER_MS) void reading.refresh()
+    if (Date.now() - overviewQuery.at.value > STALE_AFTER_MS) void overviewQuery.refresh()
   }, STALE_AFTER_MS / 3)
   onUnmounted(() => {
     unsubscribe()
     clearInterval(timer)
   })
 
-  const overview = reading.answer
+  const overview = overviewQuery.answer
   /** `reached` counts the cases at a step and at all later ones. */
   const steps = computed(() => {
     const counts = overview.value?.steps ?? []
@@ -29,7 +29,7 @@ export function readOverview() {
   })
   const sum = (name: 'late' | 'today' | 'open') =>
     computed(() => (overview.value?.communities ?? []).reduce((total, each) => total + each[name], 0))
-  return { reading, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
+  return { reading: overviewQuery, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
 }
 
 /** Load the map's outlines once; they rarely change. */

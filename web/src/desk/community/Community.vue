@@ -18,9 +18,11 @@ import ListingForm from './ListingForm.vue'
 import Offices from './Offices.vue'
 import { t } from './words'
 
-/** A community's planning page: key figures, facilities within walking distance, and its directory. */
-const SORTS = ['facility', 'premises', 'provider'] as const
+// A community's planning page: key figures, facilities within walking distance, and its directory.
+
+const ENTRY_KINDS = ['facility', 'premises', 'provider'] as const
 const AVERAGED_FIGURES = ['minutes_to_door', 'activity_area']
+/** Ten minutes' walk (500 m), as a straight line. */
 const WALKING_RADIUS_M = 385
 const EXPIRY_WARNING_DAYS = 90
 void readNames()
@@ -29,16 +31,17 @@ const code = computed({
   get: () => selectedCode.value ?? communities.value.find(isOffered)?.code ?? '',
   set: value => (selectedCode.value = value),
 })
-const reading = read(() => url('/communities/{code}', { code: code.value }), { skipRefreshAll: true })
-const directory = read(() => '/directory', { skipRefreshAll: true })
-const overview = reading.answer
+const overviewQuery = read(() => url('/communities/{code}', { code: code.value }), { skipRefreshAll: true })
+const directoryQuery = read(() => '/directory', { skipRefreshAll: true })
+const overview = overviewQuery.answer
 const facilityKind = ref('shop')
-const editing = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)
+const editing = shallowRef<{ sort: (typeof ENTRY_KINDS)[number]; entry: Entry | null } | null>(null)
 
+/** For the map: walking circles around facilities of the selected kind, and what lies outside them. */
 const reach = computed(() => ({
   metres: WALKING_RADIUS_M,
   around:
-    directory.answer.value?.items.flatMap(({ facility }) =>
+    directoryQuery.answer.value?.items.flatMap(({ facility }) =>
       facility?.kind === facilityKind.value ? [facility.point] : [],
     ) ?? [],
   tooFar: overview.value?.coverage.find(each => each.kind === facilityKind.value)?.too_far ?? [],
@@ -51,8 +54,8 @@ function formatFigure({ name, numerator, denominator }: CommunityFigure): string
 
 function onSaved() {
   editing.value = null
-  void reading.refresh()
-  void directory.refresh()
+  void overviewQuery.refresh()
+  void directoryQuery.refresh()
 }
 </script>
 
@@ -70,7 +73,7 @@ function onSaved() {
           </option>
         </select>
       </header>
-      <Listing :reading="reading" :empty="false" nothing="">
+      <Listing :reading="overviewQuery" :empty="false" nothing="">
         <template v-if="overview">
           <dl class="card">
             <div v-for="figure in overview.figures" :key="figure.name">
@@ -97,7 +100,7 @@ function onSaved() {
             <PlaceMap :key="code + JSON.stringify(reach)" :grid="code" :reach="reach" />
           </section>
           <div class="columns">
-            <section v-for="sort in SORTS" :key="sort" class="card" :aria-label="care.sorts[sort]">
+            <section v-for="sort in ENTRY_KINDS" :key="sort" class="card" :aria-label="care.sorts[sort]">
               <header class="wrap">
                 <h3>{{ care.sorts[sort] }}</h3>
                 <button v-if="hasRole('clerk')" type="button" class="button" @click="editing = { sort, entry: null }">

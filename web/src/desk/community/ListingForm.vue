@@ -15,6 +15,7 @@ import { t } from './words'
 
 /** Adds, edits or removes a directory entry. */
 const { sort, entry, community } = defineProps<{
+  /** The kind of entry. */
   sort: 'facility' | 'premises' | 'provider'
   entry: Listing | null
   community: string
@@ -38,7 +39,7 @@ const form = useForm({
 })
 const { values } = form
 const removalForm = useForm({ draft: !!entry && `listing-removal ${entry.listing_id}`, initial: { reason: '' } })
-/** The map reports its position as it opens, so it has to wait for the draft's point. */
+/** Where the map opens. Unset until the draft has loaded, because the map reports its position as it opens. */
 const mapStart = shallowRef<{ point: Point | undefined }>()
 void form.loaded.then(() => (mapStart.value = { point: values.facility.point }))
 

@@ -14,7 +14,8 @@ import { meetingStatus } from './state'
 import WaitingItems from './WaitingItems.vue'
 import { t } from './words'
 
-/** 联席会议: the cases that three return visits could not close, and the meetings that decide on them. */
+// 联席会议: the cases that three return visits could not close, and the meetings that decide on them.
+
 const WAITING_KEY = 'waiting'
 const { chosen, choose } = useChoice()
 const agendaQuery = read(() => '/conference/agenda')
@@ -42,6 +43,7 @@ const rows = computed<Row[]>(() => [
 const selectedMeeting = computed(() => agenda.value?.meetings.find(meeting => meeting.meeting_id === chosen.value))
 const highlightedKey = computed(() => (selectedMeeting.value ? chosen.value : WAITING_KEY))
 
+/** Count a meeting's agenda items. Until it closes, the referred problems count too. */
 const countItems = ({ items, closed_at }: MeetingView): number => items.length + (closed_at ? 0 : problems.value.length)
 const countDecided = ({ items }: MeetingView): number => items.filter(({ outcome }) => outcome).length
 </script>

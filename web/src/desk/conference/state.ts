@@ -2,9 +2,10 @@ import type { MeetingView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import { t } from './words'
 
+/** Return whether the meeting's notes include a committee's reply to the invitation. */
 export const hasReplied = ({ notes = [] }: MeetingView): boolean => notes.some(({ community }) => community)
 
-/** A meeting that was closed without attendance or decisions was called off. */
+/** Return whether attendance or any decision was recorded. A meeting closed without either was called off. */
 export const wasHeld = ({ members, items, certified = [] }: MeetingView): boolean =>
   members != null || items.some(({ outcome }) => outcome) || certified.length > 0
 

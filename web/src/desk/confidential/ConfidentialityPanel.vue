@@ -20,21 +20,21 @@ const RedactionForm = defineAsyncComponent(() => import('./RedactionForm.vue'))
 /** The confidentiality of the report that is open at the triage desk. */
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
 
-const isWriting = ref(false)
+const isRedacting = ref(false)
 const isExcluding = ref(false)
 const sending = useAction()
-let pendingDecision: ((version: number) => void) | undefined
+let onRedactionSaved: ((version: number) => void) | undefined
 
 /** Mark the report as confidential if necessary, then open the form. `onSaved` gets the case's new version. */
 async function openRedaction(onSaved?: (version: number) => void) {
   if (props.view && !props.view.confidential) await markConfidential()
-  pendingDecision = onSaved
-  isWriting.value = true
+  onRedactionSaved = onSaved
+  isRedacting.value = true
 }
 
 function finishRedaction({ version }: CaseReceipt) {
-  isWriting.value = false
-  pendingDecision?.(version)
+  isRedacting.value = false
+  onRedactionSaved?.(version)
   refreshAll()
 }
 
@@ -73,7 +73,7 @@ defineExpose({ openRedaction, markConfidential })
       @cancel="isExcluding = false"
     />
   </Sheet>
-  <Sheet v-model="isWriting" :title="t.dialogTitle">
-    <RedactionForm v-if="isWriting" :id="id" @done="finishRedaction" />
+  <Sheet v-model="isRedacting" :title="t.dialogTitle">
+    <RedactionForm v-if="isRedacting" :id="id" @done="finishRedaction" />
   </Sheet>
 </template>

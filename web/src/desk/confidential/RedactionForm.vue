@@ -13,12 +13,12 @@ import Listing from '../../ui/Listing.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
 const Recordings = defineAsyncComponent(() => import('../../case/voice/Recordings.vue'))
-const reading = read(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = reading.answer
+const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const view = caseQuery.answer
 </script>
 
 <template>
-  <Listing :reading="reading" :empty="false" nothing="">
+  <Listing :reading="caseQuery" :empty="false" nothing="">
     <div v-if="view" class="redact stack">
       <blockquote>
         <p

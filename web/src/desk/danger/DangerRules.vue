@@ -21,29 +21,32 @@ import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from './rules'
 
-/** The editor for the rules that recognise dangers. */
+// The editor for the rules that recognise dangers.
+
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 
 const { chosen, choose } = useChoice()
-const saved = read(() => '/danger-rules', { isPrivate: true })
+const rulesQuery = read(() => '/danger-rules', { isPrivate: true })
 /** The draft holds the edited rules, if they differ from the saved ones, and the version they are based on. */
 const form = useForm({ draft: 'danger-rules', initial: { typed: null as RulesForm | null, version: 0 } })
 const { values } = form
-const savedRules = computed(() => saved.answer.value && toRulesForm(saved.answer.value.rules))
+const savedRules = computed(() => rulesQuery.answer.value && toRulesForm(rulesQuery.answer.value.rules))
 const edited = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(edited.value) !== JSON.stringify(savedRules.value))
 const canSave = hasRole('dispatcher') || hasRole('operator')
 
+// Edit the draft if there is one, otherwise a copy of the saved rules.
 watch(
-  [() => saved.answer.value?.version, () => values.typed],
+  [() => rulesQuery.answer.value?.version, () => values.typed],
   () => (edited.value = values.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
 )
+// Start a draft at the first change, and drop it once the rules match the saved ones again.
 watch(
   edited,
   () => {
     if (!savedRules.value || isChanged.value === !!values.typed) return
     values.typed = isChanged.value ? edited.value : null
-    values.version = isChanged.value ? saved.answer.value!.version : 0
+    values.version = isChanged.value ? rulesQuery.answer.value!.version : 0
   },
   { deep: true },
 )
@@ -61,6 +64,7 @@ const rows = computed<Row[]>(() => [
   })),
   ...SECTIONS.map(key => ({ key, name: t.sections[key], hint: '' })),
 ])
+/** A rule's position, from 1, or one of `SECTIONS`. */
 const currentKey = computed(() => chosen.value || '1')
 const rule = computed(() => edited.value?.rules[Number(currentKey.value) - 1])
 
@@ -97,22 +101,22 @@ async function save() {
     // The usual advice, to submit again, would not help: the draft is still based on the old version.
     throw isFinal(error) && error.code === 'stale_version' ? new Error(t.changedByColleague) : error
   } finally {
-    await saved.refresh()
+    await rulesQuery.refresh()
   }
   isSaved.value = true
 }
 
 const statusText = computed(() => {
-  if (isChanged.value || !saved.answer.value) return t.notSaved
-  const { version, saved_at: savedAt } = saved.answer.value
+  if (isChanged.value || !rulesQuery.answer.value) return t.notSaved
+  const { version, saved_at: savedAt } = rulesQuery.answer.value
   return `${isSaved.value ? t.saved : ''} ${t.inForce(t.version(version), savedAt ? formatDateTime(savedAt) : '')}`
 })
 
 const versionToLoad = ref(1)
 async function loadVersion() {
   const { rules } = await api.get(url('/danger-rules', { number: versionToLoad.value }))
-  Object.assign(values, { typed: toRulesForm(rules), version: saved.answer.value!.version })
-  return false
+  Object.assign(values, { typed: toRulesForm(rules), version: rulesQuery.answer.value!.version })
+  return false // Keeps the form's draft.
 }
 </script>
 
@@ -125,7 +129,7 @@ async function loadVersion() {
         <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
       </div>
       <p v-if="!edited" class="aside" role="status">
-        {{ saved.problem.value ? errorMessage(saved.problem.value) : words.loading }}
+        {{ rulesQuery.problem.value ? errorMessage(rulesQuery.problem.value) : words.loading }}
       </p>
       <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
@@ -187,7 +191,7 @@ async function loadVersion() {
               <PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" />
             </FormField>
             <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier">
-              <option v-for="version in saved.answer.value?.latest" :key="version" :value="version">
+              <option v-for="version in rulesQuery.answer.value?.latest" :key="version" :value="version">
                 {{ t.version(version) }}
               </option>
             </SelectField>

@@ -4,20 +4,21 @@ import { read } from '../../api/answers'
 import type { DutyLevel } from '../../api/types'
 import { t } from '../../case/alarms/words'
 import AppForm from '../../forms/AppForm.vue'
-import { useForm } from '../../forms/form'
 import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
-/** The escalation list: who is alerted, and when, while no rescuer has signed for a danger. */
+// The escalation list: who is alerted, and when, while no rescuer has signed for a danger.
+
 const MAX_LEVELS = 5
 const MAX_DELAY_MIN = 120
 const LEVEL_GAP_MIN = 15
 
-const saved = read(() => '/duty-list', { isPrivate: true })
-const savedLevels = computed(() => saved.answer.value?.levels ?? [])
+const dutyListQuery = read(() => '/duty-list', { isPrivate: true })
+const savedLevels = computed(() => dutyListQuery.answer.value?.levels ?? [])
 const candidates = read(() => '/duty-list/candidates', { isPrivate: true }).answer
 const staffOptions = computed(() =>
   candidates.value?.items.map(({ account_id, name }) => ({ value: account_id, label: name })),
@@ -41,7 +42,7 @@ function addLevel() {
 
 async function save() {
   await form.post('/duty-list', { levels: values.levels })
-  await saved.refresh()
+  await dutyListQuery.refresh()
   isSaved.value = true
 }
 </script>
@@ -51,7 +52,7 @@ async function save() {
     <AppForm :form="form" :action="save">
       <h2>{{ t.dutyList }}</h2>
       <p class="soft">{{ t.dutyHow }} {{ canSave ? '' : t.dutyEditors }}</p>
-      <Listing :reading="saved" :empty="false" nothing="">
+      <Listing :reading="dutyListQuery" :empty="false" nothing="">
         <fieldset
           v-for="(level, index) in values.levels"
           :key="index"
@@ -83,7 +84,7 @@ async function save() {
           </div>
         </fieldset>
       </Listing>
-      <template v-if="canSave && saved.answer.value" #buttons>
+      <template v-if="canSave && dutyListQuery.answer.value" #buttons>
         <button class="button main" :disabled="!isChanged || form.busy">{{ t.save }}</button>
         <button v-if="values.levels.length < MAX_LEVELS" type="button" class="button" @click="addLevel">
           {{ t.addLevel }}

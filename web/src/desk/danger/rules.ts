@@ -6,7 +6,9 @@ export interface RulesForm {
   lists: string
   misspellings: string
   context: DangerRules['context']
+  /** Whether dangers are also recognised by their likeness to examples. */
   examples: boolean
+  /** At most one code, in an array because the picker takes one. The same goes for a rule's category. */
   category: string[]
 }
 

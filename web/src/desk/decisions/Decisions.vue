@@ -31,18 +31,19 @@ const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 const Topic = defineAsyncComponent(() => import('./Topic.vue'))
 const Vote = defineAsyncComponent(() => import('./Vote.vue'))
 
-/** The committee's desk (议事): all matters of a community, beside the selected one or the to-do list. */
-const NEW = 'new'
-const REGISTER = 'representatives'
+// The committee's desk (议事): all matters of a community, beside the selected one or the to-do list.
+
+const NEW_MATTER_KEY = 'new'
+const REPRESENTATIVES_KEY = 'representatives'
 const { chosen, choose } = useChoice()
 const community = account.value?.community
-const votes = readList(url('/votes', { community: community }))
-const hearings = readList(url('/hearings', { community: community }))
-const hearingDrafts = readList('/hearings/drafts')
-const topics = readList(url('/topics/raised', { community: community! }))
-const assemblies = readList(url('/assemblies', { community: community }))
+const votesQuery = readList(url('/votes', { community: community }))
+const hearingsQuery = readList(url('/hearings', { community: community }))
+const hearingDraftsQuery = readList('/hearings/drafts')
+const topicsQuery = readList(url('/topics/raised', { community: community! }))
+const assembliesQuery = readList(url('/assemblies', { community: community }))
 const courtyard = readMatters()
-const lists = [assemblies, votes, hearings, hearingDrafts, topics, courtyard.reading]
+const lists = [assembliesQuery, votesQuery, hearingsQuery, hearingDraftsQuery, topicsQuery, courtyard.reading]
 const paging = combinePaging(lists)
 const search = ref('')
 for (const list of lists) loadMoreWhile(list, () => !!search.value)
@@ -67,7 +68,8 @@ const ENDED_STATES = new Set([
   'recorded',
 ])
 
-interface Entry {
+/** A vote, hearing, assembly, topic or courtyard matter, in the shape that the list needs. */
+interface Matter {
   key: string
   kind: string
   title: string
@@ -76,26 +78,27 @@ interface Entry {
   stateLabel: string | undefined
   /** What the committee does next. */
   task: string | undefined
+  /** Under way, with nothing for the committee to do. */
   isRunning?: boolean
 }
 
 /** Sort order: matters that wait for the committee, then running ones, then ended ones. */
-function rank({ state, isRunning }: Entry): number {
+function rank({ state, isRunning }: Matter): number {
   if (ENDED_STATES.has(state)) return 2
   return isRunning ? 1 : 0
 }
 const itemsIn = <Item,>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
-const allHearings = computed(() => [...itemsIn(hearingDrafts), ...itemsIn(hearings)])
+const allHearings = computed(() => [...itemsIn(hearingDraftsQuery), ...itemsIn(hearingsQuery)])
 
-/** An admitted topic waits for its committee only until its hearing has been drafted. */
+/** Return whether a topic is admitted and has no hearing left for the committee to draft. */
 function isTopicRunning({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean {
   const hasHearing =
     !!hearing_id || allHearings.value.some(each => each.topic_id === topic_id && !ENDED_STATES.has(each.state))
   return state === 'admitted' && (!hearing_required || hasHearing)
 }
 
-const entries = computed<Entry[]>(() => [
-  ...itemsIn(votes).map(vote => ({
+const matters = computed<Matter[]>(() => [
+  ...itemsIn(votesQuery).map(vote => ({
     ...vote,
     key: vote.vote_id,
     kind: voteKindLabel(vote),
@@ -112,7 +115,7 @@ const entries = computed<Entry[]>(() => [
     stateLabel: t.hearingStates[hearing.state],
     task: t.hearingTasks[hearing.state],
   })),
-  ...itemsIn(assemblies).map(assembly => ({
+  ...itemsIn(assembliesQuery).map(assembly => ({
     ...assembly,
     key: ASSEMBLY_PREFIX + assembly.assembly_id,
     kind: assemblyWords.kind,
@@ -120,7 +123,7 @@ const entries = computed<Entry[]>(() => [
     stateLabel: assemblyWords.states[assembly.state],
     task: assembly.opened_at ? undefined : t.holdMeeting,
   })),
-  ...itemsIn(topics).map(topic => ({
+  ...itemsIn(topicsQuery).map(topic => ({
     ...topic,
     key: TOPIC_PREFIX + topic.topic_id,
     kind: t.topic,
@@ -141,7 +144,7 @@ const entries = computed<Entry[]>(() => [
     isRunning: view.state === 'open',
   })),
 ])
-const toRow = (entry: Entry) => ({
+const toRow = (entry: Matter) => ({
   key: entry.key,
   name: entry.title,
   hint: `${entry.kind} · ${formatDate(entry.at)}`,
@@ -150,17 +153,17 @@ const toRow = (entry: Entry) => ({
   task: entry.task ?? t.carryOn,
 })
 const allRows = computed(() =>
-  [...entries.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow),
+  [...matters.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow),
 )
 const rows = computed(() => allRows.value.filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase())))
-/** Oldest first. */
+/** The matters that wait for the committee, oldest first. */
 const tasks = computed(() => allRows.value.filter(row => row.waits).reverse())
 const unloadedList = computed(() => lists.find(list => !list.answer.value))
 
-const selectedTopic = computed(() => itemsIn(topics).find(each => TOPIC_PREFIX + each.topic_id === chosen.value))
+const selectedTopic = computed(() => itemsIn(topicsQuery).find(each => TOPIC_PREFIX + each.topic_id === chosen.value))
 const selectedSmallMatter = computed(() => courtyard.matters.value.find(({ id }) => SMALL_PREFIX + id === chosen.value))
 // The URL may name a matter on a page that is not loaded yet.
-loadMoreWhile(topics, () => chosen.value.startsWith(TOPIC_PREFIX) && !selectedTopic.value)
+loadMoreWhile(topicsQuery, () => chosen.value.startsWith(TOPIC_PREFIX) && !selectedTopic.value)
 loadMoreWhile(courtyard.reading, () => chosen.value.startsWith(SMALL_PREFIX) && !selectedSmallMatter.value)
 const refresh = () => Promise.all(lists.map(each => each.refresh()))
 
@@ -169,6 +172,7 @@ async function openHearing(receipt: unknown) {
   choose(HEARING_PREFIX + (receipt as HearingReceipt).hearing_id)
 }
 
+/** The prefix of a new matter's row key. A hearing starts as a topic; a vote has no prefix. */
 const PREFIXES: Partial<Record<Procedure, string>> = {
   assembly: ASSEMBLY_PREFIX,
   hearing: TOPIC_PREFIX,
@@ -187,23 +191,23 @@ async function openNewMatter(procedure: Procedure, id: string) {
     <template #list>
       <div class="tools">
         <div v-if="hasRole('committee')" class="wrap">
-          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW)">
+          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW_MATTER_KEY)">
             {{ t.start }}
           </button>
           <ActionMenu :label="t.otherLists">
             <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
-            <button type="button" class="button" @click="choose(REGISTER)">{{ assemblyWords.register }}</button>
+            <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">{{ assemblyWords.register }}</button>
           </ActionMenu>
         </div>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
-      <Listing :reading="{ ...votes, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing">
+      <Listing :reading="{ ...votesQuery, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>
     <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
       <h2>{{ t.toDo }}</h2>
-      <Listing :reading="{ ...(unloadedList ?? votes), ...paging }" :empty="!tasks.length" :nothing="t.nothingToDo">
+      <Listing :reading="{ ...(unloadedList ?? votesQuery), ...paging }" :empty="!tasks.length" :nothing="t.nothingToDo">
         <ul v-if="tasks.length" class="ruled-list">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">
             <strong>{{ task }}</strong>
@@ -216,8 +220,8 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </ul>
       </Listing>
     </section>
-    <NewMatter v-else-if="hasRole('committee') && chosen === NEW" class="new" @started="openNewMatter" />
-    <Representatives v-else-if="chosen === REGISTER" class="new" />
+    <NewMatter v-else-if="hasRole('committee') && chosen === NEW_MATTER_KEY" class="new" @started="openNewMatter" />
+    <Representatives v-else-if="chosen === REPRESENTATIVES_KEY" class="new" />
     <Assembly
       v-else-if="chosen.startsWith(ASSEMBLY_PREFIX)"
       :key="chosen"

@@ -29,15 +29,16 @@ import WorkLine from './WorkLine.vue'
 const props = defineProps<{ hearingId: string }>()
 const emit = defineEmits<{ changed: []; topic: [id: string] }>()
 
-const actionsQuery = read(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
-const workflow = actionsQuery.answer
-/** A draft is not public yet. */
+const workflowQuery = read(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
+const workflow = workflowQuery.answer
+/** The hearing's public view, which a draft does not have yet. */
 const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = hearingQuery.answer
 /** Only those who run a hearing see who takes part. */
 const { people, reveal, refresh: readPeople } = useParticipants(props.hearingId, () => hearing.value?.state)
 const selectedStep = ref('')
 
+/** The proceedings on the hearing's topic, loaded once the hearing has reported or gone to the assembly. */
 const course = shallowRef<TopicCourse | null>(null)
 watch(hearing, async current => {
   if (current && (current.state === 'report_published' || current.led_to === 'to_assembly'))
@@ -66,7 +67,9 @@ const waitingMessage = computed(() => {
   const { step, not_before: notBefore, lacks } = nextAction.value
   if (step === 'begin_check_in')
     return { title: hearingWords.waitsForItsDay, lines: [hearingWords.meets(formatMeetingTime(held!))] }
-  if (step !== 'lock_seats' || (!notBefore && !lacks?.length && registered > seats)) return null
+  if (step !== 'lock_seats') return null
+  const mustDrawLots = !notBefore && !lacks?.length && registered > seats
+  if (mustDrawLots) return null
   return {
     title: notBefore ? hearingWords.waitsForRegistrations : hearingWords.registrationEnded,
     lines: [
@@ -100,15 +103,15 @@ const otherStepsView = computed<StepSubject>(() => ({
     .map(({ step }) => ({ step: `hearing.${step}` })),
 }))
 
-const reload = () => Promise.all([actionsQuery.refresh(), hearingQuery.refresh(), readPeople()])
+const reload = () => Promise.all([workflowQuery.refresh(), hearingQuery.refresh(), readPeople()])
 async function finishStep() {
   selectedStep.value = ''
   await reload()
   emit('changed')
 }
 
-/** Record the referral to the assembly, then start the follow-up unless the server does so automatically. */
 const sending = useAction()
+/** Record the referral to the assembly, then start the follow-up unless the server does so automatically. */
 const startFollowUp = () =>
   sending.run(async () => {
     const steps = url('/hearings/{hearing_id}/steps', { hearing_id: props.hearingId })
@@ -122,7 +125,7 @@ const startFollowUp = () =>
 </script>
 
 <template>
-  <Listing v-if="!workflow" :reading="actionsQuery" :empty="false" nothing="" />
+  <Listing v-if="!workflow" :reading="workflowQuery" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
       <p class="soft">{{ t.hearing }} · {{ t.hearingStates[workflow.state] }}</p>

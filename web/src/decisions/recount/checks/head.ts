@@ -7,6 +7,7 @@ import type { HeadCheck } from './check'
 const QUESTION_OPTIONS = 'yes,no,abstain'
 const UTC_TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(?:Z|\+00:00)$/
 
+/** Check that the vote's mode, options, seats, times and electorate are valid under its rule. */
 export const checkVote: HeadCheck = ({ vote, rule, roll }) => {
   const legalRule = RULES.get(String(rule.code))
   if (!legalRule) return ['unknownRule', String(rule.code)]
@@ -48,6 +49,7 @@ const SCALAR_FIELDS = [
   'proxies',
 ] as const satisfies (keyof Rule)[]
 
+/** Check the bundle's copy of its rule against its hash and against the legal rule. */
 export const checkRule: HeadCheck = ({ rule, rule_hash }) => {
   if (hashJson(rule) !== rule_hash) return ['ruleHash']
   const legalRule = RULES.get(String(rule.code))

@@ -5,15 +5,17 @@ import { isObject, parse, UnreadableFile, type Json } from '../json'
 import type { Failure, KnownValues } from './check'
 
 /** Check that corrections are attributed and in order: those of a notice before the vote, those of a count after it. */
-export function checkCorrections({ corrections: list = [], vote }: Bundle): Failure {
+export function checkCorrections({ corrections = [], vote }: Bundle): Failure {
   let previousDecision: Json[] = []
-  for (const [index, { decided_at, decided_by, count }] of list.entries()) {
+  for (const [index, { decided_at, decided_by, count }] of corrections.entries()) {
     if (!decided_at || !decided_by) return ['undecided', index + 1]
     const times = isObject(count)
       ? [vote.closed_at, ...previousDecision, count.counted_at, decided_at]
       : [...previousDecision, decided_at, vote.opened_at]
-    if (times.some((time, position) => typeof time !== 'string' || (position && time < times[position - 1]!)))
-      return ['decidedTimes', index + 1]
+    const isOutOfOrder = times.some(
+      (time, position) => typeof time !== 'string' || (position && time < times[position - 1]!),
+    )
+    if (isOutOfOrder) return ['decidedTimes', index + 1]
     previousDecision = [decided_at]
   }
   return undefined
@@ -26,6 +28,7 @@ export function checkEarlierDigests(bundle: Bundle, digest: string, known: strin
   return unnamed === undefined ? undefined : ['unnamed', unnamed]
 }
 
+/** Check that the hashes copied from the notice board match the bundle's. */
 export function checkNoticeBoard(bundle: Bundle, digest: string, known: KnownValues): Failure {
   const values = [
     ['ballotsRoot', known.root, bundle.ballots_root],

@@ -22,6 +22,7 @@ export interface RollCheck {
 const ROLL_ENTRY_KEYS = 'area_hundredths_m2,electors,entitlement_id'
 const HASH = /^[0-9a-f]{64}$/
 
+/** Check that the roll is well formed, sorted by id, and has its stated count, area and Merkle root. */
 export function checkRoll({ roll }: Bundle, onEntry: OnEntry): RollCheck {
   let failure: Failure
   const tree = new MerkleTree()
@@ -71,6 +72,7 @@ interface Ballot {
   entitlement_id: string
 }
 
+/** Check and tally the ballots, keeping the first failure. `areas` comes from `checkRoll`. */
 export function checkBallots(
   bundle: Bundle,
   ballots: Json[],
@@ -100,7 +102,7 @@ export function checkBallots(
     if (receipt <= previous) failure ??= [receipt === previous ? 'repeated' : 'order', index + 1]
     if (ids.has(ballot.ballot_id)) failure ??= ['repeated', index + 1]
     ids.add(ballot.ballot_id)
-    if (!isValidChoice(ballot.choice, bundle.vote)) {
+    if (!isWellFormedChoice(ballot.choice, bundle.vote)) {
       failure ??= ['choice', index + 1]
       return
     }
@@ -137,8 +139,8 @@ function parseBallot(leaf: Json, isOpen: boolean): Ballot | undefined {
   return isValid ? { ballot_id: String(ballot_id), choice: choice as string[], area, entitlement_id } : undefined
 }
 
-/** An empty choice is an invalid paper ballot. */
-const isValidChoice = (choice: string[], { options, seats }: Bundle['vote']): boolean =>
+/** At most one distinct option per seat. An empty choice is allowed: it records a spoiled paper ballot. */
+const isWellFormedChoice = (choice: string[], { options, seats }: Bundle['vote']): boolean =>
   choice.length <= seats && new Set(choice).size === choice.length && choice.every(each => options.includes(each))
 
 class Tally {

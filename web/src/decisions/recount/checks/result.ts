@@ -8,6 +8,7 @@ import type { Failure } from './check'
 
 const isEqual = (a: unknown, b: unknown): boolean => canonicalJson(a as Json) === canonicalJson(b as Json)
 
+/** Check the stated totals against the recounted ones, and name the first that differs. */
 export function checkTally(stated: Bundle['totals'], counted: Bundle['totals']): Failure {
   if (isEqual(stated, counted)) return undefined
   const codes = [...new Set([...Object.keys(counted.options), ...Object.keys(stated.options)])]
@@ -27,7 +28,7 @@ const differingValues = (actual?: Votes, stated?: Votes): [string | number, stri
 
 const formatArea = (votes?: Votes): string => `${(votes?.area_hundredths_m2 ?? 0) / 100} m²`
 
-/** Without ballots, the parts of a question's totals still have to add up. */
+/** Check that the totals add up when there are no ballots. With several seats, only the overall total is checked. */
 export function checkSums({ ballots_count, totals: { all, options, invalid }, vote: { seats } }: Bundle): Failure {
   if (all.heads !== ballots_count) return ['total', 'all', ballots_count, all.heads]
   const parts = [...Object.values(options), invalid]
@@ -50,6 +51,7 @@ function deriveCounts({ roll, totals: { all, options } }: Bundle): Counts {
   }
 }
 
+/** Check the stated counts, and that the legal rule gives the stated outcome for them. */
 export function checkOutcome(bundle: Bundle): Failure {
   const { counts, rule } = bundle
   const legalRule = RULES.get(String(rule.code))

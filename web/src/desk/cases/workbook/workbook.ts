@@ -7,9 +7,9 @@ import { Entry, zip } from './zip'
 export type Cell = string | number | Date | null | undefined
 
 /** The styles of `parts.json`. */
-const [TEXT, TIME, HEADING] = [1, 2, 3]
-const TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
-/** A spreadsheet counts days from 1899-12-30, and knows no time zone: it gets the district's time. */
+const [TEXT_STYLE, TIME_STYLE, HEADING_STYLE] = [1, 2, 3]
+const XLSX_MIME_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+/** The Unix epoch as a spreadsheet date: days since 1899-12-30, in the district's time. */
 const EPOCH_DAYS = 25_569 + UTC_OFFSET_MS / DAY_MS
 /** Characters that XML does not allow. */
 const UNWRITABLE = /[^\t\n\r -\ufffd]/g
@@ -22,13 +22,14 @@ const escapeXml = (text: string): string =>
     .replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
 
 function cellXml(value: Cell, at: string, style: number): string {
-  if (value instanceof Date) return `<c r="${at}" s="${TIME}"><v>${value.getTime() / DAY_MS + EPOCH_DAYS}</v></c>`
+  if (value instanceof Date) return `<c r="${at}" s="${TIME_STYLE}"><v>${value.getTime() / DAY_MS + EPOCH_DAYS}</v></c>`
   if (typeof value === 'number') return `<c r="${at}"><v>${value}</v></c>`
   if (!value) return ''
   return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeXml(value)}</t></is></c>`
 }
 
 const LETTERS = 26
+/** Return a column's letters: 0 is A, 26 is AA. */
 const columnName = (column: number): string =>
   column < 0
     ? ''
@@ -37,7 +38,7 @@ const columnName = (column: number): string =>
 /** An .xlsx file with one sheet, to which rows are added as they come. */
 export class Workbook {
   private readonly sheet: Entry
-  private rows = 0
+  private rowCount = 0
 
   /** A column's width is in Latin letters. */
   constructor(private readonly columns: readonly { name: string; width: number }[]) {
@@ -46,12 +47,12 @@ export class Workbook {
     )
     const start = `${parts.declaration}${parts.sheet}<cols>${widths.join('')}</cols><sheetData>`
     this.sheet = new Entry('xl/worksheets/sheet1.xml', start)
-    this.add([columns.map(({ name }) => name)], HEADING)
+    this.add([columns.map(({ name }) => name)], HEADING_STYLE)
   }
 
-  add(rows: readonly Cell[][], style = TEXT): void {
+  add(rows: readonly Cell[][], style = TEXT_STYLE): void {
     const written = rows.map(cells => {
-      const row = ++this.rows
+      const row = ++this.rowCount
       return `<row r="${row}">${cells.map((each, at) => cellXml(each, `${columnName(at)}${row}`, style)).join('')}</row>`
     })
     this.sheet.append(written.join(''))
@@ -59,9 +60,9 @@ export class Workbook {
 
   finish(): Promise<Blob> {
     this.sheet.append(
-      `</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rows}"/></worksheet>`,
+      `</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rowCount}"/></worksheet>`,
     )
     const others = Object.entries(parts.files).map(([name, xml]) => new Entry(name, parts.declaration + xml))
-    return zip([...others, this.sheet], TYPE)
+    return zip([...others, this.sheet], XLSX_MIME_TYPE)
   }
 }

@@ -1,4 +1,5 @@
-/** A ZIP archive, written in parts so that a large file is never in memory as one string. */
+// A ZIP archive, written in parts so that a large file is never in memory as one string.
+
 const CRC_TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte
   for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1
@@ -8,6 +9,9 @@ const [STORED, DEFLATED] = [0, 8]
 const VERSION = 20
 /** 1 January 1980, the first day that the format knows. */
 const DATE = 0x21
+const FILE_HEADER_SIGNATURE = 0x04034b50
+const DIRECTORY_ENTRY_SIGNATURE = 0x02014b50
+const DIRECTORY_END_SIGNATURE = 0x06054b50
 const utf8 = new TextEncoder()
 
 /** Create a streaming compressor. Older browsers store the bytes uncompressed. */
@@ -62,16 +66,19 @@ const concatBytes = (...all: number[][]) => Uint8Array.from(all.flat())
 export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
   const [files, directory]: [Blob[], Blob[]] = [[], []]
   for (const { name, compressor, size, crc } of entries) {
-    const [method, data] = [compressor.method, await compressor.end()]
+    const { method } = compressor
+    const data = await compressor.end()
     const sizes = [crc, data.size, size].flatMap(uint32)
+    // In both headers: version, flags, method, time, date; checksum and sizes; lengths of name and extra field.
     const common = [...[VERSION, 0, method, 0, DATE].flatMap(uint16), ...sizes, ...[name.length, 0].flatMap(uint16)]
-    const place = [...[0, 0, 0].flatMap(uint16), ...[0, new Blob(files).size].flatMap(uint32)]
-    directory.push(new Blob([concatBytes(uint32(0x02014b50), uint16(VERSION), common, place), name]))
-    files.push(new Blob([concatBytes(uint32(0x04034b50), common), name, data]))
+    // Comment length, disk, internal and external attributes, and the file's offset.
+    const directoryFields = [...[0, 0, 0].flatMap(uint16), ...[0, new Blob(files).size].flatMap(uint32)]
+    directory.push(new Blob([concatBytes(uint32(DIRECTORY_ENTRY_SIGNATURE), uint16(VERSION), common, directoryFields), name]))
+    files.push(new Blob([concatBytes(uint32(FILE_HEADER_SIGNATURE), common), name, data]))
   }
   const counts = [0, 0, entries.length, entries.length].flatMap(uint16)
   const end = concatBytes(
-    uint32(0x06054b50),
+    uint32(DIRECTORY_END_SIGNATURE),
     counts,
     uint32(new Blob(directory).size),
     uint32(new Blob(files).size),

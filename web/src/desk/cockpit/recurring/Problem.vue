@@ -26,10 +26,10 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [id: string] }>()
 const PAGE_SIZE = 50
 const pathParams = { problem_id: props.id }
-const reading = read(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
-const problem = reading.answer
+const problemQuery = read(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
+const problem = problemQuery.answer
 const sending = useAction()
-const mode = ref<'' | 'split' | 'topic'>('')
+const openForm = ref<'' | 'split' | 'topic'>('')
 const selectedCaseIds = ref<string[]>([])
 const visibleCount = ref(PAGE_SIZE)
 const canDecide = hasRole('dispatcher') || hasRole('inspector')
@@ -38,6 +38,7 @@ const status = computed(() => problem.value?.summary.status)
 const reportTimes = computed(() => problem.value?.cases.map(report => report.reported_at) ?? [])
 const months = computed(() => (problem.value ? countByMonth(reportTimes.value, problem.value.at) : []))
 const maxPerMonth = computed(() => Math.max(1, ...months.value.map(({ count }) => count)))
+/** One map marker per location, with the number of cases there. */
 const marks = computed(() => {
   const byPoint = new Map<string, Mark>()
   for (const { case_id, point, excerpt } of problem.value?.cases ?? []) {
@@ -50,9 +51,9 @@ const marks = computed(() => {
 })
 
 async function onChanged({ problem_id }: ProblemReceipt) {
-  mode.value = ''
+  openForm.value = ''
   emit('changed', problem_id)
-  if (problem_id === props.id) await reading.refresh()
+  if (problem_id === props.id) await problemQuery.refresh()
 }
 const decide = (step: 'referred' | 'dismissed' | 'withdrawn') =>
   sending.run(() => api.post(url('/recurring-problems/{problem_id}/decisions', pathParams), { step }).then(onChanged))
@@ -67,7 +68,7 @@ const rejoin = () =>
 </script>
 
 <template>
-  <Listing :reading="reading" :empty="false" nothing="">
+  <Listing :reading="problemQuery" :empty="false" nothing="">
     <WorkItem
       v-if="problem"
       :number="formatCounts(problem.summary)"
@@ -85,8 +86,8 @@ const rejoin = () =>
           </p>
         </template>
         <ErrorMessage :error="sending.error" />
-        <RaiseTopic v-if="mode === 'topic'" :problem="problem.summary" @done="onChanged" />
-        <template v-else-if="mode === 'split'">
+        <RaiseTopic v-if="openForm === 'topic'" :problem="problem.summary" @done="onChanged" />
+        <template v-else-if="openForm === 'split'">
           <p>{{ t.splitHow }}</p>
           <button
             type="button"
@@ -106,24 +107,24 @@ const rejoin = () =>
             {{ t.withdraw }}
           </button>
           <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
-          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="mode = 'split'">
+          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="openForm = 'split'">
             {{ t.split }}
           </button>
           <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
         </template>
-        <button v-if="mode" type="button" class="button plain" @click="mode = ''">{{ t.cancel }}</button>
+        <button v-if="openForm" type="button" class="button plain" @click="openForm = ''">{{ t.cancel }}</button>
         <button
           v-else-if="hasRole('committee')"
           type="button"
           class="button"
           :class="{ main: !status && !canDecide }"
-          @click="mode = 'topic'"
+          @click="openForm = 'topic'"
         >
           {{ t.raise }}
         </button>
         <p v-else class="soft">{{ t.whoRaises }}</p>
       </template>
-      <template v-if="mode !== 'split'">
+      <template v-if="openForm !== 'split'">
         <section>
           <h3>{{ t.months }}</h3>
           <ol>
@@ -157,7 +158,7 @@ const rejoin = () =>
         <h3>{{ t.cases }}</h3>
         <ol>
           <li v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" class="entry">
-            <label v-if="mode === 'split'">
+            <label v-if="openForm === 'split'">
               <input v-model="selectedCaseIds" type="checkbox" :value="report.case_id" />
               {{ inOneLanguage(report.excerpt) }}
             </label>

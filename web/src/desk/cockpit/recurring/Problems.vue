@@ -13,20 +13,21 @@ import Problem from './Problem.vue'
 import { formatCounts, problemTitle } from './summary'
 import { t } from './words'
 
-/** 反复出现的问题: groups of cases about one matter at one place. */
+// 反复出现的问题: groups of cases about one matter at one place.
+
 const PAGE_SIZE = 20
 const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
 const offset = ref(0)
 // Counting all problems is too costly to repeat whenever a case changes.
-const problems = read(() => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }), {
+const problemsQuery = read(() => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }), {
   isPrivate: true,
   skipRefreshAll: true,
 })
 void readNames()
 
 const rows = computed<Row[]>(() =>
-  (problems.answer.value?.items ?? []).map(each => ({
+  (problemsQuery.answer.value?.items ?? []).map(each => ({
     key: each.problem_id,
     name: problemTitle(each),
     hint: formatCounts(each),
@@ -37,7 +38,7 @@ const rows = computed<Row[]>(() =>
 
 function onChanged(id: string) {
   choose(id)
-  void problems.refresh()
+  void problemsQuery.refresh()
 }
 </script>
 
@@ -50,11 +51,11 @@ function onChanged(id: string) {
           <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
         </select>
       </div>
-      <Listing :reading="problems" :empty="!rows.length" :nothing="t.none">
+      <Listing :reading="problemsQuery" :empty="!rows.length" :nothing="t.none">
         <Rows :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
       <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE_SIZE">{{ t.previous }}</button>
-      <button v-if="problems.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">
+      <button v-if="problemsQuery.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">
         {{ t.next }}
       </button>
     </template>

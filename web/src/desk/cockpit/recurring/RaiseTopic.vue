@@ -15,7 +15,7 @@ import { t } from './words'
 const props = defineProps<{ problem: ProblemSummary }>()
 const emit = defineEmits<{ done: [receipt: ProblemReceipt] }>()
 const { problem_id, category, case_ids } = props.problem
-const subjects = read(() => '/topics/subjects')
+const subjectsQuery = read(() => '/topics/subjects')
 const form = useForm({
   draft: `problem-topic-${problem_id}`,
   initial: {
@@ -34,7 +34,7 @@ async function raiseTopic() {
 <template>
   <AppForm :form="form" :action="raiseTopic" :submit-label="t.raise">
     <SelectField id="topic-subject" v-model="values.subject" name="subject" :label="t.subject" required>
-      <option v-for="subject in subjects.answer.value?.items" :key="subject.code" :value="subject.code">
+      <option v-for="subject in subjectsQuery.answer.value?.items" :key="subject.code" :value="subject.code">
         {{ nameOf(subject) }}
       </option>
     </SelectField>
