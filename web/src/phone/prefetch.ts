@@ -37,10 +37,10 @@ async function fetchAndCache<T extends Target<'get'>>(
 ): Promise<Answer<T> | null> {
   const owner = callerId()
   try {
-    const found = (await api.get<Target<'get'>>(address)) as Answer<T>
-    const kept = redact ? await redact(found) : found
-    if (owner === callerId()) await saveCopy(address, kept)
-    return found
+    const fetched = (await api.get<Target<'get'>>(address)) as Answer<T>
+    const cacheable = redact ? await redact(fetched) : fetched
+    if (owner === callerId()) await saveCopy(address, cacheable)
+    return fetched
   } catch (error) {
     if (error instanceof Problem && [403, 404].includes(error.status)) return null
     throw error
@@ -74,7 +74,7 @@ const dangerUrls = (summary: CasePage['items'][number]) => [
 /** Cache and return the photos of evidence lists that are already cached. */
 async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
   const photosOf = async (list: string) => photosToCache((await loadCopy<EvidenceFiles>(list))?.answer.items ?? [])
-  const all: EvidenceFile[] = []
+  const photos: EvidenceFile[] = []
   for (const list of lists) {
     // Photo URLs expire. Reloading the list renews them.
     for (const photo of await photosOf(list))
@@ -84,12 +84,13 @@ async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
       }
     for (const photo of await photosOf(list)) {
       await cachePicture(photo)
-      all.push(photo)
+      photos.push(photo)
     }
   }
-  return all
+  return photos
 }
 
+/** Cache the cases' pages and photos, and return the photos. */
 async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
   for (const each of cases)
     await fetchPage(url('/cases/{case_id}', each), each.version, [
@@ -100,6 +101,7 @@ async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
   return fetchPhotos(cases.map(each => url('/cases/{case_id}/evidence', each)))
 }
 
+/** Cache the orders' pages and photos, and return the photos. */
 async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
   if (orders.length && !(await isFresh('/department/colleagues'))) await fetchAndCache('/department/colleagues')
   for (const each of orders)

@@ -15,19 +15,19 @@ import { t } from './words'
 const { building } = defineProps<{ building: string }>()
 const emit = defineEmits<{ chosen: [home: Home | null] }>()
 
-const cachedHomes = hasRole('grid_worker') ? readHomes() : null
+const cachedHomesQuery = hasRole('grid_worker') ? readHomes() : null
 const fetchedHomes = shallowRef<Home[] | null>(null)
 const loading = useAction()
 const fetchChildren = async (parent: string) => (await api.get(url('/reference/places', { parent }))).items
-if (!cachedHomes)
+if (!cachedHomesQuery)
   void loading.run(async () => {
-    fetchedHomes.value = (
-      await Promise.all((await fetchChildren(building)).map(({ code }) => fetchChildren(code)))
-    ).flat()
+    const doorways = await fetchChildren(building)
+    const homesByDoorway = await Promise.all(doorways.map(({ code }) => fetchChildren(code)))
+    fetchedHomes.value = homesByDoorway.flat()
   })
 
 const homes = computed(
-  () => fetchedHomes.value ?? cachedHomes?.answer.value?.items.filter(each => each.building === building),
+  () => fetchedHomes.value ?? cachedHomesQuery?.answer.value?.items.filter(each => each.building === building),
 )
 const items = computed(() => [
   { key: '', name: t.noHousehold, hint: '', home: null },
@@ -37,7 +37,7 @@ const items = computed(() => [
   }),
 ])
 const error = computed(
-  () => loading.error || (cachedHomes?.problem.value ? errorMessage(cachedHomes.problem.value) : ''),
+  () => loading.error || (cachedHomesQuery?.problem.value ? errorMessage(cachedHomesQuery.problem.value) : ''),
 )
 </script>
 

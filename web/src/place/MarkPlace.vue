@@ -16,8 +16,9 @@ const initialPoint = ref(resolvePoint(props.place))
 /** The map reports its initial position as the first move. */
 let moveCount = 0
 onMounted(async () => {
-  const found = initialPoint.value ? null : await currentPosition({ roughly: true })
-  if (found && moveCount < 2) initialPoint.value = found
+  const phonePosition = initialPoint.value ? null : await currentPosition({ roughly: true })
+  const hasUserMoved = moveCount > 1
+  if (phonePosition && !hasUserMoved) initialPoint.value = phonePosition
 })
 function onMoved(point: Point, grid: string | null) {
   moveCount++
@@ -29,8 +30,8 @@ const gridName = computed(() => nameOf(places.value.find(({ code }) => code === 
 function confirmPin(point: Point, grid: string | null) {
   const chosen = findPlace(props.place.grid)
   const isBeside = chosen?.tier === 'building' && isPointAt(point, chosen)
-  const marked = offeredPlaces().find(({ code }) => code === grid)?.code ?? null
-  emit('marked', { point, locatedAt: null, ...(!isBeside && { grid: marked, home: null }) })
+  const pinnedGrid = offeredPlaces().find(({ code }) => code === grid)?.code ?? null
+  emit('marked', { point, locatedAt: null, ...(!isBeside && { grid: pinnedGrid, home: null }) })
 }
 </script>
 

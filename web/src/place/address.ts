@@ -3,6 +3,7 @@ import DIGITS from './digits.json'
 /** Matches the Chinese number of a building, doorway or grid, but not one in a name such as 四矿. */
 const NUMERAL = /(?:([一二三四五六七八九]?)(十))?([一二三四五六七八九]?)(?=[号栋幢#]|单元|网格)/g
 
+/** Convert a match of `NUMERAL`: 二十三 arrives as 二, 十 and 三, and becomes 23. */
 function toDigits(numeral: string, tens = '', ten = '', ones = ''): string {
   const valueOf = (digit: string) => (digit ? DIGITS.indexOf(digit) + 1 : 0)
   return numeral && String((ten ? valueOf(tens) || 1 : 0) * 10 + valueOf(ones))
@@ -31,10 +32,10 @@ export function matchesAddress(name: string, typed: string): boolean {
     parts.length > 0 &&
     parts.every((part, at) => {
       const isWhole = at < parts.length - 1 && !part.endsWith('#')
-      const number = `(^|\\D)${part}${isWhole ? '(?!\\d)' : ''}`
-      const found = new RegExp(/\d/.test(part) ? number : part).exec(rest)
-      if (found) rest = rest.slice(found.index + found[0].length)
-      return !!found
+      const numberPattern = `(^|\\D)${part}${isWhole ? '(?!\\d)' : ''}`
+      const match = new RegExp(/\d/.test(part) ? numberPattern : part).exec(rest)
+      if (match) rest = rest.slice(match.index + match[0].length)
+      return !!match
     })
   )
 }

@@ -20,6 +20,7 @@ export async function redactHomes({ items }: Doorsteps): Promise<Doorsteps> {
   return { items: items.map(each => (dueCodes.has(each.code) ? each : { ...each, ...NO_VISITS })) }
 }
 
+/** Remove the residents of households that are not due. */
 export async function redactLedger({ households }: GridLedger): Promise<GridLedger> {
   const dueCodes = await loadDueHouseholds()
   return { households: Object.fromEntries(Object.entries(households).filter(([code]) => dueCodes.has(code))) }
@@ -39,11 +40,11 @@ export async function redactDiary(page: DiaryPage): Promise<DiaryPage> {
 /** Return the latest cached version of every diary entry, newest entry first. */
 export async function loadCachedDiary(): Promise<DiaryEntryView[]> {
   const copies = await Promise.all((await copiesAt('/diary')).map(address => loadCopy<DiaryPage>(address)))
-  const found = copies
+  const versions = copies
     .flatMap(copy => copy ?? [])
     .sort((one, other) => one.at - other.at)
     .flatMap(({ answer }) => answer.items)
-  return [...new Map(found.map(each => [each.entry_id, each])).values()].sort(
+  return [...new Map(versions.map(each => [each.entry_id, each])).values()].sort(
     (one, other) => Date.parse(other.at) - Date.parse(one.at),
   )
 }

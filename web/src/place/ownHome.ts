@@ -15,7 +15,7 @@ export const mentionsOwnHome = (text: string): boolean => OWN_HOME.test(text.rep
 
 export const isHomePrefilled = ({ home, filledHome }: HomeDraft): boolean => !!home && home.code === filledHome
 
-/** Until the server has found places in the text, and offline, building numbers are compared. */
+/** Return whether a draft names only other buildings. Without `named` from the server, compare building numbers. */
 function mentionsOtherBuilding({ text, address }: HomeDraft, own: Home, named: readonly Home[]): boolean {
   if (named.length) return !named.some(({ code }) => code === own.code)
   const numbers = buildingNumbers(`${address} ${text}`)
@@ -28,8 +28,8 @@ export function homeChanges(
   [building, home]: Home[],
   named: readonly Home[] = [],
 ): Partial<HomeDraft> | null {
-  if (!mentionsOwnHome(draft.text) || (building && mentionsOtherBuilding(draft, building, named)))
-    return isHomePrefilled(draft) ? { grid: null, home: null, filledHome: null } : null
+  const isElsewhere = !mentionsOwnHome(draft.text) || (building && mentionsOtherBuilding(draft, building, named))
+  if (isElsewhere) return isHomePrefilled(draft) ? { grid: null, home: null, filledHome: null } : null
   const isChosen = draft.grid || draft.address.trim() || (draft.point && !draft.locatedAt)
   return building && home && !isChosen && !draft.filledHome
     ? { grid: building.code, home, filledHome: home.code }

@@ -53,9 +53,9 @@ function findNearestPlace(point: Point): PlaceView | undefined {
 
 /** Return what a position is near to: null if that is not known, `outside` if it is not in the district. */
 export function locateInDistrict(point: Point): PlaceView | 'outside' | null {
-  const found = findNearestPlace(point)
-  if (!found) return null
-  return metresTo(point, found) > OUTSIDE_M ? 'outside' : found
+  const nearest = findNearestPlace(point)
+  if (!nearest) return null
+  return metresTo(point, nearest) > OUTSIDE_M ? 'outside' : nearest
 }
 
 /** Return whether a position agrees with a chosen building or grid. */
@@ -72,11 +72,11 @@ export const ownGrids = (): string[] =>
 /** Return the buildings and grids in which the caller may report, buildings first. */
 export function offeredPlaces(): PlaceView[] {
   const own = ownGrids()
-  const community = hasRole('clerk') && !hasRole('hotline') && account.value!.community
+  const clerkCommunity = hasRole('clerk') && !hasRole('hotline') && account.value!.community
   const offered = places.value.filter(isOffered)
   const grids = offered.filter(
     ({ tier, code, parent }) =>
-      tier === 'grid' && (own.length ? own.includes(code) : !community || parent === community),
+      tier === 'grid' && (own.length ? own.includes(code) : !clerkCommunity || parent === clerkCommunity),
   )
   const codes = new Set(grids.map(({ code }) => code))
   return [...offered.filter(({ tier, parent }) => tier === 'building' && codes.has(parent ?? '')), ...grids]
@@ -86,12 +86,13 @@ export function offeredPlaces(): PlaceView[] {
 export function sortByProximity(among: PlaceView[], here: Point | null, home: string): PlaceView[] {
   const parents = new Map(places.value.map(({ code, parent }) => [code, parent]))
   const ancestry = (code?: string | null): string[] => (code ? [code, ...ancestry(parents.get(code))] : [])
-  const own = ancestry(home)
+  const homeAncestry = ancestry(home)
   const rankOf = (each: PlaceView): number => {
     const metres = here && each.tier === 'building' ? metresTo(here, each) : Infinity
+    // A negative rank puts these before all others, nearest first.
     if (metres <= BESIDE_M) return metres - BESIDE_M - 1
-    const shared = own.findIndex(code => ancestry(each.code).includes(code))
-    return shared < 0 ? own.length : shared
+    const shared = homeAncestry.findIndex(code => ancestry(each.code).includes(code))
+    return shared < 0 ? homeAncestry.length : shared
   }
   const ranks = new Map(among.map(each => [each, rankOf(each)]))
   return [...among].sort((one, other) => ranks.get(one)! - ranks.get(other)!)

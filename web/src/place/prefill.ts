@@ -10,7 +10,7 @@ export function navigateWithPrefill(to: string, fields: object): void {
 
 /** Return the fields that this page was opened with, once. */
 export function consumePrefill(): object {
-  const found = pendingPrefill?.to === location.pathname ? pendingPrefill.fields : {}
+  const fields = pendingPrefill?.to === location.pathname ? pendingPrefill.fields : {}
   pendingPrefill = null
-  return found
+  return fields
 }

@@ -8,20 +8,20 @@ import { mounted } from './sheet'
 /** A button that prints its content on A4, after `prepare` has loaded what it needs. Each `section` begins a page. */
 defineOptions({ inheritAttrs: false })
 const props = defineProps<{ label: string; numbered?: boolean; prepare?: (() => Promise<unknown>) | undefined }>()
-const own = Symbol()
-const isMounted = computed(() => mounted.value === own)
+const sheetId = Symbol()
+const isMounted = computed(() => mounted.value === sheetId)
 
 async function mountSheet(): Promise<void> {
   // The sheet is printed as soon as it is rendered, so its letterhead and issuer must be loaded first.
   // Offline, it is printed without them.
   await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict().catch(() => {})])
-  mounted.value = own
+  mounted.value = sheetId
 }
-const mark = () => document.documentElement.classList.toggle('has-print-out', !!mounted.value)
-watch(mounted, mark, { flush: 'sync' })
+const syncPageClass = () => document.documentElement.classList.toggle('has-print-out', !!mounted.value)
+watch(mounted, syncPageClass, { flush: 'sync' })
 onScopeDispose(() => {
   if (isMounted.value) mounted.value = null
-  mark()
+  syncPageClass()
 })
 </script>
 

@@ -39,7 +39,8 @@ document.addEventListener('click', event => {
     !link.target &&
     !link.hasAttribute('download') &&
     !/^\/(api|public)(\/|$)/.test(link.pathname)
-  if (!isClientRoute || event.button || event.metaKey || event.ctrlKey || event.shiftKey) return
+  const isModifiedClick = event.button || event.metaKey || event.ctrlKey || event.shiftKey
+  if (!isClientRoute || isModifiedClick) return
   event.preventDefault()
   navigate(link.pathname + link.search + link.hash)
 })

@@ -16,8 +16,8 @@ const SYSTEMS = {
 
 /** Name this device for the list of sessions: `Chrome, Android`. */
 export function deviceName(): string {
-  const found = [BROWSERS, SYSTEMS].map(
-    names => Object.entries(names).find(([, sign]) => sign.test(navigator.userAgent))?.[0],
+  const browserAndSystem = [BROWSERS, SYSTEMS].map(
+    patterns => Object.entries(patterns).find(([, pattern]) => pattern.test(navigator.userAgent))?.[0],
   )
-  return found.filter(Boolean).join(', ') || 'Web'
+  return browserAndSystem.filter(Boolean).join(', ') || 'Web'
 }

@@ -3,6 +3,7 @@ import { allEntries, erase, loadLocal, localKeys } from '../storage/store'
 /** Delete an account's cached responses and delivered entries. Unsent work and ballot receipts stay. */
 export async function eraseCopies(account: string): Promise<void> {
   const own = (await allEntries()).filter(({ owner }) => owner === account)
+  // A delivered entry stays while an unsent one depends on it.
   const awaited = new Set(own.filter(({ state }) => state !== 'arrived').map(({ after }) => after))
   await erase(
     own.filter(({ key, state }) => state === 'arrived' && !awaited.has(key)),
@@ -40,6 +41,7 @@ const tabDraftKeys = (account: string): string[] =>
     ['draft', 'tab-draft', 'typed'].some(kind => key.startsWith(`${kind} ${account} `)),
   )
 
+/** `said` holds a draft's field values. */
 const hasInput = (draft?: { said?: object }): boolean => Object.keys(draft?.said ?? {}).length > 0
 
 /** Return whether an account has entered something in a form without sending it. */

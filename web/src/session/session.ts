@@ -64,17 +64,17 @@ export interface SentCode {
   code: string
 }
 
-/** Sign a resident in; `who` is needed where several people share the phone, and the end of an identity number to vote. */
-export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: string): Promise<void> {
-  const body = { ...sent, person_id: who || null, id_number_end: idNumberEnd || null, device: deviceName() }
+/** Sign a resident in; `personId` is needed where several people share the phone, and `idNumberEnd` to vote. */
+export async function signInByCode(sent: SentCode, personId?: string, idNumberEnd?: string): Promise<void> {
+  const body = { ...sent, person_id: personId || null, id_number_end: idNumberEnd || null, device: deviceName() }
   await startSession((await api.post('/sessions/residents', body)).account)
 }
 
-let hasLeft = false
+let hasLeftAccount = false
 
 /** Store the account, if any, for the next page load. Late responses to this page cannot overwrite it. */
 export function leaveAccount(next?: Account): Promise<void> {
-  hasLeft = true
+  hasLeftAccount = true
   return saveLocal('account', next)
 }
 
@@ -150,12 +150,12 @@ export async function startSession(who: Account): Promise<void> {
   void navigator.storage?.persist?.()
 }
 
-/** A move changes the community of an account while its page is open. */
+/** Reload the account, whose community can change while the page is open. */
 async function refreshAccount(): Promise<void> {
   const me = await api.get('/me').catch(() => null)
   if (!me || !account.value || JSON.stringify(me.account) === JSON.stringify(account.value)) return
   account.value = me.account
-  if (!hasLeft) await saveLocal('account', me.account)
+  if (!hasLeftAccount) await saveLocal('account', me.account)
 }
 
 /** Return whether a category or place can still be chosen. Ended ones only label old records. */
@@ -178,17 +178,17 @@ export async function refreshReferenceData(): Promise<void> {
   const age = Date.now() - ((await loadLocal<number>('learntAt')) ?? 0)
   if (places.value.length && age >= 0 && age < REFERENCE_MAX_AGE_MS) return
   try {
-    const [me, kinds, ...units] = await Promise.all([
+    const [me, categoryPage, ...placePages] = await Promise.all([
       account.value && api.get('/me'),
       api.get('/reference/categories'),
       ...(['building', 'grid'] as const).map(tier => api.get(url('/reference/places', { tier, ended: true }))),
     ])
     if (me) account.value = me.account
-    categories.value = kinds.items
-    places.value = units.flatMap(({ items }) => items)
+    categories.value = categoryPage.items
+    places.value = placePages.flatMap(({ items }) => items)
     const cached = {
-      ...(me && !hasLeft && { account: me.account }),
-      categories: kinds.items,
+      ...(me && !hasLeftAccount && { account: me.account }),
+      categories: categoryPage.items,
       places: places.value,
       learntAt: Date.now(),
     }

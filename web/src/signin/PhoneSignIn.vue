@@ -60,13 +60,13 @@ async function requestCode() {
   isRegisteredOnly.value = !!sent.registered_only
   code.value = ''
   demoCode.value = sent.demo_code ?? ''
-  const step = {
+  const codeRequest = {
     phone: phone.value,
     id: sent.request_id,
     isRegisteredOnly: sent.registered_only,
     demoCode: sent.demo_code,
   }
-  sessionStorage.codeRequest = JSON.stringify(step)
+  sessionStorage.codeRequest = JSON.stringify(codeRequest)
   void focus('code')
 }
 

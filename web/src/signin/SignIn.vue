@@ -26,6 +26,7 @@ const lastLogin: string = account.value ? '' : (localStorage.login ?? '')
 const signOutNotice: SignOutNotice | null = JSON.parse(sessionStorage.farewell ?? 'null')
 const form = useForm({ draft: false, keepValues: true, initial: { login: lastLogin, password: '', secondFactor: '' } })
 const { values } = form
+/** `window` means a code that was handed out at the service counter. */
 const method = ref<'phone' | 'window' | 'staff'>(localStorage.signedInAs === 'staff' ? 'staff' : 'phone')
 const isStaff = computed(() => method.value === 'staff')
 const residentFields = ref<{ submit(): Promise<unknown> }>()
@@ -69,7 +70,7 @@ void loadWithRetries(async () => (demoLogins.value = (await api.get('/sessions/d
 void loadWithRetries(async () => (identityProvider.value = (await api.get('/sessions/provider')).name))
 void loadWithRetries(loadResidentMethods)
 
-/** A 503 means that the server has done nothing yet, so the step is safe to repeat. */
+/** Run a step, and retry it on a 503, which means that the server has done nothing yet. */
 async function runSignInStep(step: () => Promise<unknown>, attempt = 1): Promise<void> {
   try {
     await step()

@@ -41,6 +41,7 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [receipt: unknown]; cancel: [] }>()
 
 const departmentsStay = keepsDepartments(props.step, props.view)
+/** A case's result is being checked from a desk, not on site by a grid worker. */
 const isDeskCheck = props.step.endsWith('_check') && !hasRole('grid_worker')
 const isPassCheck = props.step === 'pass_check'
 const isDisputed = inject(IS_DISPUTED, ref(false))
@@ -68,6 +69,7 @@ const visibleFields = computed(() =>
     return !isKnownId
   }),
 )
+/** What the step requires, such as `text` or `photo`. `requiredGroups` maps these to fields. */
 const needs = computed(() => [
   ...(props.view.actions?.find(({ step }) => step === props.step)?.needs ?? []),
   ...(isPassCheck && isDisputed.value ? ['reason'] : []),

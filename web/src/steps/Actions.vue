@@ -47,6 +47,7 @@ const menuSteps = computed(() => {
   const rareSteps = steps.value.filter(step => RARE_STEPS.includes(step))
   return steps.value.length > MAX_BUTTONS && rareSteps.length > 1 ? rareSteps : []
 })
+/** The steps outside the menu, the primary one first. */
 const buttonSteps = computed(() =>
   steps.value
     .filter(step => !menuSteps.value.includes(step))

@@ -34,7 +34,8 @@ async function prepareFiles(picked: File[]) {
         errors.value.push(words.tooManyFiles(MAX_FILES, picked.length - index))
         break
       }
-      const attachment = await prepareUpload(file, true)
+      const takesPdf = true
+      const attachment = await prepareUpload(file, takesPdf)
       if (typeof attachment === 'string') errors.value.push(attachment)
       else attachments.value = [...attachments.value, attachment]
       await nextTick()

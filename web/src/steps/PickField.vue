@@ -10,6 +10,7 @@ const props = defineProps<{
   label: string
   items: Item[]
   several?: boolean
+  /** Returns the keys of further suggestions for the typed text. */
   likely?: (typed: string) => string[]
 }>()
 const selectedKeys = defineModel<string[]>({ required: true })

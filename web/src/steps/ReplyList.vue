@@ -14,13 +14,13 @@ const emit = defineEmits<{ chosen: [reply: string] }>()
 
 const isShared = ref(hasRole('operator'))
 const sending = useAction({ concurrent: true })
-const replies = read(() => '/replies')
-const items = computed(() => replies.answer.value?.items ?? [])
-const isNew = computed(() => !!props.text.trim() && !items.value.some(reply => reply.text === props.text.trim()))
+const repliesQuery = read(() => '/replies')
+const savedReplies = computed(() => repliesQuery.answer.value?.items ?? [])
+const isTextNew = computed(() => !!props.text.trim() && !savedReplies.value.some(reply => reply.text === props.text.trim()))
 
 async function sendAndRefresh(request: Promise<unknown>) {
   await sending.run(() => request)
-  await replies.refresh()
+  await repliesQuery.refresh()
 }
 const saveReply = () => sendAndRefresh(api.post('/replies', { text: props.text.trim(), shared: isShared.value }))
 const deleteReply = (id: string) => sendAndRefresh(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), {}))
@@ -28,7 +28,7 @@ const deleteReply = (id: string) => sendAndRefresh(api.post(url('/replies/{reply
 
 <template>
   <ul>
-    <li v-for="reply in items" :key="reply.reply_id">
+    <li v-for="reply in savedReplies" :key="reply.reply_id">
       <button type="button" class="reply" @click="emit('chosen', reply.text)">
         {{ reply.text }}
         <small v-if="reply.shared" class="soft">{{ t.ofDistrict }}</small>
@@ -44,9 +44,9 @@ const deleteReply = (id: string) => sendAndRefresh(api.post(url('/replies/{reply
       </button>
     </li>
   </ul>
-  <p v-if="!items.length" class="soft" data-empty>{{ t.noReplies }}</p>
+  <p v-if="!savedReplies.length" class="soft" data-empty>{{ t.noReplies }}</p>
   <!-- Not a form, because this list can be nested in one. -->
-  <div v-if="isNew" class="keep">
+  <div v-if="isTextNew" class="keep">
     <p class="new">{{ text }}</p>
     <label v-if="hasRole('operator')" class="tick">
       <input v-model="isShared" type="checkbox" />

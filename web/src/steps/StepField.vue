@@ -35,7 +35,7 @@ const cycle = computed(() => props.view.cycle ?? 1)
 
 /** A number with a lower maximum than this is a score, shown as buttons. */
 const SCORE_LIMIT = 10
-/** A rule's name is part of its hash, so it is shortened only where it is shown. */
+/** The citation that ends a rule's name. It is removed only for display: the name is part of the rule's hash. */
 const LEGAL_CITATION = / \((第|items ).*\)$/
 /** The test department for integrations. No real case goes there. */
 const SANDBOX = 'SBX'
@@ -65,12 +65,12 @@ const pointModel = computed({ get: () => model.value as Point | null, set: chose
 
 const needsDepartments = props.field.kind.startsWith('department') || props.field.kind === 'category'
 const departments = needsDepartments ? read(() => '/reference/departments').answer : null
+const reassignsCase = ['redirect.department', 'correct_category.lead'].includes(`${props.step}.${props.field.name}`)
 const orders =
-  ['redirect.department', 'correct_category.lead'].includes(`${props.step}.${props.field.name}`) && props.view.case_id
+  reassignsCase && props.view.case_id
     ? read(() => url('/cases/{case_id}/orders', { case_id: props.view.case_id! })).answer
     : null
-/** Departments that returned the case are listed last, so that Enter does not send it straight back. */
-const hasReturned = (code: string): boolean =>
+const hasReturnedCase = (code: string): boolean =>
   [props.view, ...(orders?.value?.items ?? [])].some(order => order.state === 'returned' && order.department === code)
 const workModel = computed({ get: () => model.value as WorkItem[], set: items => (model.value = items) })
 const rules = props.field.kind === 'rule' ? read(() => '/decision-rules').answer : null
@@ -100,8 +100,9 @@ function placesOrDepartments() {
 
 const pickerItems = computed(() => {
   if (props.field.kind === 'category') return categoryPickerItems(departments?.value?.items ?? [])
+  // Departments that returned the case get a hint and come last, so that Enter does not send it straight back.
   return placesOrDepartments()
-    .map(item => ({ key: item.code, name: nameOf(item), hint: orders && hasReturned(item.code) ? t.hasReturned : '' }))
+    .map(item => ({ key: item.code, name: nameOf(item), hint: orders && hasReturnedCase(item.code) ? t.hasReturned : '' }))
     .sort((a, b) => Number(!!a.hint) - Number(!!b.hint))
 })
 

@@ -31,14 +31,17 @@ export const unmergeableDangers = <Report extends Pick<CaseSummary, 'danger'>>(
   reports: readonly Report[],
 ): Report[] => (main && isLiveDanger(main) ? [] : reports.filter(report => report.danger))
 
-/** Return the cases that `except` can be merged into: those that are classified, then new reports, each oldest first. */
+/** `step` is a case's stage, from 1 (a new report) to 6. */
+const isClassified = ({ step }: Pick<CaseSummary, 'step'>): boolean => step > 1
+
+/** Return the cases that `excludedId` can be merged into: classified ones, then new reports, each oldest first. */
 export const classifiedFirst = <Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at'>>(
   cases: readonly Case[],
   excludedId: string | undefined,
 ): Case[] =>
   cases
     .filter(item => item.case_id !== excludedId)
-    .sort((a, b) => Number(b.step > 1) - Number(a.step > 1) || a.reported_at.localeCompare(b.reported_at))
+    .sort((a, b) => Number(isClassified(b)) - Number(isClassified(a)) || a.reported_at.localeCompare(b.reported_at))
 
 const MAX_RELATED = 2
 
@@ -51,17 +54,17 @@ export function rankMergeTargets<Case extends Pick<CaseSummary, 'case_id' | 'ste
     results.filter(item => !item.related),
     excludedId,
   )
-  const related = results.filter(item => item.related && item.step > 1 && item.case_id !== excludedId)
+  const related = results.filter(item => item.related && isClassified(item) && item.case_id !== excludedId)
   return [
-    ...exact.filter(item => item.step > 1),
+    ...exact.filter(isClassified),
     ...related.slice(0, MAX_RELATED),
-    ...exact.filter(item => item.step <= 1),
+    ...exact.filter(item => !isClassified(item)),
   ]
 }
 
 const MAX_SIMILAR = 3
 
-/** Return the cases outside a selection that most of its reports resemble. */
+/** Return the cases outside a selection that at least half of its reports resemble. */
 export function similarToAll(reports: readonly Pick<TriageItem, 'case_id' | 'similar'>[]): SimilarCase[] {
   const selected = new Set(reports.map(report => report.case_id))
   const mentions = reports.flatMap(report => report.similar ?? []).filter(report => !selected.has(report.case_id))

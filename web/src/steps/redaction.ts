@@ -22,7 +22,7 @@ const CLAUSE_END = /[，。；：！？,.;:!?\n]/
 const ABOUT_REPORTER =
   /[我俺](?![区市局办处方们]|中心|单位)|本人|(?:举报|上报|反映|来电)人|(?:\d|租户|住户|业主|邻居).{0,24}(?:反映|举报|投诉)|先生|女士|\b(?:I|[Mm]y|me)\b/
 
-/** Captures only two characters of a name: a third might belong to the next word. */
+/** Matches a reporter giving their name. It captures two characters: a third might belong to the next word. */
 const OWN_NAME =
   /(?:我叫|我姓|姓名|联系人|(?:举报|投诉|反映|来电)人|(?:我是|本人)(?:[^，。,]{0,14}(?:的|住户|居民|业主))?)[：: ]?([\u4e00-\u9fff]{2})/g
 const NOT_A_NAME = /^(?:住户|居民|业主|小区|社区|这|一|在|是)/

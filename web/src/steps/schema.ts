@@ -3,6 +3,7 @@ import type { AgendaItem, CaseView, Evidence, OrderView, Point, WorkItem } from 
 import { toTimestamp } from '../time/calendar'
 import forms from './forms.json'
 
+/** Dates: `day` is today or later, `past` today or earlier. Times: `moment` is up to now, `ahead` from now on. */
 export type FieldKind =
   | 'category'
   | 'department'
@@ -35,7 +36,9 @@ export interface FieldSchema {
   name: string
   kind: FieldKind
   required?: boolean
+  /** The options of a `choice`. */
   values?: string[]
+  /** `least` and `most` are inclusive limits of a number, or of a text's length. */
   least?: number
   most?: number
 }
@@ -195,10 +198,10 @@ export function validateFields(
   schema: FormSchema,
   needs: string[],
   values: StepValues,
-  files: string[],
+  fieldsWithFiles: string[],
   messages: { needed: string; needsFile: string; atLeast: (n: number) => string },
 ): Faults {
-  const isFilled = (name: string) => files.includes(name) || !isEmpty(values[name])
+  const isFilled = (name: string) => fieldsWithFiles.includes(name) || !isEmpty(values[name])
   const errors: Faults = {}
   for (const names of requiredGroups(schema, needs))
     if (!names.some(isFilled)) errors[names[0]!] = names[0] === 'evidence' ? messages.needsFile : messages.needed

@@ -1,5 +1,6 @@
 import { shallowReactive } from 'vue'
 
+/** `entries` is the outbox, `bytes` holds file contents, and `facts` is a key-value store for everything else. */
 export type StoreName = 'entries' | 'bytes' | 'facts'
 
 /** One row to write; without a value it is deleted. */
@@ -67,34 +68,34 @@ async function query<T>(makeRequest: (transaction: IDBTransaction) => IDBRequest
 const changeId = ({ store, key }: Change): string => `${store} ${key}`
 
 export async function get<T>(store: StoreName, key: string): Promise<T | undefined> {
-  const newer = unwritten.get(changeId({ store, key }))
-  return newer
-    ? (newer.value as T | undefined)
+  const buffered = unwritten.get(changeId({ store, key }))
+  return buffered
+    ? (buffered.value as T | undefined)
     : query(transaction => transaction.objectStore(store).get(key) as IDBRequest<T>)
 }
 
 /** Return the keys of all rows. */
 export async function keys(store: StoreName): Promise<string[]> {
   const written = (await query(transaction => transaction.objectStore(store).getAllKeys())) ?? []
-  const found = new Set(written.map(String))
+  const allKeys = new Set(written.map(String))
   for (const change of unwritten.values()) {
     if (change.store !== store) continue
-    if (change.value === undefined) found.delete(change.key)
-    else found.add(change.key)
+    if (change.value === undefined) allKeys.delete(change.key)
+    else allKeys.add(change.key)
   }
-  return [...found]
+  return [...allKeys]
 }
 
 /** Return all rows of a store whose rows contain their key. */
 export async function all<T extends { key: string }>(store: StoreName): Promise<T[]> {
   const written = (await query(transaction => transaction.objectStore(store).getAll() as IDBRequest<T[]>)) ?? []
-  const found = new Map(written.map(row => [row.key, row]))
+  const rowsByKey = new Map(written.map(row => [row.key, row]))
   for (const { store: name, key, value } of unwritten.values()) {
     if (name !== store) continue
-    if (value === undefined) found.delete(key)
-    else found.set(key, value as T)
+    if (value === undefined) rowsByKey.delete(key)
+    else rowsByKey.set(key, value as T)
   }
-  return [...found.values()]
+  return [...rowsByKey.values()]
 }
 
 let lastWrite: Promise<void> = Promise.resolve()
@@ -114,7 +115,7 @@ export async function update<T extends { key: string }>(
 ): Promise<T | undefined> {
   if (!unwritten.has(changeId({ store, key }))) {
     try {
-      return await updateNow(await begin('readwrite'), store, key, change)
+      return await updateInTransaction(await begin('readwrite'), store, key, change)
     } catch {
       // The storage is full.
     }
@@ -126,7 +127,7 @@ export async function update<T extends { key: string }>(
   return value
 }
 
-const updateNow = <T>(
+const updateInTransaction = <T>(
   transaction: IDBTransaction,
   store: StoreName,
   key: string,
@@ -134,11 +135,11 @@ const updateNow = <T>(
 ): Promise<T | undefined> =>
   new Promise((resolve, reject) => {
     const rows = transaction.objectStore(store)
-    const found = rows.get(key) as IDBRequest<T | undefined>
+    const request = rows.get(key) as IDBRequest<T | undefined>
     let changed: T | undefined
-    found.onsuccess = () => {
-      if (found.result === undefined) return
-      changed = change(found.result)
+    request.onsuccess = () => {
+      if (request.result === undefined) return
+      changed = change(request.result)
       rows.put(changed)
     }
     transaction.oncomplete = () => resolve(changed)
@@ -150,9 +151,9 @@ export async function claim<T>(key: string, value: T): Promise<T> {
   const transaction = await begin('readwrite')
   return new Promise((resolve, reject) => {
     const rows = transaction.objectStore('facts')
-    const found = rows.get(key) as IDBRequest<T | undefined>
-    found.onsuccess = () => found.result === undefined && rows.put(value, key)
-    transaction.oncomplete = () => resolve(found.result ?? value)
+    const request = rows.get(key) as IDBRequest<T | undefined>
+    request.onsuccess = () => request.result === undefined && rows.put(value, key)
+    transaction.oncomplete = () => resolve(request.result ?? value)
     transaction.onabort = () => reject(transaction.error)
   })
 }

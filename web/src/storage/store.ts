@@ -52,6 +52,7 @@ export interface Attachment {
   type: string
   /** A small picture for lists, as a data address. */
   preview: string
+  /** The file's size. */
   bytes: number
   /** The server's id for the file, once uploaded. */
   mediaId: string | null
@@ -70,6 +71,7 @@ export interface Entry {
   kind: Kind
   /** The API path. `{case_id}` is the case that the entry `after` created. */
   path: string
+  /** The key of the entry that must arrive first. */
   after: string | null
   body: Record<string, unknown>
   /** The fields of the body that are times by this device's clock, in milliseconds. */
@@ -80,6 +82,7 @@ export interface Entry {
   /** The title shown in lists. */
   title: string
   caseId: string | null
+  /** When it was put in the outbox, in milliseconds by the device's clock. */
   keptAt: number
   state: State
   /** The server's refusal; null if the user paused the entry. */
@@ -113,10 +116,12 @@ export interface FormSnapshot {
   address: string
   /** The fields. Devices have stored them under this name. */
   said: Record<string, unknown>
+  /** The attached files, by field. */
   shots: Record<string, MediaFile[]>
 }
 
-const putEntry = (each: Entry): Change => ({ store: 'entries', key: each.key, value: each })
+const putEntry = (entry: Entry): Change => ({ store: 'entries', key: entry.key, value: entry })
+/** Writing this change deletes the file, unless a `value` is added. */
 const fileRow = ({ key }: { key: string }): Change => ({ store: 'bytes', key })
 const valueRow = (name: string, value?: unknown): Change => ({ store: 'facts', key: name, value })
 
@@ -127,7 +132,8 @@ const deleteDraft = (name: string | undefined): Change[] =>
 export const isAtRisk = computed(() =>
   [...unwritten.values()].some(({ store, key, value }) => {
     if (value === undefined) return false
-    return store === 'facts' ? /^(draft|files) /.test(key) : store === 'bytes' || (value as Entry).state !== 'arrived'
+    if (store === 'facts') return /^(draft|files) /.test(key)
+    return store === 'bytes' || (value as Entry).state !== 'arrived'
   }),
 )
 
@@ -159,7 +165,7 @@ export const saveEntries = (
   ])
 
 /** Note that an entry has arrived, and delete its files. */
-export const markArrived = (each: Entry): Promise<void> => write([putEntry(each), ...each.attachments.map(fileRow)])
+export const markArrived = (entry: Entry): Promise<void> => write([putEntry(entry), ...entry.attachments.map(fileRow)])
 
 export const discard = (entries: Entry[]): Promise<void> =>
   write(

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A link to dangers above a page, which is announced when it gets its `text`. */
+/** A banner that links to cases of danger to life. Screen readers announce it when `text` is set. */
 defineProps<{ text: string; action: string; href: string }>()
 </script>
 

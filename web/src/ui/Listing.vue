@@ -8,8 +8,10 @@ import { words } from '../words/words'
 
 /** Wraps a list with its loading, stale, empty and error states. */
 const { reading } = defineProps<{
+  /** The result of `read()` or `readList()`. */
   reading: Reading<unknown> & Partial<List<unknown>>
   empty: boolean
+  /** The text to show if the list is `empty`. */
   nothing: string
 }>()
 const refusal = computed(() => (reading.problem.value instanceof Problem ? errorMessage(reading.problem.value) : ''))

@@ -3,13 +3,14 @@ import { path } from '../router/router'
 import { account } from '../session/session'
 import { inChinese, words } from '../words/words'
 
-/** Opens the manual in a tab of its own, so that nothing typed is lost. The gateway knows each screen's section. */
-const address = () =>
+// Opens the manual in a tab of its own, so that nothing typed is lost. The gateway knows each screen's section.
+
+const manualUrl = () =>
   `/public/manual/?screen=${path.value}&roles=${account.value?.roles.join() ?? ''}&lang=${inChinese() ? 'zh' : 'en'}`
 </script>
 
 <template>
-  <a class="manual unprinted" :href="address()" target="_blank" :title="words.manual" :aria-label="words.manual">
+  <a class="manual unprinted" :href="manualUrl()" target="_blank" :title="words.manual" :aria-label="words.manual">
     <span>?</span>
   </a>
 </template>

@@ -6,8 +6,9 @@ defineProps<{ isCurrent: boolean }>()
 const menu = ref<HTMLDetailsElement>()
 
 function close(event: Event) {
-  if (!menu.value?.open || (event.type === 'click' && menu.value.firstElementChild!.contains(event.target as Node)))
-    return
+  if (!menu.value?.open) return
+  const isLabelClick = event.type === 'click' && menu.value.firstElementChild!.contains(event.target as Node)
+  if (isLabelClick) return
   menu.value.open = false
   if (event.type === 'keydown') menu.value.querySelector('summary')!.focus()
 }

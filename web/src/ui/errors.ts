@@ -1,4 +1,5 @@
-/** Scrolls an error into view on every page: when it appears, when its words change, and when its form is sent again. */
+// Scrolls an error into view on every page: when it appears, when its words change, and when its form is sent again.
+
 const ERROR_SELECTOR = '[role=alert], form .fault'
 /** A phone's keyboard opens within this time after a field has got the focus. */
 const KEYBOARD_MS = 1000
@@ -38,7 +39,7 @@ export function keepErrorsInView(): void {
     const errors = changes.flatMap(changedErrors)
     if (errors.length) reveal(() => errors)
   }).observe(document.body, { childList: true, characterData: true, subtree: true })
-  // The same error a second time changes nothing in the page.
+  // A repeated error causes no mutation, so look again on every submit.
   addEventListener('submit', ({ target }) => reveal(() => errorsWithin(target as Node)), { capture: true })
   visualViewport?.addEventListener('resize', () => {
     if (lastRevealed && performance.now() - lastRevealed.at < KEYBOARD_MS) reveal(() => [lastRevealed!.error])

@@ -12,12 +12,12 @@ export interface Shortcut {
 export const activeShortcuts = shallowReactive<Shortcut[]>([])
 
 /** Register shortcuts while a component is mounted. Fallbacks apply only to keys that the page does not use. */
-export function useKeys(keys: readonly Shortcut[], isFallback = false): void {
-  activeShortcuts.splice(isFallback ? activeShortcuts.length : 0, 0, ...keys)
-  onScopeDispose(() => keys.forEach(key => activeShortcuts.splice(activeShortcuts.indexOf(key), 1)))
+export function useKeys(shortcuts: readonly Shortcut[], isFallback = false): void {
+  activeShortcuts.splice(isFallback ? activeShortcuts.length : 0, 0, ...shortcuts)
+  onScopeDispose(() => shortcuts.forEach(shortcut => activeShortcuts.splice(activeShortcuts.indexOf(shortcut), 1)))
 }
 
-/** With an input method on, `key` is `Process`, so the physical key is used instead. */
+/** Return the key in lower case. With an input method on, `key` is `Process`, so the physical key is used. */
 function pressedKey({ key, code }: KeyboardEvent): string {
   if (key !== 'Process') return key.toLowerCase()
   return code
@@ -34,12 +34,13 @@ function onKeydown(event: KeyboardEvent): void {
     event.metaKey ||
     event.altKey
   const pressed = pressedKey(event)
-  // Enter and the space bar press the button that has the focus.
-  if (isTyping || (['enter', ' '].includes(pressed) && target.closest('button, a, input, summary'))) return
-  const key = activeShortcuts.find(({ keys }) => keys.includes(pressed))
-  if (!key) return
+  if (isTyping) return
+  const activatesFocusedControl = ['enter', ' '].includes(pressed) && target.closest('button, a, input, summary')
+  if (activatesFocusedControl) return
+  const shortcut = activeShortcuts.find(({ keys }) => keys.includes(pressed))
+  if (!shortcut) return
   event.preventDefault()
-  key.does(pressed)
+  shortcut.does(pressed)
 }
 
 addEventListener('keydown', onKeydown)

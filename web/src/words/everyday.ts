@@ -7,7 +7,7 @@ interface Category {
   name_en: string
 }
 
-const SAMPLES = new Map(
+const PHRASES_BY_CATEGORY = new Map(
   [...list.matchAll(/^(\w+) = "(.*)"/gm)].map(([, code, phrases]) => [code!, phrases!.split(' ')]),
 )
 /** Categories that score below this share of the best are dropped. */
@@ -20,7 +20,7 @@ function tokenize(text: string): Set<string> {
   return new Set([...pairs, ...stems])
 }
 
-/** Of two words that contain what is typed, the shorter fits a little better: 鸡 is 养鸡, not 臭鸡蛋味. */
+/** Score a match by its shared length. The shorter word wins a tie: 鸡 is 养鸡, not 臭鸡蛋味. */
 const overlapScore = (word: string, typed: string): number =>
   Math.min(word.length, typed.length) + (word.length > typed.length ? typed.length / word.length : 1) / 10
 
@@ -29,10 +29,10 @@ export function likely(text: string, categories: Category[]): string[] {
   const typed = text.trim()
   if (!typed) return []
   const candidates = categories.map(({ code, name_zh, name_en }) => {
-    const phrases = [name_zh, ...(SAMPLES.get(code) ?? [])]
+    const phrases = [name_zh, ...(PHRASES_BY_CATEGORY.get(code) ?? [])]
     return { code, phrases, tokens: tokenize([...phrases, name_en].join(' ')) }
   })
-  // A part that many categories have says little about any of them.
+  // A token that many categories have says little about any of them.
   const weights = [...tokenize(typed)].map(
     token => [token, 1 / candidates.filter(each => each.tokens.has(token)).length] as const,
   )

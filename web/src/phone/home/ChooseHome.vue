@@ -8,9 +8,11 @@ import PlaceFinder from '../../place/PlaceFinder.vue'
 import { isOffered, places } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 
-/** Lets an unregistered user choose where they live. It is stored only on this device. */
+// Lets an unregistered user choose where they live. It is stored only on this device.
+
 const isOpen = defineModel<boolean>({ required: true })
 const communities = read(() => url('/reference/places', { tier: 'community' }), { skipRefreshAll: true }).answer
+/** The communities that have a grid, then all buildings. */
 const options = computed(() => [
   ...(communities.value?.items ?? []).filter(({ code }) => places.value.some(({ parent }) => parent === code)),
   ...places.value.filter(each => each.tier === 'building' && isOffered(each)),

@@ -11,20 +11,21 @@ import Frame from '../Frame.vue'
 import { ERRAND_CATEGORY } from './errand'
 import PendingReplies from './PendingReplies.vue'
 
-/** The home page of residents and guests. */
+// The home page of residents and guests.
+
 const PendingVotes = defineAsyncComponent(() => import('../decide/PendingVotes.vue'))
 const Watches = defineAsyncComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
 const isRegistered = computed(() => !!account.value?.community)
 const isChoosing = ref(false)
-/** The user's building is private, so requests name only its grid. */
+/** The user's grid or community, for requests. A building is private, so its grid is sent instead. */
 const areaCode = computed(() => {
   const place = places.value.find(({ code }) => code === neighbourhood.value)
   if (place?.tier === 'building') return place.parent!
   return places.value.length || isRegistered.value ? neighbourhood.value : ''
 })
-const hasErrands = computed(() => categories.value.some(each => each.code === ERRAND_CATEGORY && isOffered(each)))
+const offersErrands = computed(() => categories.value.some(each => each.code === ERRAND_CATEGORY && isOffered(each)))
 </script>
 
 <template>
@@ -49,7 +50,7 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
         <button
-          v-if="hasErrands"
+          v-if="offersErrands"
           type="button"
           class="button"
           @click="navigateWithPrefill('/report', { category: ERRAND_CATEGORY })"

@@ -5,11 +5,12 @@ import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { caseTitle } from '../../district/title'
 
-/** The user's reports that need an answer or a rating. */
+// The user's reports that need an answer or a rating.
+
 const MAX_CASES = 100
-const cases = readList(url('/cases', { mine: true }), MAX_CASES)
+const casesQuery = readList(url('/cases', { mine: true }), MAX_CASES)
 const pendingCases = computed(
-  () => cases.answer.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
+  () => casesQuery.answer.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
 )
 </script>
 

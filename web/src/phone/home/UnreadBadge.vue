@@ -6,8 +6,8 @@ import { unreadCount } from '../../notifications/unread'
 import { words } from '../../words/words'
 
 const MAX_COUNT = 99
-const { answer } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
-watch(answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
+const messagesQuery = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
+watch(messagesQuery.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 </script>
 
 <template>

@@ -13,14 +13,15 @@ import { t } from './words'
 const WindowLimits = defineAsyncComponent(() => import('../../signin/window/WindowLimits.vue'))
 
 const GuestDeletion = defineAsyncComponent(() => import('../../signin/guest/Deletion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/GuestInfo.vue'))
+const GuestInfo = defineAsyncComponent(() => import('../../signin/guest/GuestInfo.vue'))
 
 const isStoragePersistent = ref(false)
 const isStaff = !hasRole('resident')
+/** The user signed in with a code from the service counter ("window"). */
 const isWindowSession = !!account.value?.by_window_code
 void navigator.storage?.persisted?.().then(isPersistent => (isStoragePersistent.value = isPersistent))
 
-/** Signing out needs the network: only the server can end a session. */
+/** Sign out, which needs the network. A guest first confirms that they need their lookup code to return. */
 function confirmSignOut() {
   if (account.value?.guest === 'lookup_code' && !confirm(t.codeIsNeeded)) return
   signOut().catch(() => alert(words.unreachable))
@@ -31,7 +32,7 @@ function confirmSignOut() {
   <Frame>
     <h1>{{ account?.display_name }}</h1>
     <WindowLimits v-if="isWindowSession" />
-    <GuestStanding v-if="account?.guest" />
+    <GuestInfo v-if="account?.guest" />
     <GuestDeletion v-if="account?.guest" />
     <ul>
       <li>

@@ -6,21 +6,22 @@ import { formatRelative } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** Lists the user's sessions, so that a lost phone can be signed out. */
-const sessions = read(() => '/me/sessions')
+// Lists the user's sessions, so that a lost phone can be signed out.
 
-/** Without an id, end all other sessions. */
+const sessionsQuery = read(() => '/me/sessions')
+
+/** End one session or, without an id, all but the current one. */
 async function endSession(id = '') {
   await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions').catch(() => {})
-  await sessions.refresh()
+  await sessionsQuery.refresh()
 }
 </script>
 
 <template>
-  <section v-if="sessions.answer.value">
+  <section v-if="sessionsQuery.answer.value">
     <h2>{{ t.devices }}</h2>
     <ul>
-      <li v-for="session in sessions.answer.value.items" :key="session.session_id">
+      <li v-for="session in sessionsQuery.answer.value.items" :key="session.session_id">
         <div>
           <p>{{ session.device ?? t.unnamedDevice }}</p>
           <p class="soft">
@@ -38,7 +39,7 @@ async function endSession(id = '') {
         </button>
       </li>
     </ul>
-    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="endSession()">
+    <button v-if="sessionsQuery.answer.value.items.length > 2" type="button" class="button" @click="endSession()">
       {{ t.signOutOthers }}
     </button>
   </section>

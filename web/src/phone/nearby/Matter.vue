@@ -15,14 +15,15 @@ import MatterActions from './MatterActions.vue'
 import { filters, nearbyPath, locationName } from './matters'
 import MatterStatus from './MatterStatus.vue'
 
-/** One public matter. Signing in happens at this URL, so that the visitor returns to it. */
+/** One matter: a case as the public sees it. Signing in happens at this URL, so that the visitor returns to it. */
 const props = defineProps<{ caseId: string }>()
 
-const reading = read(() => url('/nearby/{case_id}', { case_id: props.caseId }))
-const matter = computed(() => reading.answer.value?.items[0])
-const names = computed(() => reading.answer.value?.names)
-const isNotFound = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 404)
+const matterQuery = read(() => url('/nearby/{case_id}', { case_id: props.caseId }))
+const matter = computed(() => matterQuery.answer.value?.items[0])
+const names = computed(() => matterQuery.answer.value?.names)
+const isNotFound = computed(() => matterQuery.problem.value instanceof Problem && matterQuery.problem.value.status === 404)
 const listPath = computed(() => nearbyPath(filters.place ?? matter.value?.community ?? null))
+/** `wish` is the action that a visitor chose in MatterActions before signing in. */
 const isSigningIn = ref(!account.value && !!history.state?.wish)
 
 const details = computed(() => {
@@ -54,7 +55,7 @@ const details = computed(() => {
         <p>{{ t.gone }}</p>
         <a class="button" :href="listPath">{{ t.others }}</a>
       </template>
-      <Listing v-else :reading="reading" :empty="false" nothing="">
+      <Listing v-else :reading="matterQuery" :empty="false" nothing="">
         <template v-if="matter">
           <div class="card">
             <MatterStatus :matter="matter" />

@@ -17,9 +17,9 @@ const props = defineProps<{ matter: PublicMatter }>()
 const emit = defineEmits<{ signIn: [] }>()
 const pathParams = { case_id: props.matter.case_id }
 
-const reading = account.value && read(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
-const following = computed(() => reading?.answer.value)
-const isLoaded = computed(() => !reading || !!following.value)
+const followingQuery = account.value && read(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
+const following = computed(() => followingQuery?.answer.value)
+const isLoaded = computed(() => !followingQuery || !!following.value)
 const isOpen = computed(() => !props.matter.closed_at)
 const mayUrge = computed(() =>
   following.value?.follows ? following.value.may_urge : props.matter.overdue && !following.value?.urged_today,
@@ -29,7 +29,7 @@ const followingText = computed(() => {
   return following.value?.affected ? t.isAffected : t.isFollowed
 })
 const sending = useAction()
-const error = computed(() => sending.error || (reading?.problem.value && errorMessage(reading.problem.value)))
+const error = computed(() => sending.error || (followingQuery?.problem.value && errorMessage(followingQuery.problem.value)))
 
 const follow = () => api.post(url('/nearby/{case_id}/following', pathParams), {})
 const ACTIONS: Record<PendingAction | 'unfollow', () => Promise<unknown>> = {
@@ -39,12 +39,13 @@ const ACTIONS: Record<PendingAction | 'unfollow', () => Promise<unknown>> = {
   unfollow: () => api.post(url('/nearby/{case_id}/following/end', pathParams), {}),
 }
 
-async function runAction(step: keyof typeof ACTIONS) {
+/** Run an action. For a signed-out visitor, remember it and ask them to sign in. */
+async function runAction(action: keyof typeof ACTIONS) {
   if (!account.value) {
-    history.replaceState({ wish: step }, '')
+    history.replaceState({ wish: action }, '')
     return emit('signIn')
   }
-  await sending.run(ACTIONS[step])
+  await sending.run(ACTIONS[action])
   refreshAll()
 }
 

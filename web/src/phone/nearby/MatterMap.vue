@@ -17,9 +17,9 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ chosen: [spot: string] }>()
 
-const readings = (['building', 'grid'] as const).map(tier => read(() => url('/reference/places', { tier })))
+const placeQueries = (['building', 'grid'] as const).map(tier => read(() => url('/reference/places', { tier })))
 const places = computed(() =>
-  readings.every(({ answer }) => answer.value) ? readings.flatMap(({ answer }) => answer.value!.items) : null,
+  placeQueries.every(({ answer }) => answer.value) ? placeQueries.flatMap(({ answer }) => answer.value!.items) : null,
 )
 const marks = computed(() => {
   const located = new Map(places.value?.filter(each => each.longitude_deg != null).map(each => [each.code, each]))
@@ -39,6 +39,6 @@ const marks = computed(() => {
 <template>
   <PlaceMap v-if="places" :known="places" :marks="marks" :grid="grid" @chosen="emit('chosen', $event)" />
   <p v-else class="soft" role="status">
-    {{ readings.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}
+    {{ placeQueries.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}
   </p>
 </template>

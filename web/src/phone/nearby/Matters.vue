@@ -17,7 +17,8 @@ import MatterMap from './MatterMap.vue'
 import { filters, nearbyPath, NO_FILTERS, progressGroup, locationName, locationCode } from './matters'
 import MatterStatus from './MatterStatus.vue'
 
-/** A place's public matters, as a list and a map. They arrive in one response and are filtered locally. */
+// A place's public matters, as a list and a map. They arrive in one response and are filtered locally.
+
 const PAGE_SIZE = 30
 const visibleCount = ref(PAGE_SIZE)
 const showsFilters = ref(false)
@@ -32,28 +33,30 @@ selectPlace(
 )
 watch(filters, () => (visibleCount.value = PAGE_SIZE))
 
-const reading = read(() => url('/nearby', { place: filters.place || null }))
+const nearbyQuery = read(() => url('/nearby', { place: filters.place || null }))
 const communities = read(() => url('/reference/places', { tier: 'community' })).answer
-const result = reading.answer
-const names = computed(() => result.value?.names)
+const nearby = nearbyQuery.answer
+const names = computed(() => nearby.value?.names)
 const isUnknownPlace = computed(
-  () => reading.problem.value instanceof Problem && [400, 404].includes(reading.problem.value.status),
+  () => nearbyQuery.problem.value instanceof Problem && [400, 404].includes(nearbyQuery.problem.value.status),
 )
 
 const isInSelectedBuilding = ({ building }: PublicMatter) =>
-  !!building && !!result.value?.within?.includes(building.code)
+  !!building && !!nearby.value?.within?.includes(building.code)
+/** The unfiltered matters, those in the selected building first. */
 const allMatters = computed(() =>
-  [...(result.value?.items ?? [])].sort(
+  [...(nearby.value?.items ?? [])].sort(
     (one, other) => Number(isInSelectedBuilding(other)) - Number(isInSelectedBuilding(one)),
   ),
 )
+const passesFilter = (filter: string, ...values: unknown[]) => filter === '' || values.includes(filter)
 const mattersOnMap = computed(() =>
   allMatters.value.filter(
-    each => ['', each.category].includes(filters.category) && ['', progressGroup(each)].includes(filters.progress),
+    each => passesFilter(filters.category, each.category) && passesFilter(filters.progress, progressGroup(each)),
   ),
 )
 const mattersInList = computed(() =>
-  mattersOnMap.value.filter(each => ['', locationCode(each), each.grid].includes(filters.spot)),
+  mattersOnMap.value.filter(each => passesFilter(filters.spot, locationCode(each), each.grid)),
 )
 
 /** Turn pairs of code and name into distinct, sorted options that start with "All". */
@@ -74,7 +77,7 @@ const locationOptions = computed(() =>
   ),
 )
 const selectedCommunity = computed({
-  get: () => (result.value ? result.value.community : filters.place) ?? '',
+  get: () => (nearby.value ? nearby.value.community : filters.place) ?? '',
   set: selectPlace,
 })
 
@@ -95,7 +98,7 @@ function formatDetails(matter: PublicMatter): string {
     <div class="stack">
       <h1>
         {{ t.title }}
-        <template v-if="result?.grid">· {{ named(names, result.grid) }}</template>
+        <template v-if="nearby?.grid">· {{ named(names, nearby.grid) }}</template>
       </h1>
       <div class="wrap filters">
         <SelectField v-model="selectedCommunity" :label="t.community" hide-label>
@@ -120,12 +123,12 @@ function formatDetails(matter: PublicMatter): string {
         <SelectField v-model="filters.category" :label="t.category" :options="categoryOptions" />
         <SelectField v-model="filters.progress" :label="t.progress" :options="{ '': t.all, ...t.progresses }" />
       </div>
-      <template v-if="filters.asMap && result">
+      <template v-if="filters.asMap && nearby">
         <MatterMap
-          :key="result.grid ?? result.community ?? ''"
+          :key="nearby.grid ?? nearby.community ?? ''"
           :matters="mattersOnMap"
           :names="names"
-          :grid="result.grid ?? result.community"
+          :grid="nearby.grid ?? nearby.community"
           @chosen="filters.spot = $event"
         />
         <p class="soft">{{ t.mapHow }}</p>
@@ -133,7 +136,7 @@ function formatDetails(matter: PublicMatter): string {
       <p v-if="isUnknownPlace" role="alert" class="fault">{{ t.unknownPlace }}</p>
       <Listing
         v-else
-        :reading="reading"
+        :reading="nearbyQuery"
         :empty="!mattersInList.length"
         :nothing="allMatters.length ? t.nothingFits : t.nothing"
       >
@@ -158,18 +161,18 @@ function formatDetails(matter: PublicMatter): string {
         >
           {{ words.showMore }}
         </button>
-        <p v-else-if="result?.more" class="soft">{{ t.more }}</p>
+        <p v-else-if="nearby?.more" class="soft">{{ t.more }}</p>
       </Listing>
       <button v-if="filterCount" type="button" class="button" @click="Object.assign(filters, NO_FILTERS)">
         {{ t.showAll }}
       </button>
       <button
-        v-if="result?.grid && result.community"
+        v-if="nearby?.grid && nearby.community"
         type="button"
         class="button"
-        @click="selectPlace(result.community)"
+        @click="selectPlace(nearby.community)"
       >
-        {{ t.wholeCommunity(named(names, result.community)) }}
+        {{ t.wholeCommunity(named(names, nearby.community)) }}
       </button>
       <a v-if="!hasDesk" href="/report" class="button main">{{ t.report }}</a>
       <p class="soft">{{ t.how }}</p>

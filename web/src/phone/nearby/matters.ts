@@ -4,6 +4,7 @@ import { localized, named } from '../../words/words'
 
 export type Progress = 'waiting' | 'working' | 'overdue' | 'done'
 
+/** `spot` is the code of a building or grid within the listed place. */
 export const NO_FILTERS = { category: '', spot: '', progress: '' }
 
 /** The list's filters, which survive opening a matter. `place` is null until the list is first shown. */

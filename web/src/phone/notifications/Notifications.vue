@@ -16,13 +16,15 @@ import Frame from '../Frame.vue'
 
 type Channel = NotificationSettings['channels'][number]
 
-/** Notification settings. Every change is saved immediately. */
-const settings = read(() => '/me/notifications')
-const contacts = read(() => '/me/contacts')
-const preferences = computed(() => settings.answer.value)
+// Notification settings. Every change is saved immediately.
+
+const preferencesQuery = read(() => '/me/notifications')
+const contactsQuery = read(() => '/me/contacts')
+const preferences = computed(() => preferencesQuery.answer.value)
 const sending = useAction({ concurrent: true })
-const problem = computed(() => settings.problem.value ?? contacts.problem.value)
+const problem = computed(() => preferencesQuery.problem.value ?? contactsQuery.problem.value)
 const isSaved = ref(false)
+/** The user has linked WeChat, but has yet to follow the official account. */
 const mustFollow = ref(false)
 
 /** WeChat and WeCom can only be linked from their own browsers. WeCom's user agent names both. */
@@ -34,7 +36,7 @@ const browserChannel = detectBrowserChannel()
 
 /** The user's channels: enabled ones first, in order of preference. */
 const channels = computed(() => {
-  const available = contacts.answer.value?.items ?? []
+  const available = contactsQuery.answer.value?.items ?? []
   const enabled = preferences.value?.channels ?? []
   const rank = (channel: Channel) => (enabled.includes(channel) ? enabled.indexOf(channel) : enabled.length)
   return available
@@ -42,10 +44,10 @@ const channels = computed(() => {
     .sort((a, b) => rank(a.channel) - rank(b.channel))
 })
 const linkableChannels = computed(
-  () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
+  () => contactsQuery.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
-const advice = computed(() => contacts.answer.value && channelAdvice(hasRole('resident'), contacts.answer.value))
+const advice = computed(() => contactsQuery.answer.value && channelAdvice(hasRole('resident'), contactsQuery.answer.value))
 const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
 const runUpdate = (action: () => Promise<void>) =>
@@ -58,26 +60,26 @@ const runUpdate = (action: () => Promise<void>) =>
 async function savePreferences(changed: Partial<NotificationSettings>) {
   const before = preferences.value!
   const { channels, optional, daily } = { ...before, ...changed }
-  settings.set({ ...before, ...changed })
+  preferencesQuery.set({ ...before, ...changed })
   await runUpdate(async () => {
     try {
-      settings.set(await api.post('/me/notifications', { channels, optional, daily }))
+      preferencesQuery.set(await api.post('/me/notifications', { channels, optional, daily }))
     } catch (error) {
-      settings.set(before)
+      preferencesQuery.set(before)
       throw error
     }
   })
 }
 
 const channelsExcept = (channel: Channel) => preferences.value!.channels.filter(each => each !== channel)
-const toggleChannel = (channel: Channel, on: boolean) =>
-  savePreferences({ channels: on ? channelsExcept(channel) : [...channelsExcept(channel), channel] })
+const toggleChannel = (channel: Channel, wasOn: boolean) =>
+  savePreferences({ channels: wasOn ? channelsExcept(channel) : [...channelsExcept(channel), channel] })
 const moveToFront = (channel: Channel) => savePreferences({ channels: [channel, ...channelsExcept(channel)] })
 
 const link = (channel: Channel) =>
   runUpdate(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
 const unlink = (channel: Channel) =>
-  runUpdate(async () => contacts.set(await api.delete(url('/me/contacts/{channel}', { channel }))))
+  runUpdate(async () => contactsQuery.set(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
 /** Handle the redirect back from WeChat's authorisation page. */
 async function finishLinking() {
@@ -88,7 +90,7 @@ async function finishLinking() {
   history.replaceState(null, '', '/notifications')
   await runUpdate(async () => {
     const linked = await api.post(path, { authorization_code, state: query.get('state') ?? '' })
-    contacts.set(linked)
+    contactsQuery.set(linked)
     mustFollow.value = !!linked.must_follow
   })
 }
@@ -100,7 +102,7 @@ void finishLinking()
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
-    <p v-if="!preferences || !contacts.answer.value" class="soft" role="status">
+    <p v-if="!preferences || !contactsQuery.answer.value" class="soft" role="status">
       {{ problem ? errorMessage(problem) : words.loading }}
     </p>
     <template v-else>

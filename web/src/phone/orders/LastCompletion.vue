@@ -17,6 +17,7 @@ const lastCompletion = computed(() =>
   ),
 )
 const orderLink = (path: string) => /\/orders\/[^/]+/.exec(path)?.[0]
+/** Whether the list has another order for the case that was just completed. */
 const hasFollowUpOrder = computed(() =>
   props.orders.some(
     each => each.case_id === lastCompletion.value?.caseId && !lastCompletion.value?.path.includes(each.order_id),

@@ -16,9 +16,10 @@ import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { t } from './words'
 
-/** Party members' offers of service (在职党员社区报到). The phone may be shared, so there is no cache or draft. */
-const reading = read(() => '/party/offers', { isPrivate: true })
-const offers = reading.answer
+// Party members' offers of service (在职党员社区报到). The phone may be shared, so there is no cache or draft.
+
+const offersQuery = read(() => '/party/offers', { isPrivate: true })
+const offers = offersQuery.answer
 const form = useForm({
   draft: false,
   initial: { offer: '', reach: '', home: '', certificate: '', as_volunteer: false },
@@ -29,13 +30,13 @@ void readNames()
 
 async function sendOffer() {
   await form.post('/party/offers', { ...values, home: values.home || null, certificate: values.certificate || null })
-  void reading.refresh()
+  void offersQuery.refresh()
 }
 
 const endOffer = (offer: { offer_id: string }) =>
   ending.run(async () => {
     await api.post(url('/party/offers/{offer_id}/end', offer), {})
-    await reading.refresh()
+    await offersQuery.refresh()
   })
 </script>
 
@@ -46,7 +47,7 @@ const endOffer = (offer: { offer_id: string }) =>
         <h1>{{ t.title }}</h1>
         <p class="soft">{{ t.how }}</p>
       </header>
-      <Listing :reading="reading" :empty="false" nothing="">
+      <Listing :reading="offersQuery" :empty="false" nothing="">
         <template v-if="offers">
           <section v-for="offer in offers.items" :key="offer.offer_id" class="card">
             <div>

@@ -26,6 +26,7 @@ const original = {
   confidential: !!entry.confidential,
   promise: entry.promise ?? '',
   promiseBy: entry.promise_by ?? '',
+  /** The entry records that an earlier promise was kept. */
   isKept: !!entry.keeps,
 }
 const form = useForm({ draft: `diary-correction ${entry.entry_id} ${entry.corrected_at ?? ''}`, initial: original })

@@ -19,17 +19,18 @@ import OutboxEntries from '../OutboxEntries.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import WithdrawalForm from './WithdrawalForm.vue'
 
-const diary = readList('/diary', undefined, { stored: redactDiary })
+const diaryQuery = readList('/diary', undefined, { stored: redactDiary })
 const downloading = useAction()
 /** Shown if the server has been unreachable since the page opened. */
 const cachedEntries = shallowRef<DiaryEntryView[] | null>(null)
 const openedAt = Date.now()
-const isUnreachable = () => diary.problem.value instanceof Unreachable && diary.at.value < openedAt
-watch(diary.problem, async () => {
+const isUnreachable = () => diaryQuery.problem.value instanceof Unreachable && diaryQuery.at.value < openedAt
+watch(diaryQuery.problem, async () => {
   const stored = isUnreachable() && (await loadCachedDiary())
   cachedEntries.value = stored && isUnreachable() ? stored : null
 })
-const exportDiary = () => downloading.run(() => download(url('/diary/file', { since: localDay(-90) })))
+const EXPORT_DAYS = 90
+const exportDiary = () => downloading.run(() => download(url('/diary/file', { since: localDay(-EXPORT_DAYS) })))
 </script>
 
 <template>
@@ -42,15 +43,15 @@ const exportDiary = () => downloading.run(() => download(url('/diary/file', { si
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>
       <DiaryEntries :items="cachedEntries" show-addresses />
     </template>
-    <Listing v-else :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
-      <DiaryEntries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" show-addresses>
+    <Listing v-else :reading="diaryQuery" :empty="!diaryQuery.answer.value?.items.length" :nothing="t.nothingWritten">
+      <DiaryEntries v-slot="{ entry }" :items="diaryQuery.answer.value?.items ?? []" show-addresses>
         <CorrectionForm
           v-if="entry.correctable"
           :key="entry.corrected_at ?? ''"
           :entry="entry"
-          @corrected="diary.refresh"
+          @corrected="diaryQuery.refresh"
         />
-        <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="diary.refresh" />
+        <WithdrawalForm v-if="entry.withdrawable" :entry="entry" @withdrawn="diaryQuery.refresh" />
       </DiaryEntries>
     </Listing>
   </Frame>

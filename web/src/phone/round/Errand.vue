@@ -4,7 +4,8 @@ import Frame from '../Frame.vue'
 import ErrandDetails from './ErrandDetails.vue'
 import ErrandForm from './ErrandForm.vue'
 
-/** An errand (民事代办): a resident authorises the grid worker to handle paperwork for them. */
+// An errand (民事代办): a resident authorises the grid worker to handle paperwork for them.
+
 const errandId = id.value
 </script>
 

@@ -25,14 +25,15 @@ const handInForm = useForm({ draft: `errand ${id}`, initial: { office: '' } })
 const finishForm = useForm({ draft: false, initial: { signed: false } })
 const isCorrecting = ref(false)
 
-const details = read(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
-const round = read(() => '/round')
+const errandQuery = read(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
+const roundQuery = read(() => '/round')
 const errand = computed((): PartialErrand | undefined => {
-  const listed = round.answer.value?.items.find(item => item.commitment_id === id)
-  return details.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
+  const listed = roundQuery.answer.value?.items.find(item => item.commitment_id === id)
+  return errandQuery.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
 })
 const pendingStep = computed(() => lastUnsentStep(id, waiting.value))
 
+/** Record the office to which the paperwork was handed in. */
 async function handIn() {
   const path = url('/round/{commitment_id}/submission', { commitment_id: id })
   const office = handInForm.values.office.trim()
@@ -59,14 +60,14 @@ async function finish() {
 }
 
 async function closeCorrection() {
-  await details.refresh()
+  await errandQuery.refresh()
   isCorrecting.value = false
   scrollTo(0, 0)
 }
 </script>
 
 <template>
-  <ErrandForm v-if="isCorrecting && details.answer.value" :existing="details.answer.value" @closed="closeCorrection" />
+  <ErrandForm v-if="isCorrecting && errandQuery.answer.value" :existing="errandQuery.answer.value" @closed="closeCorrection" />
   <article v-else-if="errand">
     <header>
       <h1>{{ errand.about }}</h1>
@@ -79,12 +80,12 @@ async function closeCorrection() {
     <ErrandTerms :version="errand" />
     <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
     <div class="choice">
-      <button v-if="details.answer.value" type="button" class="button" @click="isCorrecting = true">
+      <button v-if="errandQuery.answer.value" type="button" class="button" @click="isCorrecting = true">
         {{ errand.principal ? t.correct : t.namePrincipal }}
       </button>
       <PrintAuthorisation :terms="toTerms(errand)" :agent="errand.agent ?? ''" :address="localized(errand.address)" />
     </div>
-    <p v-if="!details.answer.value && details.problem.value" class="soft">{{ t.correctLater }}</p>
+    <p v-if="!errandQuery.answer.value && errandQuery.problem.value" class="soft">{{ t.correctLater }}</p>
     <template v-if="!errand.ended_at && !pendingStep?.isFinal">
       <AppForm
         v-if="errand.state === 'open' && !errand.lapsed && !pendingStep"
@@ -123,7 +124,7 @@ async function closeCorrection() {
       </div>
     </details>
   </article>
-  <p v-else role="status">{{ details.problem.value ? errorMessage(details.problem.value) : words.loading }}</p>
+  <p v-else role="status">{{ errandQuery.problem.value ? errorMessage(errandQuery.problem.value) : words.loading }}</p>
 </template>
 
 <style scoped>

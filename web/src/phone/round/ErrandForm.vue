@@ -44,14 +44,14 @@ const terms = computed(() => ({ ...values, until: values.until ?? localDay(DEFAU
 watchEffect(() => {
   if (values.about) values.until = terms.value.until
 })
-/** A correction may keep a date that has passed. */
+/** The range of the end date. An unchanged date has none, so that a correction may keep one that has passed. */
 const dateLimits = computed(() =>
   values.until === existing?.due_on ? {} : { min: localDay(), max: localDay(MAX_DAYS) },
 )
 
-const homes = readHomes()
+const homesQuery = readHomes()
 const address = computed(
-  () => nameOf(homes.answer.value?.items.find(({ code }) => code === values.household)) || localized(existing?.address),
+  () => nameOf(homesQuery.answer.value?.items.find(({ code }) => code === values.household)) || localized(existing?.address),
 )
 /** Only changes to the printed terms need a new signature; identifying the signer does not. */
 const needsSignature = computed(
@@ -64,7 +64,7 @@ function close() {
 }
 
 async function save() {
-  const hasNoHomes = homes.answer.value?.items.length === 0
+  const hasNoHomes = homesQuery.answer.value?.items.length === 0
   if (!values.household) throw new Error(hasNoHomes ? t.errandNeedsHome : t.missing([t.home]))
   validateDocuments(terms.value)
   const body = { ...toRequestBody(terms.value), person_id: values.person, signed: values.signed }

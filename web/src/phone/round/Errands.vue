@@ -12,23 +12,24 @@ import Frame from '../Frame.vue'
 import OutboxEntries from '../OutboxEntries.vue'
 import { describeErrandState } from './errand'
 
-/** The last year's errands, including finished ones. They are not cached. */
+// The last year's errands, including finished ones. They are not cached.
+
 const household = ref<string | null>(null)
-const errands = readList(() => url('/round/errands', { household: household.value }), undefined, { isPrivate: true })
+const errandsQuery = readList(() => url('/round/errands', { household: household.value }), undefined, { isPrivate: true })
 </script>
 
 <template>
   <Frame back="/today">
     <h1>{{ t.allErrands }}</h1>
     <OutboxEntries :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
-    <p v-if="errands.problem.value" class="soft">
+    <p v-if="errandsQuery.problem.value" class="soft">
       <a href="/today">{{ t.errandsAtHand }}</a>
     </p>
     <HouseholdPicker v-model="household" :none-label="t.allHomes" />
-    <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
+    <Listing :reading="errandsQuery" :empty="!errandsQuery.answer.value?.items.length" :nothing="t.noErrands">
       <ul class="card-list">
         <LinkCard
-          v-for="errand in errands.answer.value?.items"
+          v-for="errand in errandsQuery.answer.value?.items"
           :key="errand.commitment_id"
           :href="`/errands/${errand.commitment_id}`"
           :title="errand.about"

@@ -4,7 +4,8 @@ import { url } from '../../api/routes'
 import { t } from '../../care/round/words'
 import DangerBar from '../../ui/DangerBar.vue'
 
-/** A banner on a grid worker's home page that links to the grid's active dangers. */
+// A banner on a grid worker's home page that links to the grid's active dangers.
+
 const dangers = readList(url('/cases', { live_danger: true })).answer
 </script>
 

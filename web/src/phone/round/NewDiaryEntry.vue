@@ -28,7 +28,8 @@ import CorrectionForm from './CorrectionForm.vue'
 import SpeakerField from './SpeakerField.vue'
 import WithdrawalForm from './WithdrawalForm.vue'
 
-/** Writes a diary entry: a household visit, or something heard on the round. */
+// Writes a diary entry: a household visit, or something heard on the round.
+
 const VISIT_INTERVAL_DAYS = [7, 30, 90]
 
 const routeHousehold = id.value === 'new' ? null : id.value
@@ -39,16 +40,19 @@ const initialValues = {
   heard: '',
   person: null as string | null,
   confidential: false,
+  /** The entry fulfils the earlier promise `promiseId`. */
   isKept: false,
+  /** The entry makes a new promise: `promise`, due on `promiseBy`. */
   promises: false,
   promise: '',
   promiseBy: localDay(1),
+  /** The interval of regular visits; `why` is their reason. */
   everyDays: null as number | null,
   why: '',
 }
 const form = useForm({ draft: `diary ${id.value} ${promiseId ?? ''}`, initial: initialValues })
 const { values } = form
-/** An unsent entry can be moved to another household, whichever page it was written on. */
+/** Whether an unsent entry is being edited. It can then be moved to any household. */
 const isOutboxCorrection = !!history.state?.draft
 // Discard a draft that holds only a household: the next entry is probably about a different one.
 onBeforeUnmount(() => {
@@ -58,12 +62,12 @@ onBeforeUnmount(() => {
   if (hasOnlyHousehold && !isOutboxCorrection) form.reset()
 })
 
-const homes = readHomes()
-const round = read(() => '/round')
-const earlierEntries = read(() => latestEntriesUrl(values.household || null), { stored: redactDiary })
-const reload = () => [earlierEntries, round, homes].forEach(each => void each.refresh())
-const home = computed(() => homes.answer.value?.items.find(({ code }) => code === values.household))
-const linkedPromise = computed(() => round.answer.value?.items.find(item => item.commitment_id === promiseId))
+const homesQuery = readHomes()
+const roundQuery = read(() => '/round')
+const earlierEntriesQuery = read(() => latestEntriesUrl(values.household || null), { stored: redactDiary })
+const reload = () => [earlierEntriesQuery, roundQuery, homesQuery].forEach(each => void each.refresh())
+const home = computed(() => homesQuery.answer.value?.items.find(({ code }) => code === values.household))
+const linkedPromise = computed(() => roundQuery.answer.value?.items.find(item => item.commitment_id === promiseId))
 const unsentEntries = computed(() =>
   entries.value.filter(
     ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === routeHousehold,
@@ -80,7 +84,7 @@ function onCorrected(newHousehold: string | null, entry: DiaryEntryView) {
   if (newHousehold === entry.household) return
   // The promise moves with its entry, so it can no longer be fulfilled from this page.
   if (promiseId && entry.promise) navigate('/today')
-  else movedTo.value = nameOf(homes.answer.value?.items.find(({ code }) => code === newHousehold)) || t.noHome
+  else movedTo.value = nameOf(homesQuery.answer.value?.items.find(({ code }) => code === newHousehold)) || t.noHome
 }
 
 /** Throws: Error, if the entry is incomplete. */
@@ -238,9 +242,9 @@ usePageClass('has-sticky-buttons')
       />
     </div>
     <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
-    <section v-if="values.household && earlierEntries.answer.value?.items.length">
+    <section v-if="values.household && earlierEntriesQuery.answer.value?.items.length">
       <h2>{{ t.earlier }}</h2>
-      <DiaryEntries v-slot="{ entry }" :items="earlierEntries.answer.value.items">
+      <DiaryEntries v-slot="{ entry }" :items="earlierEntriesQuery.answer.value.items">
         <CorrectionForm
           v-if="entry.correctable"
           :key="entry.corrected_at ?? ''"

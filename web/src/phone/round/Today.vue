@@ -28,24 +28,25 @@ import OutboxEntries from '../OutboxEntries.vue'
 import { prefetchCases, prefetchHouseholds } from '../prefetch'
 import { describeErrandState, lastUnsentStep } from './errand'
 
-/** What a grid worker has to do today: places to check, households to visit, promises to keep. */
-const checks = hasRole('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
-const dangers = checks && readList(url('/cases', { live_danger: true }))
-const round = read(() => '/round')
+// What a grid worker has to do today: places to check, households to visit, promises to keep.
+
+const checksQuery = hasRole('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
+const dangersQuery = checksQuery && readList(url('/cases', { live_danger: true }))
+const roundQuery = read(() => '/round')
 const volunteering = read(() => '/volunteers').answer
 const applicantCount = computed(
   () => volunteering.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0,
 )
-const openRequestCount = computed(
+const volunteerRequestCount = computed(
   () => applicantCount.value + (volunteering.value?.tasks.filter(({ state }) => state === 'open').length ?? 0),
 )
-if (checks && dangers) {
-  for (const list of [dangers, checks])
+if (checksQuery && dangersQuery) {
+  for (const list of [dangersQuery, checksQuery])
     watch(list.answer, page => {
       if (page && !list.problem.value) void prefetchCases(page.items)
     })
-  watch(round.answer, today => {
-    if (today && !round.problem.value) void prefetchHouseholds(today)
+  watch(roundQuery.answer, today => {
+    if (today && !roundQuery.problem.value) void prefetchHouseholds(today)
   })
 }
 
@@ -60,7 +61,7 @@ const isDoneOffline = (each: CommitmentView) =>
       state === 'waiting' &&
       (each.kind === 'visit' ? !!body.met && body.household === each.household : body.keeps === each.commitment_id),
   )
-const commitments = computed(() => round.answer.value?.items.filter(each => !isDoneOffline(each)) ?? [])
+const commitments = computed(() => roundQuery.answer.value?.items.filter(each => !isDoneOffline(each)) ?? [])
 const visitsAndPromises = computed(() => commitments.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() =>
   commitments.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])),
@@ -87,8 +88,9 @@ const unsentErrands = computed(() =>
     })),
 )
 
+/** Indexed by the number of days from today. */
 const DAY_LABELS = [t.today, t.tomorrow, t.dayAfter]
-const daysUntilDue = ({ due_on: day }: CommitmentView) => daysBetween(round.answer.value!.today, day)
+const daysUntilDue = ({ due_on: day }: CommitmentView) => daysBetween(roundQuery.answer.value!.today, day)
 const formatDueDay = (each: CommitmentView) =>
   daysUntilDue(each) < 0 ? t.late : (DAY_LABELS[daysUntilDue(each)] ?? formatFullDate(each.due_on))
 const formatDay = (day: string) => DAY_LABELS.find((_, ahead) => localDay(ahead) === day) ?? formatFullDate(day)
@@ -115,12 +117,12 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
         <a v-if="canPrint" class="button" href="/cards">{{ care.cards }}</a>
       </ActionMenu>
     </header>
-    <section v-if="dangers?.answer.value?.items.length">
+    <section v-if="dangersQuery?.answer.value?.items.length">
       <h2>{{ t.dangers }}</h2>
-      <Listing :reading="dangers" :empty="false" nothing=""><CaseRows :page="dangers.answer.value" /></Listing>
+      <Listing :reading="dangersQuery" :empty="false" nothing=""><CaseRows :page="dangersQuery.answer.value" /></Listing>
     </section>
     <Restored />
-    <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
+    <p v-if="roundQuery.answer.value?.written.entries" class="soft">{{ t.done(roundQuery.answer.value.written) }}</p>
     <Watches />
     <div class="links first">
       <a class="button main" href="/diary/new">{{ t.write }}</a>
@@ -131,12 +133,12 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <summary>{{ t.manyWait(collapsedEntries.length) }}</summary>
       <OutboxEntries :entries="collapsedEntries" />
     </details>
-    <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
+    <section v-if="checksQuery && (checksQuery.answer.value?.items.length || wide.matches)">
       <h2>
         <a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a>
         <template v-else>{{ words.checks }}</template>
       </h2>
-      <CheckRows :page="checks.answer.value" />
+      <CheckRows :page="checksQuery.answer.value" />
     </section>
     <section>
       <h2>{{ t.due }}</h2>
@@ -151,7 +153,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
         />
       </ul>
       <p v-if="unsentPromises.length" class="soft">{{ t.opensOnceSent }}</p>
-      <Listing :reading="round" :empty="!visitsAndPromises.length && !unsentPromises.length" :nothing="t.nothingDue">
+      <Listing :reading="roundQuery" :empty="!visitsAndPromises.length && !unsentPromises.length" :nothing="t.nothingDue">
         <ul class="card-list">
           <LinkCard
             v-for="commitment in visitsAndPromises"
@@ -200,7 +202,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <a class="button plain" href="/errands">{{ t.allErrands }}</a>
       <a class="button plain" href="/volunteers">
         {{ care.volunteers }}
-        <template v-if="openRequestCount">({{ openRequestCount }})</template>
+        <template v-if="volunteerRequestCount">({{ volunteerRequestCount }})</template>
       </a>
     </div>
   </Frame>

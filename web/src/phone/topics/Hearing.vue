@@ -13,20 +13,21 @@ import Frame from '../Frame.vue'
 import Opinions from './Opinions.vue'
 import Participation from './Participation.vue'
 
-/** A resident's view of a hearing: schedule, participation, opinions and outcome. */
+// A resident's view of a hearing: schedule, participation, opinions and outcome.
+
 const hearingId = id.value
-const registrations = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
+const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
   skipRefreshAll: true,
 })
 /** Refresh the registration too; with a stale one, a newly drawn panel member would briefly see "not drawn". */
 async function fetchHearing(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {
   const answer = await api.get(address)
-  await registrations.refresh()
+  await registrationsQuery.refresh()
   return answer
 }
 const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: hearingId }), { ask: fetchHearing })
 const hearing = hearingQuery.answer
-const myRegistration = computed(() => registrations.answer.value?.items[0] ?? null)
+const myRegistration = computed(() => registrationsQuery.answer.value?.items[0] ?? null)
 </script>
 
 <template>
@@ -52,10 +53,10 @@ const myRegistration = computed(() => registrations.answer.value?.items[0] ?? nu
           </div>
         </dl>
         <Participation
-          v-if="hasRole('resident') && registrations.answer.value"
+          v-if="hasRole('resident') && registrationsQuery.answer.value"
           :hearing="hearing"
           :registration="myRegistration"
-          :minutes="registrations.answer.value"
+          :minutes="registrationsQuery.answer.value"
           @changed="hearingQuery.refresh"
         />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="myRegistration?.seat ?? null" />

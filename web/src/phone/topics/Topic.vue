@@ -14,11 +14,12 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
-import TopicProgress from './TopicProgress.vue'
 import ProposalForm from './ProposalForm.vue'
+import TopicProgress from './TopicProgress.vue'
 import WithdrawButton from './WithdrawButton.vue'
 
-/** Shows a topic and its progress, and lets residents support it. `/topics/new` shows the proposal form. */
+// Shows a topic and its progress, and lets residents support it. `/topics/new` shows the proposal form.
+
 const topicId = id.value
 const isNew = topicId === 'new'
 const PAGE_SIZE = 100
@@ -31,11 +32,11 @@ async function fetchTopic(address: Url<'/topics/{topic_id}'>): Promise<TopicView
 }
 
 const topicQuery = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: topicId }), { ask: fetchTopic })
-const subjects = read(() => '/topics/subjects')
+const subjectsQuery = read(() => '/topics/subjects')
 const topic = topicQuery?.answer
 const isSupporting = ref(false)
 const sending = useAction()
-const subject = computed(() => subjects.answer.value?.items.find(({ code }) => code === topic?.value?.subject))
+const subject = computed(() => subjectsQuery.answer.value?.items.find(({ code }) => code === topic?.value?.subject))
 
 const runAndReload = (action: () => Promise<unknown>) => sending.run(action).then(() => topicQuery?.refresh())
 
@@ -56,7 +57,7 @@ const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id:
 
 <template>
   <Frame back="/decide">
-    <ProposalForm v-if="!topicQuery" :subjects="subjects.answer.value?.items ?? []" />
+    <ProposalForm v-if="!topicQuery" :subjects="subjectsQuery.answer.value?.items ?? []" />
     <Listing v-else :reading="topicQuery" :empty="false" nothing="">
       <article v-if="topic" class="stack">
         <header>

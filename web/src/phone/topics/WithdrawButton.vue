@@ -7,8 +7,8 @@ import { t } from '../../decisions/topics/words'
 /** The button that withdraws a topic. Only whoever raised the topic sees it. */
 const props = defineProps<{ topicId: string; busy: boolean }>()
 const emit = defineEmits<{ confirmed: [] }>()
-const available = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
-const canWithdraw = computed(() => available.value?.actions.some(({ step }) => step === 'withdraw'))
+const topicActions = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
+const canWithdraw = computed(() => topicActions.value?.actions.some(({ step }) => step === 'withdraw'))
 
 function confirmWithdrawal() {
   if (confirm(t.reallyWithdraw)) emit('confirmed')

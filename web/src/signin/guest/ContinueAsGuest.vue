@@ -4,7 +4,8 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { signInAsGuest } from './session'
 import { t } from './words'
 
-/** Lets somebody who is asked to sign in go on as a guest with a lookup code. */
+// Lets somebody who is asked to sign in go on as a guest with a lookup code.
+
 const sending = useAction()
 </script>
 

@@ -6,7 +6,8 @@ import { DeleteGuestLimits } from '../../api/lengths'
 import { signOut } from '../../session/session'
 import { t } from './words'
 
-/** A guest deletes their own data. */
+// A guest deletes their own data.
+
 const form = useForm({ draft: false, initial: { name: '' } })
 const { values } = form
 

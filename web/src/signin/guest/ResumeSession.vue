@@ -7,7 +7,8 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { replaceLostGuest, signInByLookupCode } from './session'
 import { t } from './words'
 
-/** Renews a guest's session with their lookup code, or starts a new guest if the server no longer knows it. */
+// Renews a guest's session with their lookup code, or starts a new guest if the server no longer knows it.
+
 const code = lookupCodes()[callerId()]?.code
 const isLost = ref(!code)
 const sending = useAction()

@@ -26,8 +26,8 @@ export async function replaceLostGuest(): Promise<void> {
   const lostId = callerId()
   const session = await api.post('/sessions/guests', { device: deviceName() })
   const ownEntries = (await allEntries()).filter(({ owner }) => owner === lostId)
-  const reports = ownEntries.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
-  for (const { key } of ownEntries.filter(each => reports.includes(each.after ?? each.key)))
+  const unsentReportKeys = ownEntries.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
+  for (const { key } of ownEntries.filter(each => unsentReportKeys.includes(each.after ?? each.key)))
     await updateEntry(key, ({ attachments }) => ({
       owner: session.account.account_id,
       attachments: attachments.map(each => ({ ...each, mediaId: null })),
@@ -68,7 +68,7 @@ function saveLookupCode({ account_id }: Account, code: string): void {
   localStorage.lookupCodes = JSON.stringify(known)
 }
 
-/** The previous account's cache is erased, unless it has a saved lookup code: then it is erased with that code. */
+/** Start a guest's session. Erase the previous account's cache, unless this device remembers its lookup code. */
 async function switchAccount(guest: Account): Promise<void> {
   const previousId = account.value?.account_id
   if (previousId && previousId !== guest.account_id && !lookupCodes()[previousId]) await eraseCopies(previousId)

@@ -2,10 +2,11 @@
 import { read } from '../../api/answers'
 import { t } from './words'
 
-/** What a window code does not allow, and where to do that instead. */
-const codeDelivery = read(() => '/sessions/code-delivery')
+// What a sign-in code from the service counter ("window") does not allow, and where to do that instead.
+
+const codeDeliveryQuery = read(() => '/sessions/code-delivery')
 </script>
 
 <template>
-  <p class="soft">{{ codeDelivery.answer.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
+  <p class="soft">{{ codeDeliveryQuery.answer.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
 </template>

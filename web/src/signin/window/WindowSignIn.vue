@@ -7,7 +7,7 @@ import { deviceName } from '../../session/device'
 import { startSession } from '../../session/session'
 import { t } from './words'
 
-/** The fields of the sign-in page for a code that was handed out at the window. */
+/** The fields of the sign-in page for a code that was handed out at the service counter ("window"). */
 defineProps<{ canSendCodes: boolean }>()
 const emit = defineEmits<{ usePhone: [] }>()
 const code = ref('')
