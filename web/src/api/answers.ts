@@ -4,6 +4,7 @@ import { call, Problem, Unreachable } from './call'
 import { loadCopy, dropCopy, isExpired, saveCopy, type Copy } from './copies'
 import type { Answer, Route, Target } from './routes'
 
+/** A query: the latest answer of an API resource, and the means to reload it. */
 export interface Reading<Value> {
   /** Replace the answer, for example with the response to a command. */
   set(answer: Value): void
@@ -18,17 +19,19 @@ export interface Reading<Value> {
 const refreshers = new Set<() => Promise<void>>()
 /** The requests that the page needs before it can show anything. */
 const blockingRequests = new Set<Promise<unknown>>()
-/** The longest that low-priority requests wait for those. */
+/** The longest that low-priority requests wait for the blocking ones. */
 const MAX_WAIT_MS = 1000
 const RENDER_MS = 100
 /** Show the cached copy after this long: a weak connection can hang for half a minute. */
 const COPY_AFTER_MS = 4000
+/** The `problem` of a query that shows its cached copy while the request is still running. */
 const SLOW_NETWORK = new Unreachable()
 
-/** A longer page of a list is still the same list. */
+/** Strip `limit=` from an address, so that two lengths of the same list compare as equal. */
 const withoutLimit = (address: string): string => address.replace(/[?&]limit=\d+$/, '')
 
 interface ReadOptions<Address, Value> {
+  /** Load the answer; a plain GET by default. */
   ask?: (address: Address) => Promise<Value>
   /** The server pushes updates, so `refreshAll` skips this request. */
   skipRefreshAll?: boolean
@@ -91,7 +94,8 @@ export function readAddress<Address extends string, Value>(
     const isAnswered = (): boolean =>
       withoutLimit(shownAddress) === withoutLimit(current) && !isExpired({ at: at.value })
     const copy = isAnswered() ? undefined : await loadCopy<Value>(current)
-    if (current !== address() || isAnswered() || (!copy && cause === SLOW_NETWORK)) return
+    const shouldKeepWaiting = !copy && cause === SLOW_NETWORK
+    if (current !== address() || isAnswered() || shouldKeepWaiting) return
     show(current, copy)
     problem.value = cause
   }
@@ -103,9 +107,8 @@ export function readAddress<Address extends string, Value>(
     const requestId = ++lastRequestId
     const slowTimer = setTimeout(() => showCachedCopy(current, SLOW_NETWORK), COPY_AFTER_MS)
     try {
-      const result = await (canWait ? ask(current) : trackAsBlocking(ask(current))).finally(() =>
-        clearTimeout(slowTimer),
-      )
+      const request = canWait ? ask(current) : trackAsBlocking(ask(current))
+      const result = await request.finally(() => clearTimeout(slowTimer))
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
@@ -146,17 +149,18 @@ type PagedTarget = Target<'get', { [R in Route]: Answer<R> extends Paged ? R : n
 /** Load a list whose address ends with `limit=`, in several requests if that exceeds a page. */
 export const readPages: <T extends PagedTarget>(address: T) => Promise<Answer<T>> = joinPages
 
-const SEARCHES = { '/cases': '/cases/search', '/department/orders': '/department/orders/search' } as const
+const SEARCH_ROUTES = { '/cases': '/cases/search', '/department/orders': '/department/orders/search' } as const
 const isSearch = (address: string): boolean => /[?&]q=/.test(address)
 
-/** Search words may be a name, and proxies log URLs. So a search is posted to the list's `/search`. */
+/** Fetch one page. A search is posted instead, because its words may be a name and proxies log URLs. */
 function readPage(address: string): Promise<Paged> {
   if (!isSearch(address)) return call(address)
-  const [path, query] = address.split('?') as [keyof typeof SEARCHES, string]
+  const [path, query] = address.split('?') as [keyof typeof SEARCH_ROUTES, string]
   const parameters = Object.fromEntries(new URLSearchParams(query))
-  return call(SEARCHES[path], { method: 'POST', body: { ...parameters, limit: Number(parameters.limit) } })
+  return call(SEARCH_ROUTES[path], { method: 'POST', body: { ...parameters, limit: Number(parameters.limit) } })
 }
 
+/** Fetch pages until the `limit=` that ends the address is reached, and join them into one. */
 async function joinPages<Page>(address: string): Promise<Page> {
   const [list, count] = address.split('limit=') as [string, string]
   let all: Paged | undefined
@@ -178,7 +182,7 @@ export interface List<Page> extends Reading<Page> {
 
 type ListOptions<Page> = Pick<ReadOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
 
-/** Read a list of `step` rows. The `first` ones fill the screen, and the rest follows by itself. */
+/** Read a list `step` rows at a time. The `first` rows load at once, and the rest of the first step soon after. */
 export const readList = readExpandableList as <T extends PagedTarget>(
   address: T | (() => T),
   step?: number,
@@ -192,7 +196,7 @@ function readExpandableList<Page extends Paged>(
 ): List<Page> {
   const limit = shallowRef(first)
   const current = (): string => toValue(address)
-  const reading = readAddress<string, Page>(
+  const listQuery = readAddress<string, Page>(
     () => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`,
     { ask: joinPages, isPrivate: () => isSearch(current()), ...options },
   )
@@ -203,14 +207,14 @@ function readExpandableList<Page extends Paged>(
     limit.value = first
   }
   watch(current, resetLimit, { flush: 'sync' })
-  watch(reading.answer, result => {
+  watch(listQuery.answer, result => {
     if (result?.next_cursor)
       timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_OF_LIST_DELAY_MS)
   })
   onScopeDispose(() => clearTimeout(timer))
   return {
-    ...reading,
-    hasMore: () => !!reading.answer.value?.next_cursor,
+    ...listQuery,
+    hasMore: () => !!listQuery.answer.value?.next_cursor,
     more: () => void (limit.value += limit.value < MAX_PAGE_SIZE ? step : MAX_PAGE_SIZE),
   }
 }

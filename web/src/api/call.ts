@@ -37,13 +37,16 @@ export class Problem extends Error {
 /** No answer came. Nobody knows whether the request arrived: send it again with the same key. */
 export class Unreachable extends Error {}
 
+/** Unauthorized, Request Timeout, Too Early and Too Many Requests. */
+const RETRYABLE_STATUSES = [401, 408, 425, 429]
+
 /** Return whether the server has refused a request for good, so that retrying it cannot help. */
 export function isFinal(error: unknown): error is Problem {
   // A captive portal's page has no code: the system never saw the request.
   if (!(error instanceof Problem) || error.code === 'unknown') return false
   // A guest's limit lasts all day, which its sender has to be told.
   if (error.code.startsWith('guest_')) return true
-  return error.status >= 400 && error.status < 500 && ![401, 408, 425, 429].includes(error.status)
+  return error.status >= 400 && error.status < 500 && !RETRYABLE_STATUSES.includes(error.status)
 }
 
 export interface Options {
@@ -113,15 +116,17 @@ const readEndReason = (response: Response): Promise<typeof endReason.value> =>
 
 let lastUnauthorizedAt = -1
 
+/** Update `signedOut` from the status of a response. */
 function trackSession(status: number, path: string, sentAt: number): void {
+  const isSignInByCode = /^\/sessions\/(lookup|residents)/.test(path)
+  const isPublicPath = /^\/(reference|healthz|directory|cards)/.test(path)
   // A mistyped code does not end the present session.
-  if ((status === 401 && !/^\/sessions\/(lookup|residents)/.test(path)) || endReason.value) {
+  if ((status === 401 && !isSignInByCode) || endReason.value) {
     signedOut.value = true
     lastUnauthorizedAt = performance.now()
   }
   // A success proves a valid session, unless the path is public or the request predates the last 401.
-  else if (status < 300 && sentAt > lastUnauthorizedAt && !/^\/(reference|healthz|directory|cards)/.test(path))
-    signedOut.value = false
+  else if (status < 300 && sentAt > lastUnauthorizedAt && !isPublicPath) signedOut.value = false
 }
 
 export async function readProblem(response: Response): Promise<Problem> {

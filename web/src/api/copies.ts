@@ -13,7 +13,7 @@ export interface Copy<Value> {
 const MAX_AGE_MS = 72 * HOUR_MS
 
 const storageKey = (address: string): string => `answer ${callerId()} ${address}`
-/** The absolute value stops a clock that is set back from keeping a copy alive. */
+/** Return a copy's age in milliseconds. It is absolute, so that setting the clock back cannot keep a copy alive. */
 export const ageOf = ({ at }: { at: number }): number => Math.abs(Date.now() - at)
 
 export const isExpired = (copy: { at: number }): boolean => ageOf(copy) > MAX_AGE_MS

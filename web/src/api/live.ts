@@ -15,7 +15,7 @@ const COCKPIT_REFRESH_MS = 60_000
 /** Many residents watch the same vote. A random delay spreads their requests. */
 const JITTER_MS = 3000
 
-let source: EventSource | null = null
+let eventSource: EventSource | null = null
 let refreshTimer: ReturnType<typeof setTimeout> | undefined
 let lastEventAt = 0
 let reconnectTimer: ReturnType<typeof setTimeout> | undefined
@@ -36,8 +36,8 @@ function refresh(): void {
 
 /** Refresh after a vote, hearing or topic changes, unless the page shows a different one. */
 function onDecisionChanged({ data }: MessageEvent<string>): void {
-  const [, kind, openId] = location.pathname.split('/')
-  if (kind === 'desk' || !openId || openId === JSON.parse(data).decision_id)
+  const [, section, openId] = location.pathname.split('/')
+  if (section === 'desk' || !openId || openId === JSON.parse(data).decision_id)
     setTimeout(scheduleRefresh, Math.random() * JITTER_MS)
 }
 
@@ -46,9 +46,9 @@ export function watchOverview(listener: (overview: Overview) => void): () => voi
   const reconnect = (): void => {
     clearTimeout(refreshTimer)
     refreshTimer = undefined
-    source?.close()
-    source = null
-    if (isEnabled) listen()
+    eventSource?.close()
+    eventSource = null
+    if (isEnabled) syncStream()
   }
   overviewListener = listener
   reconnect()
@@ -60,11 +60,12 @@ export function watchOverview(listener: (overview: Overview) => void): () => voi
 }
 
 /** Open the event stream while the page is visible, and close it while it is hidden. */
-function listen(): void {
+function syncStream(): void {
   clearTimeout(reconnectTimer)
   const isVisible = document.visibilityState === 'visible'
-  if (isVisible && (!source || source.readyState === EventSource.CLOSED)) {
-    const stream = (source = new EventSource(href(overviewListener ? url('/changes', { overview: true }) : '/changes')))
+  if (isVisible && (!eventSource || eventSource.readyState === EventSource.CLOSED)) {
+    const stream = new EventSource(href(overviewListener ? url('/changes', { overview: true }) : '/changes'))
+    eventSource = stream
     stream.addEventListener('overview', ({ data }) => overviewListener?.(JSON.parse(data)))
     stream.addEventListener('decision', onDecisionChanged)
     stream.addEventListener('told', () => setTimeout(scheduleRefresh, Math.random() * THROTTLE_MS))
@@ -72,26 +73,28 @@ function listen(): void {
     stream.onmessage = scheduleRefresh
     // Events are lost between connections.
     stream.onopen = () => {
-      if (!hasConnected) return void (hasConnected = true)
-      scheduleRefresh()
-      notifyReconnected()
+      if (hasConnected) {
+        scheduleRefresh()
+        notifyReconnected()
+      }
+      hasConnected = true
     }
     stream.onerror = () => {
-      if (stream.readyState !== EventSource.CLOSED || stream !== source) return
+      if (stream.readyState !== EventSource.CLOSED || stream !== eventSource) return
       // EventSource hides the status code. This request detects an ended session.
       if (!signedOut.value) void api.get('/me').catch(() => {})
-      reconnectTimer = setTimeout(listen, RECONNECT_MS)
+      reconnectTimer = setTimeout(syncStream, RECONNECT_MS)
     }
   } else if (!isVisible) {
-    source?.close()
-    source = null
+    eventSource?.close()
+    eventSource = null
   }
 }
 
 document.addEventListener('visibilitychange', () => {
   if (!isEnabled) return
-  listen()
-  if (!source) return
+  syncStream()
+  if (!eventSource) return
   scheduleRefresh()
   notifyReconnected()
 })
@@ -100,5 +103,5 @@ document.addEventListener('visibilitychange', () => {
 export function startLiveUpdates(onReconnection: () => void): void {
   notifyReconnected = onReconnection
   isEnabled = true
-  listen()
+  syncStream()
 }

@@ -12,6 +12,7 @@ declare const route: unique symbol
 /** A route with its parameters filled in. At run time it is a plain string. */
 export type Url<R extends Route> = string & { readonly [route]: R }
 
+/** The routes that have a `{placeholder}` or a required query. */
 type RouteWithParameters<M extends Method> =
   `${string}{${string}` | { [R in Route]: Routes[R][M] extends { parameters: { query: object } } ? R : never }[Route]
 /** Where a request can go: a result of `url`, or a route that needs no parameters. */
@@ -41,6 +42,7 @@ export type BodyAnd<Options, T, M extends Method = 'post'> = [Operation<T, M>] e
   ? [body: Body<T, M>, options?: Options]
   : [body?: Body<T, M>, options?: Options]
 
+/** Lets the optional fields of `Q` also be null or undefined. */
 type Omittable<Q> = { [Name in keyof Q]: object extends Pick<Q, Name> ? Q[Name] | null | undefined : Q[Name] }
 /** The query parameters of a route. Optional ones that are null or undefined are left out. */
 export type Query<R extends Route> = Routes[R]['get'] extends { parameters: { query?: infer Q } }

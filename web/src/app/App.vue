@@ -9,18 +9,18 @@ import { isPublicPage, page } from './routes'
 const SignIn = lazyPage(() => import('../signin/SignIn.vue'))
 const Renewal = lazyPage(() => import('../signin/Renewal.vue'))
 
-const ready = ref(false)
-void restoreSession().finally(() => (ready.value = true))
+const isSessionRestored = ref(false)
+void restoreSession().finally(() => (isSessionRestored.value = true))
 setElder(!!localStorage.elder)
-const isShown = computed(() => ready.value && !endReason.value)
-const isRenewed = computed(() => renewing.value && !isPublicPage.value)
+const isShown = computed(() => isSessionRestored.value && !endReason.value)
+const showsRenewal = computed(() => renewing.value && !isPublicPage.value)
 </script>
 
 <template>
   <SignIn v-if="isShown && !account && !isPublicPage && path !== '/report'" />
   <template v-else-if="isShown">
-    <Renewal v-if="isRenewed" />
+    <Renewal v-if="showsRenewal" />
     <!-- What has been typed stays while its writer signs in again. -->
-    <div v-show="!isRenewed"><component :is="page" :key="(account?.account_id ?? '') + path" /></div>
+    <div v-show="!showsRenewal"><component :is="page" :key="(account?.account_id ?? '') + path" /></div>
   </template>
 </template>

@@ -2,7 +2,7 @@ import { computed, type Component } from 'vue'
 import { hasDesk, lazyPage, pathSegments, wide, type Page } from '../router/router'
 
 /** The phone's routes. Pages load lazily. */
-const PHONE: Record<string, Page> = {
+const PHONE_PAGES: Record<string, Page> = {
   '/': () => import('../pages/Home.vue'),
   '/report': () => import('../phone/Report.vue'),
   '/reports/:id': () => import('../phone/Report.vue'),
@@ -33,7 +33,7 @@ const PHONE: Record<string, Page> = {
 const desk: Page = () => import('../pages/Desk.vue')
 const nearby: Page = () => import('../phone/nearby/NearbyPage.vue')
 const PAGES: Record<string, Page> = {
-  ...PHONE,
+  ...PHONE_PAGES,
   '/volunteers': () => import('../phone/care/Volunteers.vue'),
   '/certificate/:id': () => import('../phone/care/Certificate.vue'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
@@ -60,7 +60,7 @@ const PAGES: Record<string, Page> = {
   '/recount/:id': () => import('../decisions/recount/Recount.vue'),
 }
 /** Routes that differ for desk staff on a wide screen. */
-const WIDE: Record<string, Page> = { '/': desk }
+const WIDE_SCREEN_PAGES: Record<string, Page> = { '/': desk }
 /** Pages that need no sign-in. */
 const PUBLIC_PATHS = [
   'invitation',
@@ -79,15 +79,17 @@ const components = new Map<Page, Component>()
 /** The current route's component. Unknown paths show the home page. */
 export const page = computed(() => {
   const pattern = pathSegments.value.length > 2 ? `/${pathSegments.value[1]}/:id` : `/${pathSegments.value[1] ?? ''}`
-  const name = PAGES[pattern] ? pattern : '/'
-  const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
+  const route = PAGES[pattern] ? pattern : '/'
+  const load = (hasDesk.value && wide.matches && WIDE_SCREEN_PAGES[route]) || PAGES[route]!
   if (!components.has(load)) components.set(load, lazyPage(load))
   return components.get(load)!
 })
 
 export const isPublicPage = computed(() => PUBLIC_PATHS.includes(pathSegments.value[1] ?? ''))
 
+const PRELOAD_DELAY_MS = 2000
+
 /** Preload the phone's pages for offline use where there is no service worker. */
 export function preloadPhonePages(): void {
-  setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
+  setTimeout(() => Object.values(PHONE_PAGES).forEach(load => void load().catch(() => {})), PRELOAD_DELAY_MS)
 }

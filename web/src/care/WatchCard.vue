@@ -25,20 +25,21 @@ const absenceForm = useForm({ draft: false, initial: { until: localDay(7) }, kee
 const isMissed = computed(() => agreement.state !== 'open')
 const isAway = computed(() => (agreement.away_until ?? '') >= localDay())
 const isDueToday = computed(() => daysBetween(localDay(), agreement.expected_at) <= 0)
-const isOwn = agreement.role === 'person'
+const isWatchedPerson = agreement.role === 'person'
+/** Whether the absence being entered ends after the last day that counts as a short one. */
 const isLongAbsence = computed(() => absenceForm.values.until > (agreement.short_absence_until ?? localDay()))
 const isSharedPhone = computed(() => !!account.value?.shared_phone)
-const status = computed(() => {
+const statusText = computed(() => {
   if (isMissed.value) return t.missedSince(formatDateTime(agreement.expected_at))
   if (isAway.value) return t.awayUntil(formatFullDate(agreement.away_until!))
-  return (isOwn ? t.ownExpected : t.expected)(formatDateTime(agreement.expected_at))
+  return (isWatchedPerson ? t.ownExpected : t.expected)(formatDateTime(agreement.expected_at))
 })
 const unsentEntries = computed(() =>
   entries.value.filter(each => each.path.startsWith(path) && each.state !== 'arrived'),
 )
 /** An early check-in may not change the due time, so the card confirms it for this long. */
 const RECEIPT_MS = 12 * HOUR_MS
-const receipt = computed(() => {
+const receiptText = computed(() => {
   const arrived = entries.value.filter(each => each.path.startsWith(path) && each.state === 'arrived')
   const lastSentAt = Math.max(0, ...arrived.map(({ keptAt }) => keptAt))
   if (isMissed.value || unsentEntries.value.length || Date.now() - lastSentAt >= RECEIPT_MS) return ''
@@ -60,7 +61,7 @@ const reportAbsence = (until: string) =>
 
 async function leave() {
   const questionForHelper = agreement.role === 'neighbour' ? t.reallyLeave : t.reallyLeaveKin
-  if (!confirm(isOwn ? t.reallyWithdraw : questionForHelper)) return
+  if (!confirm(isWatchedPerson ? t.reallyWithdraw : questionForHelper)) return
   await enqueue({ ...outboxFields(), path: url('/watches/{commitment_id}/leave', agreement), body: {}, times: {} })
 }
 </script>
@@ -70,7 +71,7 @@ async function leave() {
     <div>
       <p class="soft">{{ [t.watch, t.states[agreement.state]].filter(Boolean).join(' · ') }}</p>
       <p class="address">{{ localized(agreement.address) }}</p>
-      <p class="when" role="status">{{ status }}</p>
+      <p class="when" role="status">{{ statusText }}</p>
       <p v-if="isAway && agreement.away_reported_by" class="soft">{{ t.awayBy[agreement.away_reported_by] }}</p>
       <p v-else class="soft">{{ t.lookFor(agreement.about) }}</p>
       <p v-if="isCareStaff && agreement.neighbours < 2">
@@ -78,7 +79,7 @@ async function leave() {
         <a href="/watches/new">{{ t.agreeAgain }}</a>
       </p>
       <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
-      <p v-if="receipt" role="status">{{ receipt }}</p>
+      <p v-if="receiptText" role="status">{{ receiptText }}</p>
       <p v-for="entry in unsentEntries" :key="entry.key" :class="{ fault: entry.problem }" role="status">
         {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : t.noted }}
       </p>
@@ -117,7 +118,7 @@ async function leave() {
             <button type="button" class="button" @click="renewing = true">{{ t.signInAgain }}</button>
           </template>
           <button v-else type="button" class="button plain" @click="leave">
-            {{ isOwn ? t.withdrawWatch : t.leave }}
+            {{ isWatchedPerson ? t.withdrawWatch : t.leave }}
           </button>
         </div>
       </details>

@@ -51,6 +51,7 @@ const props = defineProps<{
   /** A `pane` is shown beside a list, which supplies its own actions in the `now` slot. */
   layout: 'phone' | 'desk' | 'pane'
 }>()
+/** The action whose form is open, or empty. */
 const step = defineModel<string>('step', { default: '' })
 defineSlots<{ now?(): unknown; default?(story: { lines: TimelineLine[] }): unknown }>()
 
@@ -89,16 +90,17 @@ const ReadAloud = defineAsyncComponent(() => import('../ui/ReadAloud.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
-/** The server sends a co-handler only its own part. */
+/** False only for a co-handling department, whose order comes without the lead's part. */
 const isLead = computed(() => !props.order?.parts?.length || props.order.parts.some(({ part }) => part === 'lead'))
 const subject = computed(() => props.order ?? props.view!)
 const caseId = subject.value.case_id
 const names = useNames()
-const { entries, orders, files, ledger } = useCaseRecord(caseId, () => props.order, !isPhone)
+const withLedger = !isPhone
+const { entries, orders, files, ledger } = useCaseRecord(caseId, () => props.order, withLedger)
 markSeen(caseId, entries, () => props.view?.mine)
 
 const text = computed(() => caseTitle(props.view?.text, subject.value.category))
-const isLong = computed(
+const isTooLongForHeading = computed(
   () => text.value.length > MAX_HEADING_LENGTH || (!!props.view?.decision && text.value.includes('\n')),
 )
 const stateLabel = computed(() => {
@@ -108,13 +110,13 @@ const stateLabel = computed(() => {
   const marks = [order.sandbox && t.sandbox, order.cycle > 1 && t.cycle(order.cycle)]
   return [words.orderStates[optimisticState(order)], ...marks].filter(Boolean).join(' · ')
 })
-const lines = computed(() =>
+const timelineLines = computed(() =>
   buildTimeline(entries.value, orders.value, names).filter(line => !(isPhone && line.isUnused)),
 )
-const nextStep = computed(() => (props.view ? nextStepMessage(props.view, props.order, lines.value) : ''))
+const nextStep = computed(() => (props.view ? nextStepMessage(props.view, props.order, timelineLines.value) : ''))
 const readAloudText = computed(() => {
   const { view } = props
-  const quotes = findExplainingEvent(lines.value, view?.state ?? '')?.quotes ?? []
+  const quotes = findExplainingEvent(timelineLines.value, view?.state ?? '')?.quotes ?? []
   const help = view && needsAdvice(view) ? [words.gas, t.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, stateLabel.value, nextStep.value, ...question, ...quotes.map(quote => quote.text)]
@@ -129,7 +131,7 @@ const isDanger = computed(() =>
   props.order ? !!props.order.danger && ['offered', 'signed'].includes(props.order.state) : isLiveDanger(props.view!),
 )
 const mayBeDanger = computed(() => !!props.view && isPossibleDanger(props.view))
-/** Staff who may add text on the reporter's behalf also answer the danger question for them. */
+/** Ask whether somebody is in danger: the reporter, or staff who may add text on their behalf. */
 const showsDangerQuestion = computed(
   () => mayBeDanger.value && (props.view!.mine || (allows(props.view!, 'add_text') && !hasRole('dispatcher'))),
 )
@@ -148,7 +150,7 @@ const otherOrders = computed(() =>
 const activeOrder = computed(
   () => props.order ?? orders.value.find(order => props.layout === 'desk' && allows(order, 'redirect')),
 )
-/** After a failed check or a reopening, the department's work goes on under a new order. */
+/** The department's newest order of a later cycle, issued after a failed check or a reopening. */
 const laterOrder = computed(() => {
   const { order } = props
   const later = orders.value.filter(each => each.department === order?.department && each.cycle > order.cycle)
@@ -163,22 +165,22 @@ const isUrgedOrSupervised = computed(
 const canSupervise = !props.order && (hasRole('dispatcher') || hasRole('inspector'))
 /** Only district and community staff see internal notes and earlier cases. */
 const isCaseStaff = !props.order && !!account.value?.roles.some(role => !['department', 'hotline'].includes(role))
-/** A grid worker has no desk, but must be able to tell the centre what they found at a danger. */
-const hasNotes = computed(
+/** Internal notes show to desk staff, and to a grid worker who must tell the centre what they found at a danger. */
+const showsNotes = computed(
   () => props.layout !== 'pane' && isCaseStaff && (hasDesk.value || (hasRole('grid_worker') && !!props.view?.danger)),
 )
 const ERASING_ROLES = ['dispatcher', 'inspector', 'clerk', 'committee', 'hotline', 'archivist'] as const
-const hasErasures = props.layout !== 'pane' && !props.order && ERASING_ROLES.some(role => hasRole(role))
+const showsErasures = props.layout !== 'pane' && !props.order && ERASING_ROLES.some(role => hasRole(role))
 const isResponder = computed(() => isDanger.value && hasRole('grid_worker') && !props.view?.mine)
 
 /** While the danger banner asks the dispatcher to decide, the same actions are hidden elsewhere. */
 const hasDangerBanner = ref(false)
-/** The hotline withdraws a city ticket in a separate form, which includes a reply to the city. */
-const isTicket = computed(() => hasRole('hotline') && !!props.view?.city_ticket)
+const isHotlineTicket = computed(() => hasRole('hotline') && !!props.view?.city_ticket)
+/** Whether a step has its own control: in the danger banner, the supervisor's actions or the ticket's form. */
 const isOfferedElsewhere = (name: string) =>
   (hasDangerBanner.value && name.endsWith('_danger')) ||
   (canSupervise && name === 'urge') ||
-  (isTicket.value && name === 'withdraw')
+  (isHotlineTicket.value && name === 'withdraw')
 const viewForActions = computed(
   () =>
     props.view && { ...props.view, actions: props.view.actions?.filter(({ step }) => !isOfferedElsewhere(step)) ?? [] },
@@ -213,7 +215,7 @@ function showOffices() {
 }
 provide(
   IS_DISPUTED,
-  computed(() => addedSinceResult(lines.value).length > 0),
+  computed(() => addedSinceResult(timelineLines.value).length > 0),
 )
 </script>
 
@@ -233,7 +235,7 @@ provide(
           </template>
           <DossierButton v-if="view && (hasRole('archivist') || hasRole('inspector'))" :case-id="caseId" />
         </p>
-        <h2>{{ isLong ? firstSentence(text) : text }}</h2>
+        <h2>{{ isTooLongForHeading ? firstSentence(text) : text }}</h2>
       </header>
       <aside :aria-label="t.mayNow">
         <Deadline
@@ -246,7 +248,7 @@ provide(
         <div class="now unprinted">
           <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
           <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
-          <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
+          <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
           <SupervisorActions
             v-if="canSupervise && view"
             :view="view"
@@ -345,7 +347,7 @@ provide(
       <p v-if="nextStep" class="unprinted" role="status">
         <strong>{{ nextStep }}</strong>
       </p>
-      <StatusSummary v-if="view" :view="view" :lines="lines" />
+      <StatusSummary v-if="view" :view="view" :lines="timelineLines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <ResultWarnings
         v-if="view && (view.time_claim || (view.mine && view.score) || allows(view, 'pass_check'))"
@@ -364,13 +366,13 @@ provide(
         </button>
         <CrewNotes v-if="order" :order="order" />
         <OrderParts v-if="order" :order="order" :names="names" />
-        <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
+        <ReporterForm v-if="view?.mine" :case="view" :lines="timelineLines" />
       </template>
 
       <div class="report" :class="{ card: isPhone }">
-        <p v-if="isPhone || isLong" class="text">{{ text }}</p>
+        <p v-if="isPhone || isTooLongForHeading" class="text">{{ text }}</p>
         <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
-        <Additions v-slot="addition" :added="extractAdditions(lines)">
+        <Additions v-slot="addition" :added="extractAdditions(timelineLines)">
           <UseAsPlace
             v-if="view && allows(view, 'correct_place')"
             :view="view"
@@ -397,7 +399,7 @@ provide(
         <ReadAloud v-if="isPhone && !order" :text="readAloudText" />
       </div>
       <template v-if="isPhone">
-        <CheckForm v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />
+        <CheckForm v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="timelineLines" />
         <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
         <SupervisorActions
           v-if="canSupervise && view"
@@ -414,7 +416,7 @@ provide(
         :place="view.confidential ? '' : (view.grid ?? '')"
       />
       <AssignmentAndNotes v-if="order" :order="order" :class="{ card: isPhone }" />
-      <slot :lines="lines" />
+      <slot :lines="timelineLines" />
       <Orders
         v-if="otherOrders.length"
         :orders="otherOrders"
@@ -426,7 +428,7 @@ provide(
         :class="{ card: isPhone }"
         @done="onStepDone"
       />
-      <Timeline v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
+      <Timeline v-if="timelineLines.length" :lines="timelineLines" :class="{ card: isPhone }" />
       <MergedReports
         v-if="view?.merged_count"
         :view="view"
@@ -434,9 +436,9 @@ provide(
         :names="names"
         :class="{ card: isPhone }"
       />
-      <Notes v-if="hasNotes" :case-id="caseId" :class="{ card: isPhone }" />
+      <Notes v-if="showsNotes" :case-id="caseId" :class="{ card: isPhone }" />
       <Erasures
-        v-if="hasErasures && view && !view.withheld"
+        v-if="showsErasures && view && !view.withheld"
         :case-id="caseId"
         :files="erasableFiles"
         :class="{ card: isPhone }"

@@ -11,6 +11,7 @@ import { t } from './words'
 const props = defineProps<{
   span: DeadlineSpan
   provisional: boolean
+  /** The due date was set by the decision that the case originates from. */
   isDecided: boolean
   category: CategoryView | undefined
 }>()

@@ -14,12 +14,12 @@ import { t } from './words'
 /** 内部备注: internal notes on a case. Choosing a colleague hands the case over. */
 const props = defineProps<{ caseId: string }>()
 
-const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
+const notesQuery = read(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
 const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.caseId })).answer
 const form = useForm({ draft: `note ${props.caseId}`, initial: { text: '', to: [] as string[] } })
 const { values } = form
 
-const items = computed(() => notes.answer.value?.items ?? [])
+const notes = computed(() => notesQuery.answer.value?.items ?? [])
 const colleagueItems = computed(() =>
   (colleagues.value?.items ?? []).map(colleague => ({
     key: colleague.account_id,
@@ -34,16 +34,16 @@ async function addNote() {
     text: values.text.trim(),
     ...(to && { to }),
   })
-  void notes.refresh()
+  void notesQuery.refresh()
 }
 </script>
 
 <template>
-  <section v-if="notes.answer.value" class="notes unprinted">
+  <section v-if="notesQuery.answer.value" class="notes unprinted">
     <h2>{{ t.notes }}</h2>
     <p class="soft">{{ t.notesHow }}</p>
     <ul>
-      <li v-for="note in items" :key="note.note_id">
+      <li v-for="note in notes" :key="note.note_id">
         <p class="soft">
           {{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}
           <strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong>

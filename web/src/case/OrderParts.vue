@@ -13,7 +13,7 @@ const Designation = defineAsyncComponent(() => import('./centre/Designation.vue'
 
 const departmentName = (code: string): string => props.names.department(code, props.order.offered_at)
 const parts = computed(() => (props.order.co_handlers.length ? (props.order.parts ?? []) : []))
-/** The server sends a co-handler only its own part. */
+/** Whether the user's department only co-handles the order: the server then leaves out the lead's part. */
 const isCoHandler = computed(() => !!parts.value.length && parts.value.every(({ part }) => part !== 'lead'))
 const waitingMessage = computed(() => {
   const { asked, state, review_on: review } = props.order
@@ -26,12 +26,13 @@ const waitingMessage = computed(() => {
   const hasOpenParts = parts.value.some(part => part.part !== 'lead' && part.state === 'open')
   return state === 'signed' && hasOpenParts ? t.partsFirst : ''
 })
-/** Being allowed to ask for a suspension identifies a lead department with no pending request. */
+/** Whether only the passed deadline stops the lead department from asking for an extension. */
 const isTooLateToExtend = computed(() => {
   const { order } = props
-  return allows(order, 'ask_suspension') && !allows(order, 'ask_extension') && isPast(order.due_at)
+  const isLeadWithoutRequest = allows(order, 'ask_suspension')
+  return isLeadWithoutRequest && !allows(order, 'ask_extension') && isPast(order.due_at)
 })
-/** The timeline already shows a part's result, unless it was submitted before a redirect. */
+/** Whether the timeline already shows a department's result. It lacks those submitted before a redirect. */
 const isInTimeline = (department: string): boolean =>
   !!props.order.history?.some(entry => entry.department === department)
 </script>

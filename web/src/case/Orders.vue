@@ -24,11 +24,11 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [] }>()
 
 const selectedSteps = ref<Record<string, string>>({})
-const deadlines = computed(
+const deadlinesByOrder = computed(
   () =>
     new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(deadline => deadline.order_id === id)])),
 )
-const hasParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
+const hasSeveralParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
 function cycleLabel({ order_id: id, cycle }: OrderView): string {
   const redirect = props.redirects.get(id)
   return redirect ? `${t.cycle(cycle)} · ${t.nthRedirect(redirect)}` : t.cycle(cycle)
@@ -52,14 +52,14 @@ const isOwnOrder = (order: OrderView): boolean =>
       </header>
       <OrderParts v-if="order !== activeOrder" :order="order" :names="names" />
       <CallReporter :order="order" :anonymous="anonymous" />
-      <table v-if="deadlines.get(order.order_id)?.length">
+      <table v-if="deadlinesByOrder.get(order.order_id)?.length">
         <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>
-          <tr v-for="(deadline, index) in deadlines.get(order.order_id)" :key="index">
+          <tr v-for="(deadline, index) in deadlinesByOrder.get(order.order_id)" :key="index">
             <th scope="row">{{ formatDate(deadline.due_at) }} {{ formatTime(deadline.due_at) }}</th>
             <td>
               {{ deadlineReason(deadline) }}
-              <template v-if="hasParts(order)">· {{ names.department(deadline.party, deadline.recorded_at) }}</template>
+              <template v-if="hasSeveralParts(order)">· {{ names.department(deadline.party, deadline.recorded_at) }}</template>
             </td>
             <td class="soft">
               {{ deadline.provisional ? t.provisionalShort : t.granted(formatDate(deadline.recorded_at)) }}

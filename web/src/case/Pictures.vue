@@ -19,21 +19,21 @@ const groups = computed(() => groupFilesByStage(props.files))
 const isAllowed = (step: string) => !!props.view && allows(props.view, step)
 /** A case's own evidence includes the lead department's result photos, but not the co-handlers'. */
 const isCaseEvidence = ({ media_id }: EvidenceFile) => props.view!.evidence.some(file => file.media_id === media_id)
-const canRelease = (file: EvidenceFile) => file.kind === 'photo' && isAllowed('release_picture') && isCaseEvidence(file)
+const canPublish = (file: EvidenceFile) => file.kind === 'photo' && isAllowed('release_picture') && isCaseEvidence(file)
 const canReplace = (file: EvidenceFile) =>
   file.stage === 'result' &&
   isAllowed('correct_result') &&
   props.isLead &&
   file.cycle === props.view!.cycle &&
   isCaseEvidence(file)
+/** The step whose form is open, and the file that it applies to. */
 const selection = ref<{ step: string; media_id: string } | null>(null)
 const openForm = (step: string, { media_id }: EvidenceFile) => (selection.value = { step, media_id })
+/** The case and the selected file, as `ActionForm` takes them. */
 const formSubject = computed(() => {
   const { step, media_id } = selection.value!
-  return {
-    ...props.view,
-    ...(['remove_evidence', 'correct_result'].includes(step) ? { fixed: { media: media_id } } : { media_id }),
-  }
+  const hasMediaField = ['remove_evidence', 'correct_result'].includes(step)
+  return { ...props.view, ...(hasMediaField ? { fixed: { media: media_id } } : { media_id }) }
 })
 
 function onDone() {
@@ -95,7 +95,7 @@ function onDone() {
             </button>
           </template>
           <button
-            v-else-if="canRelease(file)"
+            v-else-if="canPublish(file)"
             type="button"
             class="button plain unprinted"
             :aria-label="t.releaseFile(t.picture(group.label, index + 1))"

@@ -16,7 +16,7 @@ const props = defineProps<{ category: string | null; point: Point | null; grid: 
 const emit = defineEmits<{ joined: [] }>()
 const DEBOUNCE_MS = 800
 const MAX_RESULTS = 3
-/** Staff who report for a caller cannot follow a case. */
+/** Joining means following the case, which staff who report for a caller cannot do. */
 const canJoin = hasRole('resident') || hasRole('grid_worker')
 
 const serializeQuery = () => JSON.stringify(props)

@@ -14,8 +14,8 @@ const props = defineProps<{ view: CaseView; lines: TimelineLine[] }>()
 
 const Objection = defineAsyncComponent(() => import('./steps/Objection.vue'))
 
-const line = computed(() => findExplainingEvent(props.lines, props.view.state))
-const isSentBack = computed(() => !!line.value && line.value.step !== 'work_order.completed')
+const explainingEvent = computed(() => findExplainingEvent(props.lines, props.view.state))
+const isSentBack = computed(() => !!explainingEvent.value && explainingEvent.value.step !== 'work_order.completed')
 const outcomeLines = computed(() => {
   const { state, refusal, lawful_channel: channel, cancelled_for: cause, closure, score, resolved } = props.view
   if (state === 'refused')
@@ -26,8 +26,8 @@ const outcomeLines = computed(() => {
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${formatScore(score)}`]
   return closure ? [t.closures[closure]] : []
 })
-const TicketEnding = defineAsyncComponent(() => import('./tickets/EndTicket.vue'))
-const lacksPhone = computed(() => {
+const EndTicket = defineAsyncComponent(() => import('./tickets/EndTicket.vue'))
+const showsAddPhoneHint = computed(() => {
   const { view } = props
   return (
     view.anonymous &&
@@ -39,7 +39,7 @@ const lacksPhone = computed(() => {
 })
 const CallToAsk = defineAsyncComponent(() => import('./centre/CallToAsk.vue'))
 const hasOpenQuestion = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
-/** A reporter who is also the checker objects by failing the check instead. */
+/** Whether the reporter may object to the result. One who is also the checker fails the check instead. */
 const mayObject = computed(() => {
   const { view } = props
   return view.mine && view.state === 'answered' && allows(view, 'add_text') && !allows(view, 'pass_check')
@@ -63,11 +63,11 @@ const objectionHint = computed(() => {
       <a :href="`/cases/${view.main_id ?? view.master_id}`">{{ t.openMaster }}</a>
     </p>
   </section>
-  <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
+  <section v-else-if="explainingEvent" class="standing" :class="{ back: isSentBack }">
     <p>
-      <strong>{{ isSentBack ? line.title : words.result }}</strong>
+      <strong>{{ isSentBack ? explainingEvent.title : words.result }}</strong>
     </p>
-    <TimelineDetails :line="line" />
+    <TimelineDetails :line="explainingEvent" />
     <template v-for="correction in isSentBack ? [] : correctionsOfResult(lines)" :key="correction.key">
       <p>
         <strong>{{ correction.title }}</strong>
@@ -82,10 +82,10 @@ const objectionHint = computed(() => {
       />
       <p :class="{ soft: !hasObjected }" role="status">{{ objectionHint }}</p>
     </div>
-    <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
+    <p v-if="isSentBack && view.confidential && !explainingEvent.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
-  <TicketEnding v-if="view.city_ticket && hasRole('hotline')" :view="view" />
-  <p v-if="lacksPhone" class="standing unprinted">{{ t.phoneLater }}</p>
+  <EndTicket v-if="view.city_ticket && hasRole('hotline')" :view="view" />
+  <p v-if="showsAddPhoneHint" class="standing unprinted">{{ t.phoneLater }}</p>
   <p v-if="hasOpenQuestion && !outcomeLines.length" class="standing back">{{ t.noAnswer }}</p>
   <CallToAsk v-if="hasOpenQuestion && !outcomeLines.length" :view="view" />
 </template>

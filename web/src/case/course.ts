@@ -32,6 +32,7 @@ export function stageEntries(entries: TimelineEntry[], currentStage: number): (T
 export const isAlarm = (subject: CaseView | OrderView): boolean =>
   !!subject.danger && subject.state === 'reported' && !('danger_denied' in subject && subject.danger_denied)
 
+/** The time allowed for a state or an order. `since` and `due` are epoch milliseconds. */
 export interface DeadlineSpan {
   since: number
   due: number

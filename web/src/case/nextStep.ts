@@ -13,7 +13,8 @@ function departmentMessage(view: CaseView, { state, cycle, parts = [] }: OrderVi
 }
 
 function reporterMessage({ state }: CaseView, lines: TimelineLine[]): string {
-  if (!['record_dissatisfied', 'reopen'].includes(findExplainingEvent(lines, state)?.step ?? '')) return ''
+  const isSentBackByReporter = ['record_dissatisfied', 'reopen'].includes(findExplainingEvent(lines, state)?.step ?? '')
+  if (!isSentBackByReporter) return ''
   return state === 'awaiting_conference' ? t.next.conference : t.next.rework
 }
 

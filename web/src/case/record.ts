@@ -8,6 +8,7 @@ export interface CaseRecord {
   entries: ComputedRef<TimelineEntry[]>
   orders: ComputedRef<OrderView[]>
   files: ComputedRef<EvidenceFile[]>
+  /** Every deadline that was set for the case's orders. */
   ledger: ComputedRef<DeadlineView[]>
 }
 

@@ -3,7 +3,7 @@ import { api } from '../api/client'
 import { url } from '../api/routes'
 
 /** Longer than a message takes to arrive, and shorter than the minute after which it is sent to the phone. */
-const DELAY_MS = 10_000
+const MARK_READ_DELAY_MS = 10_000
 
 /** Mark a case's messages as read while its page is open, so that the reporter is not notified again. */
 export function markSeen(caseId: string, changes: WatchSource, isMine: () => boolean | undefined): void {
@@ -16,7 +16,7 @@ export function markSeen(caseId: string, changes: WatchSource, isMine: () => boo
   }
   watch(changes, () => {
     clearTimeout(timer)
-    timer = window.setTimeout(() => void markRead(), DELAY_MS)
+    timer = window.setTimeout(() => void markRead(), MARK_READ_DELAY_MS)
   })
   onScopeDispose(() => clearTimeout(timer))
 }

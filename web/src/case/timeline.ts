@@ -77,6 +77,7 @@ const CENTRE_STEPS = /offered|recalled|extended|suspended|resumed|corrected|deny
 /** The centre's steps that a dispatcher always takes. The others can be automatic. */
 const DISPATCHER_STEPS = /extended|suspended|deny_|excuse_/
 
+/** Return who took an order's step. For a step of the centre, `detail.to` names the department that it concerns. */
 function orderStepActor(step: string, department: string, at: string, names: Names): { who: string; detail: Detail } {
   return CENTRE_STEPS.test(step)
     ? { who: DISPATCHER_STEPS.test(step) ? t.roles.dispatcher! : '', detail: { to: department } }
@@ -104,7 +105,7 @@ function timelineEvent(entry: TimelineEntry, names: Names): RawEvent {
   return { key: `${position}`, at, step, isUnused: late, who: by.who, detail: { ...detail, ...by.detail } }
 }
 
-/** An offer that follows one of these directly is a redirect. */
+/** The steps that end an order unfinished. An offer that directly follows one is a redirect. */
 const ORDER_END_STEPS = ['work_order.returned', 'work_order.recalled']
 const ASSIGNMENT_STEPS = ['classify', 'work_order.offered', 'unmerge', 'restore', ...ORDER_END_STEPS]
 
@@ -125,6 +126,7 @@ export function redirectNumbers(entries: TimelineEntry[]): Map<string, number> {
   )
 }
 
+/** What the case's timeline calls the steps of an order's history, where the two differ. */
 const TIMELINE_STEP_NAMES: Record<string, string> = { complete: 'work_order.completed', redirect: 'work_order.offered' }
 
 /** Convert an order's history to events, using the step names of the case's timeline. */
@@ -150,16 +152,17 @@ function orderEvents(order: OrderView, names: Names): RawEvent[] {
   })
 }
 
+/** Link to the danger, main case or split-off case that an event names. */
 function relatedCaseLink({
   master_id: mainId,
-  master = '',
+  master: mainNumber = '',
   other_id: splitId,
-  other = '',
+  other: splitNumber = '',
   ...detail
 }: Detail): TimelineLine['link'] {
   if (detail.danger_id) return { href: `/cases/${detail.danger_id}`, text: t.laterDanger }
-  if (mainId) return { href: `/cases/${mainId}`, text: t.master(master) }
-  return splitId ? { href: `/cases/${splitId}`, text: t.splitWith(other) } : null
+  if (mainId) return { href: `/cases/${mainId}`, text: t.master(mainNumber) }
+  return splitId ? { href: `/cases/${splitId}`, text: t.splitWith(splitNumber) } : null
 }
 
 function formatEvent(event: RawEvent, names: Names): TimelineLine {

@@ -5,13 +5,14 @@ import { path } from '../router/router'
 import DangerBar from '../ui/DangerBar.vue'
 import { t } from './words'
 
-/** Shows the number of unanswered dangers in a banner and in the browser tab's title. */
+// Shows the number of unanswered dangers in a banner and in the browser tab's title.
+
 const TRIAGE_PATH = '/desk/triage'
 /** A hidden tab gets no live updates, and the cockpit refreshes only once a minute. */
 const REFRESH_MS = 20_000
 
-const { answer, refresh } = read(() => '/desks/dangers', { isPrivate: true, canWait: true })
-const count = computed(() => answer.value?.items.length ?? 0)
+const { answer: dangers, refresh } = read(() => '/desks/dangers', { isPrivate: true, canWait: true })
+const count = computed(() => dangers.value?.items.length ?? 0)
 const timer = setInterval(refresh, REFRESH_MS)
 onScopeDispose(() => clearInterval(timer))
 

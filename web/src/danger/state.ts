@@ -1,9 +1,9 @@
 import type { CaseSummary } from '../api/types'
 import { GUESSED_GRID_NOTE } from '../words/words'
 
-/** 处置: the last step before a department has answered. */
+/** 处置: the last stage before a department has answered. A case's `step` is the number of its stage. */
 const HANDLING_STEP = 3
-/** 结案. */
+/** 结案: the stage of a closed case. */
 const CLOSED_STEP = 5
 
 /** Return whether a case is a danger to life that no department has answered. */
@@ -14,7 +14,7 @@ export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'ste
 export const isPossibleDanger = (summary: Pick<CaseSummary, 'danger' | 'step' | 'certain'>): boolean =>
   isLiveDanger(summary) && summary.certain === false
 
-/** Return whether the reader has reported a danger whose case is open. A department's answer does not prove it is over. */
+/** Return whether to show safety advice: on the user's own danger until it is closed, even after a result. */
 export const needsAdvice = ({
   danger,
   danger_denied: isDenied,

@@ -29,6 +29,7 @@ const describeVersion = (version: EntryVersionView) =>
   ]
     .filter(Boolean)
     .join(' · ')
+/** Whether an entry can be reported as a case. `heard` is its text; `keeps` marks the record of a kept promise. */
 const canReport = ({ correctable, keeps, heard }: DiaryEntryView) =>
   hasRole('grid_worker') && correctable && !!heard && !keeps
 
@@ -42,7 +43,7 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
   // This route has its own draft and ignores the phone's position, since the worker has moved on.
   if (!confidential) return navigateWithPrefill(`/reports/${id}`, { text: heard, ...place })
   // Skip the report form: its draft would show the confidential text to anyone holding the phone.
-  const submission = buildDiaryReport(heard, home, true)
+  const submission = buildDiaryReport(heard, home, confidential)
   await enqueue({ ...submission, body: { ...(address && { address: address.zh }), ...submission.body } })
   navigate('/records')
 }

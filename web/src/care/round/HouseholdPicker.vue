@@ -11,12 +11,12 @@ import { t } from './words'
 const props = defineProps<{ noneLabel?: string; label?: string }>()
 const household = defineModel<string | null>({ required: true })
 
-const homes = readHomes()
+const homesQuery = readHomes()
 const isChoosing = ref(false)
-const selectedHome = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
+const selectedHome = computed(() => homesQuery.answer.value?.items.find(({ code }) => code === household.value))
 const options = computed(() => [
   ...(props.noneLabel ? [{ key: '', name: props.noneLabel, hint: '' }] : []),
-  ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+  ...(homesQuery.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 ])
 
 function choose({ key }: { key: string }) {
@@ -26,7 +26,7 @@ function choose({ key }: { key: string }) {
 </script>
 
 <template>
-  <div v-if="homes.answer.value?.items.length" class="field">
+  <div v-if="homesQuery.answer.value?.items.length" class="field">
     <p class="label">{{ label ?? t.home }}</p>
     <button type="button" class="button" @click="isChoosing = true">{{ nameOf(selectedHome) || t.chooseHome }}</button>
     <Sheet v-model="isChoosing" :title="t.chooseHome">
@@ -38,8 +38,8 @@ function choose({ key }: { key: string }) {
       />
     </Sheet>
   </div>
-  <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">
-    {{ homes.answer.value ? t.noHomes : t.homesLater }}
+  <p v-else-if="homesQuery.answer.value || homesQuery.problem.value" class="card" role="status">
+    {{ homesQuery.answer.value ? t.noHomes : t.homesLater }}
   </p>
   <div v-else class="field">
     <p class="label">{{ label ?? t.home }}</p>

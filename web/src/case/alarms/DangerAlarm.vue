@@ -33,15 +33,17 @@ const CallInDanger = defineAsyncComponent(() => import('../centre/CallInDanger.v
 
 const NOTICE_MS = 15_000
 const EXCERPT_LENGTH = 30
-const UNCLASSIFIED = ['reported', 'awaiting_reporter']
+const UNCLASSIFIED_STATES = ['reported', 'awaiting_reporter']
 
-const reading = read(() => '/desks/dangers', { isPrivate: true })
+const dangersQuery = read(() => '/desks/dangers', { isPrivate: true })
+/** By case id, the version that was answered here. Only a newer version raises the alarm again. */
 const answeredVersions = shallowReactive(new Map<string, number>())
+const isUnanswered = (danger: OpenDanger): boolean => danger.version > (answeredVersions.get(danger.case_id) ?? 0)
+const isInScope = (danger: OpenDanger): boolean => props.only == null || props.only === danger.case_id
 const unanswered = computed(() =>
-  (reading.answer.value?.items ?? []).filter(
-    each => each.version > (answeredVersions.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
-  ),
+  (dangersQuery.answer.value?.items ?? []).filter(each => isUnanswered(each) && isInScope(each)),
 )
+/** Dangers that guests reported beyond the daily limit. They have a list of their own. */
 const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
 const openDangers = computed(() => unanswered.value.filter(each => !overLimitDangers.value.includes(each)))
 /** The danger that the dispatcher asked to see. Cleared when the selection changes. */
@@ -50,7 +52,7 @@ watch(
   () => props.selectedIds?.join(),
   () => (pinnedId.value = ''),
 )
-/** A new danger never replaces the one being read. */
+/** The danger on display. A new arrival never replaces the one being read. */
 const current = computed<OpenDanger | undefined>(
   shown =>
     openDangers.value.find(each => each.case_id === pinnedId.value) ??
@@ -58,13 +60,14 @@ const current = computed<OpenDanger | undefined>(
     openDangers.value.find(each => each.case_id === shown?.case_id) ??
     openDangers.value[0],
 )
-const showNext = () =>
-  (pinnedId.value =
-    openDangers.value[(openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length]!.case_id)
+function showNext() {
+  const nextIndex = (openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length
+  pinnedId.value = openDangers.value[nextIndex]!.case_id
+}
 /** The number of the response in which each danger first appeared. An addition can make an old report a new danger. */
 const arrivals = shallowRef(new Map<string, number>())
 let responseCount = 0
-watch(reading.answer, answer => {
+watch(dangersQuery.answer, answer => {
   responseCount += 1
   arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? responseCount]))
 })
@@ -85,7 +88,7 @@ const similarDangers = computed(() =>
   ),
 )
 /** A snapshot of the similar dangers for the dialog, so that a later arrival is not answered unread. */
-const group = shallowRef<OpenDanger[]>()
+const dialogDangers = shallowRef<OpenDanger[]>()
 const isOtherCaseSelected = computed(
   () => !!props.selectedIds?.length && !props.selectedIds.includes(current.value?.case_id ?? ''),
 )
@@ -94,9 +97,9 @@ const isConfirmingDismissal = ref(false)
 watch([() => current.value?.case_id, () => props.selectedIds?.join()], () => (isConfirmingDismissal.value = false))
 const excerpt = ({ text }: OpenDanger): string =>
   text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords
-/** Accumulated across responses, because the dialog still lists dangers after they are answered. */
-const names = shallowRef(reading.answer.value?.names)
-watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
+/** Names by code, accumulated across responses because the dialog still lists answered dangers. */
+const names = shallowRef(dangersQuery.answer.value?.names)
+watch(dangersQuery.answer, answer => (names.value = { ...names.value, ...answer?.names }))
 const nameOf = (code: string): string => named(names.value, code)
 
 const { isPaused, pause } = usePause()
@@ -125,7 +128,8 @@ const clock = useNow()
 
 const statusText = computed(() => {
   const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = current.value!
-  if (lead && !movesTo && (rescue || !UNCLASSIFIED.includes(state))) return t.isWith(nameOf(lead))
+  const isDispatched = rescue || !UNCLASSIFIED_STATES.includes(state)
+  if (lead && !movesTo && isDispatched) return t.isWith(nameOf(lead))
   const secondsLeft = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
   const dispatchText = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
   return [
@@ -145,12 +149,12 @@ const highlighted = computed(() => {
   return start < 0 ? { before: text } : { before: text.slice(0, start), match, after: text.slice(start + match.length) }
 })
 
-const withAge = (danger: OpenDanger, ...facts: unknown[]): string =>
+const joinWithAge = (danger: OpenDanger, ...facts: unknown[]): string =>
   [...facts, formatRelative(Date.parse(danger.reported_at))].filter(Boolean).join(' · ')
 const formatOrigin = (danger: OpenDanger): string =>
-  withAge(danger, danger.number, nameOf(danger.community), nameOf(danger.grid), danger.address)
+  joinWithAge(danger, danger.number, nameOf(danger.community), nameOf(danger.grid), danger.address)
 const formatSummary = (danger: OpenDanger): string =>
-  withAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, nameOf(danger.grid))
+  joinWithAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, nameOf(danger.grid))
 
 const sending = useAction()
 const isDisabled = computed(() => sending.busy || isPaused.value)
@@ -171,7 +175,7 @@ function adviseCalling(error: unknown) {
   if (!isFinal(error)) sending.error += ` ${t.callInstead}`
 }
 
-function answer(danger: OpenDanger, isConfirmed: boolean, isCorrection = false) {
+function sendAnswer(danger: OpenDanger, { isConfirmed, isCorrection = false }: { isConfirmed: boolean; isCorrection?: boolean }) {
   void sending.run(async () => {
     try {
       await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {})
@@ -183,11 +187,11 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isCorrection = false) 
   }, adviseCalling)
 }
 
-const confirm = () => answer(current.value!, true)
+const confirm = () => sendAnswer(current.value!, { isConfirmed: true })
 
 function dismiss() {
   const needsSecondPress = isOtherCaseSelected.value || props.only || !wide.matches
-  if (!needsSecondPress || isConfirmingDismissal.value) return answer(current.value!, false)
+  if (!needsSecondPress || isConfirmingDismissal.value) return sendAnswer(current.value!, { isConfirmed: false })
   isConfirmingDismissal.value = true
   pause()
 }
@@ -249,7 +253,7 @@ if (!props.only) {
           {{ t.dismiss }}
           <KeyCap v-if="!only" of="f" />
         </button>
-        <button v-if="similarDangers.length > 1" type="button" class="button" @click="group = similarDangers">
+        <button v-if="similarDangers.length > 1" type="button" class="button" @click="dialogDangers = similarDangers">
           {{ t.together(similarDangers.length) }}
         </button>
         <button v-if="openDangers.length > 1" type="button" class="button plain" @click="showNext">{{ t.next }}</button>
@@ -288,12 +292,12 @@ if (!props.only) {
       </p>
     </div>
     <Sheet
-      v-if="!only && (current || group)"
-      :model-value="!!group"
-      :title="t.together(group?.length ?? 0)"
-      @update:model-value="group = undefined"
+      v-if="!only && (current || dialogDangers)"
+      :model-value="!!dialogDangers"
+      :title="t.together(dialogDangers?.length ?? 0)"
+      @update:model-value="dialogDangers = undefined"
     >
-      <DangerGroup v-if="group" :dangers="group" :open="openDangers" :name-of="nameOf" @answered="markAnswered" />
+      <DangerGroup v-if="dialogDangers" :dangers="dialogDangers" :open="openDangers" :name-of="nameOf" @answered="markAnswered" />
     </Sheet>
     <div v-if="overLimitDangers.length"><OverLimitDangers :dangers="overLimitDangers" :name-of="nameOf" /></div>
     <p v-if="sending.error" class="fault line" role="alert">{{ sending.error }}</p>
@@ -308,7 +312,7 @@ if (!props.only) {
       />
       <a
         v-if="
-          lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))
+          lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED_STATES.includes(lastDecision.danger.state))
         "
         :href="`/cases/${lastDecision.danger.case_id}`"
       >
@@ -319,7 +323,7 @@ if (!props.only) {
         type="button"
         class="button plain"
         :disabled="isPaused"
-        @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)"
+        @click="sendAnswer(lastDecision.danger, { isConfirmed: !lastDecision.isConfirmed, isCorrection: true })"
       >
         {{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}
       </button>

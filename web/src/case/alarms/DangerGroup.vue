@@ -18,6 +18,7 @@ const checkedIds = ref(props.dangers.filter(each => each.status === 'suspected')
 const answers = shallowReactive(new Map<string, boolean>())
 const isUnanswered = ({ case_id: id }: OpenDanger): boolean =>
   !answers.has(id) && props.open.some(each => each.case_id === id)
+/** A danger can be answered while it is open, or again to correct an answer given here. */
 const canAnswer = (danger: OpenDanger): boolean => isUnanswered(danger) || answers.has(danger.case_id)
 const checkedDangers = computed(() =>
   props.dangers.filter(each => isUnanswered(each) && checkedIds.value.includes(each.case_id)),
@@ -45,7 +46,7 @@ async function send(danger: OpenDanger, isConfirmed: boolean): Promise<boolean> 
   }
 }
 
-const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
+const answerAll = (dangers: OpenDanger[], isConfirmed: boolean) =>
   sending.run(async () => {
     const toRetry: OpenDanger[] = []
     for (const each of dangers) {
@@ -86,7 +87,7 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
           type="button"
           class="button plain"
           :disabled="sending.busy"
-          @click="answer([each], !answers.get(each.case_id))"
+          @click="answerAll([each], !answers.get(each.case_id))"
         >
           {{ answers.get(each.case_id) ? t.dismissInstead : t.confirmInstead }}
         </button>
@@ -97,10 +98,10 @@ const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
     </p>
     <p v-if="unlistedCount" class="fault" role="status">{{ t.notListed(unlistedCount) }}</p>
     <template v-if="checkedDangers.length">
-      <button type="button" class="button main" :disabled="sending.busy" @click="answer(checkedDangers, true)">
+      <button type="button" class="button main" :disabled="sending.busy" @click="answerAll(checkedDangers, true)">
         {{ t.confirm }} · {{ t.reports(checkedDangers.length) }}
       </button>
-      <button type="button" class="button" :disabled="sending.busy" @click="answer(checkedDangers, false)">
+      <button type="button" class="button" :disabled="sending.busy" @click="answerAll(checkedDangers, false)">
         {{ t.dismiss }} · {{ t.reports(checkedDangers.length) }}
       </button>
     </template>

@@ -31,7 +31,7 @@ watch(
   },
 )
 
-const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
+const answerAll = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
   sending.run(async () => {
     dismissedCount.value = 0
     try {
@@ -57,11 +57,11 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
           type="button"
           class="button"
           :disabled="sending.busy || isPaused"
-          @click="answer(group.slice(0, 1), 'confirmation')"
+          @click="answerAll(group.slice(0, 1), 'confirmation')"
         >
           {{ t.confirm }}
         </button>
-        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group, 'dismissal')">
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answerAll(group, 'dismissal')">
           {{ t.dismiss }}
         </button>
       </li>
@@ -71,7 +71,7 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
       type="button"
       class="button"
       :disabled="sending.busy || isPaused"
-      @click="answer(dangers, 'dismissal')"
+      @click="answerAll(dangers, 'dismissal')"
     >
       {{ t.dismissAll }}
     </button>

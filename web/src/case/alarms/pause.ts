@@ -1,6 +1,6 @@
 import { onScopeDispose, ref, type Ref } from 'vue'
 
-const READING_MS = 700
+const PAUSE_MS = 700
 
 /** Briefly blocks input after the content changes, so that a double tap cannot answer the next danger. */
 export function usePause(): { isPaused: Ref<boolean>; pause: () => void } {
@@ -10,7 +10,7 @@ export function usePause(): { isPaused: Ref<boolean>; pause: () => void } {
   function pause(): void {
     isPaused.value = true
     clearTimeout(timer)
-    timer = setTimeout(() => (isPaused.value = false), READING_MS)
+    timer = setTimeout(() => (isPaused.value = false), PAUSE_MS)
   }
   return { isPaused, pause }
 }

@@ -10,7 +10,14 @@ import { useReporterPhone } from './reporterPhone'
 import { t } from './words'
 
 /** Reveals the reporter's phone number to staff who respond to a danger. */
-const props = defineProps<{ of: string; confidential?: boolean; anonymous?: boolean; besideWatch?: boolean }>()
+const props = defineProps<{
+  /** The case's id. */
+  of: string
+  confidential?: boolean
+  anonymous?: boolean
+  /** The page already shows the case's neighbour watch, with its contacts. */
+  besideWatch?: boolean
+}>()
 
 const { contact, lookup, revealPhone } = useReporterPhone(
   () => api.post(url('/cases/{case_id}/danger/contact', { case_id: props.of })),

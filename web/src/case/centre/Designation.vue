@@ -7,6 +7,7 @@ import { t } from './words'
 
 /** Explains who reassigns a returned order, and whether the assignment is final. */
 const { order } = defineProps<{ order: OrderView }>()
+/** The order was returned with another department suggested, and has not been redirected yet. */
 const hasPendingSuggestion = computed(
   () => order.state === 'returned' && order.ending?.suggested && !order.history?.some(entry => entry.detail.to),
 )

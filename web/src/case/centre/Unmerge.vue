@@ -9,8 +9,8 @@ import { t } from './words'
 const props = defineProps<{ caseId: string }>()
 const emit = defineEmits<{ close: [] }>()
 
-const reading = read(() => url('/cases/{case_id}', { case_id: props.caseId }))
-const view = reading.answer
+const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.caseId }))
+const view = caseQuery.answer
 
 function onDone() {
   emit('close')
@@ -20,7 +20,7 @@ function onDone() {
 
 <template>
   <div>
-    <Listing :reading="reading" :empty="false" nothing="">
+    <Listing :reading="caseQuery" :empty="false" nothing="">
       <p v-if="view?.merged_count" class="notice">{{ t.takesAlong(view.merged_count) }}</p>
       <ActionForm v-if="view" :view="view" step="unmerge" @done="onDone" @cancel="emit('close')" />
     </Listing>

@@ -17,7 +17,9 @@ export interface Decision {
   /** Groups the decisions of one key press, which are undone together. */
   together: string
   caseId: string
+  /** The case's display number. */
   number: string
+  /** The version of the case that the dispatcher saw. */
   version: number
   step: Step
   body: StepBody

@@ -11,6 +11,7 @@ const props = defineProps<{ text: string }>()
 const isComplaint = defineModel<boolean>({ default: false })
 const accused = defineModel<ReportCase['accused_role']>('accused', { default: null })
 
+/** Matches a word for staff with an accusing phrase before or after it. */
 const ACCUSATION = new RegExp(`${before}(?:${staff})|(?:${staff})${after}`, 'i')
 watch(
   () => ACCUSATION.test(props.text),

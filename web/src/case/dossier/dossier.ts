@@ -27,7 +27,9 @@ export interface Dossier {
   files: { label: string; file: EvidenceFile; content: string }[]
   seal: SealView | null
   district: DistrictView
+  /** When the dossier was made. */
   at: string
+  /** The name of the user who made it. */
   by: string
 }
 

@@ -11,18 +11,20 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView; entries: TimelineEntry[] }>()
 const emit = defineEmits<{ done: [] }>()
 
-const currentEntries = computed(() => props.entries.filter(({ cycle, late }) => cycle === props.view.cycle && !late))
+const currentCycleEntries = computed(() => props.entries.filter(({ cycle, late }) => cycle === props.view.cycle && !late))
 const isPhotoReused = computed(
-  () => allows(props.view, 'pass_check') && currentEntries.value.some(({ detail }) => detail.photo_reused),
+  () => allows(props.view, 'pass_check') && currentCycleEntries.value.some(({ detail }) => detail.photo_reused),
 )
+/** A claimed completion time that nobody has accepted or rejected yet. Residents do not see it. */
 const pendingTimeClaim = computed(() => {
   const { time_claim: claim, state } = props.view
   return claim?.accepted == null && state !== 'archived' && !hasRole('resident') ? claim : null
 })
 const isRatedByStaff = computed(() => {
-  const rating = currentEntries.value.filter(({ detail }) => detail.score).pop()
+  const rating = currentCycleEntries.value.filter(({ detail }) => detail.score).pop()
   return props.view.mine && !!props.view.score && !!rating && rating.role !== 'reporter'
 })
+/** The case with `correct_rating` as its only action, or null if that is not allowed. */
 const ratingCorrection = computed(() =>
   allows(props.view, 'correct_rating') ? { ...props.view, actions: [{ step: 'correct_rating' }] } : null,
 )

@@ -3,9 +3,10 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { t } from './words'
 
-/** Links to the cases with an erasure that awaits the user's decision. */
-const { answer } = read(() => '/erasures', { isPrivate: true, canWait: true })
-const caseNumbers = computed(() => new Map(answer.value?.items.map(erasure => [erasure.case_id, erasure.number])))
+// Links to the cases with an erasure that awaits the user's decision.
+
+const { answer: erasures } = read(() => '/erasures', { isPrivate: true, canWait: true })
+const caseNumbers = computed(() => new Map(erasures.value?.items.map(erasure => [erasure.case_id, erasure.number])))
 </script>
 
 <template>

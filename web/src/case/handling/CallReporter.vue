@@ -13,11 +13,11 @@ const props = defineProps<{ order: OrderView; anonymous?: boolean }>()
 
 const LocalOffices = defineAsyncComponent(() => import('../../district/offices/LocalOffices.vue'))
 
-const COMMUNITY = 'COM'
+const COMMUNITY_DEPARTMENT = 'COM'
 const ownDepartment = computed(() => {
   if (hasRole('department')) return account.value?.department
   const isOwn = (hasRole('clerk') || hasRole('committee')) && account.value?.community === props.order.community
-  return isOwn ? COMMUNITY : null
+  return isOwn ? COMMUNITY_DEPARTMENT : null
 })
 const isWorkingOnOrder = computed(() => {
   const { state, parts, sandbox } = props.order
@@ -27,7 +27,7 @@ const isWorkingOnOrder = computed(() => {
 
 const contact = ref<PhoneRevealed>()
 const lookup = useAction()
-/** Local staff can find a reporter who has no phone. They must not be asked about one whose number is withheld. */
+/** The reporter has no phone, so local staff may be asked to find them. False if the number is only withheld. */
 const hasNoPhone = ref(false)
 const revealPhone = () =>
   lookup.run(

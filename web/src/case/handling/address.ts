@@ -5,5 +5,6 @@ export function extendAddress(address: string, answer: string): string {
   const label = PLACE_LABELS.find(prefix => answer.startsWith(prefix)) ?? ''
   const place = answer.slice(label.length).replace(/\s+/g, ' ').trim()
   if (place.includes(address)) return place
-  return ` ${address} `.includes(` ${place} `) ? address : `${address} ${place}`
+  const isAlreadyInAddress = ` ${address} `.includes(` ${place} `)
+  return isAlreadyInAddress ? address : `${address} ${place}`
 }

@@ -9,7 +9,7 @@ const props = defineProps<{ id: string }>()
 
 /** Skimming past a case does not count as working on it. */
 const HOLD_DELAY_MS = 400
-/** A hold lasts for a minute. */
+/** Shorter than the minute after which a hold expires. */
 const RENEW_INTERVAL_MS = 45_000
 const heldBy = ref<string | null>(null)
 const path = url('/cases/{case_id}/hold', { case_id: props.id })

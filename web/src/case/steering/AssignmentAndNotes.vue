@@ -20,7 +20,7 @@ import { t } from './words'
 const props = defineProps<{ order: OrderView }>()
 
 const colleagues = read(() => '/department/colleagues').answer
-const notes = read(() => url('/department/orders/{order_id}/notes', props.order))
+const notesQuery = read(() => url('/department/orders/{order_id}/notes', props.order))
 const people = computed(() => colleagues.value?.items ?? [])
 const colleagueName = (id: string | null | undefined) =>
   people.value.find(colleague => colleague.account_id === id)?.name
@@ -36,7 +36,7 @@ const { values: assignment } = useForm({
 })
 const assigning = useAction({ concurrent: true })
 const isSaved = ref(false)
-let queue: Promise<unknown> = Promise.resolve()
+let saveQueue: Promise<unknown> = Promise.resolve()
 
 /** Save on every change. Requests are queued, so that the last change wins. */
 function saveAssignment() {
@@ -44,8 +44,8 @@ function saveAssignment() {
   const send = () => api.post(url('/department/orders/{order_id}/assignment', props.order), body)
   isSaved.value = false
   return assigning.run(async () => {
-    queue = queue.then(send, send)
-    await queue
+    saveQueue = saveQueue.then(send, send)
+    await saveQueue
     isSaved.value = true
     refreshAll()
   })
@@ -55,12 +55,12 @@ const noteForm = useForm({ draft: `note ${props.order.order_id}`, initial: { tex
 
 async function addNote() {
   await noteForm.post(url('/department/orders/{order_id}/notes', props.order), { text: noteForm.values.text.trim() })
-  void notes.refresh()
+  void notesQuery.refresh()
 }
 </script>
 
 <template>
-  <section v-if="notes.answer.value && colleagues" class="own unprinted" :aria-label="t.inside">
+  <section v-if="notesQuery.answer.value && colleagues" class="own unprinted" :aria-label="t.inside">
     <h2>{{ t.inside }}</h2>
     <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
@@ -87,7 +87,7 @@ async function addNote() {
         v-bind="AssignOrderLimits.crew"
         @change="saveAssignment"
       >
-        <datalist id="crews"><option v-for="crew in notes.answer.value.crews" :key="crew" :value="crew" /></datalist>
+        <datalist id="crews"><option v-for="crew in notesQuery.answer.value.crews" :key="crew" :value="crew" /></datalist>
       </TextField>
     </div>
     <p v-else-if="order.assignee || order.crew">
@@ -95,7 +95,7 @@ async function addNote() {
     </p>
     <ErrorMessage v-if="assigning.error" :error="assigning.error" />
     <p v-else-if="isSaved" class="soft" role="status">{{ t.assigned }}</p>
-    <div v-for="note in notes.answer.value.items" :key="note.note_id" class="note">
+    <div v-for="note in notesQuery.answer.value.items" :key="note.note_id" class="note">
       <p class="soft">{{ colleagueName(note.by) ?? t.left }} · {{ formatDateTime(note.at) }}</p>
       <p>{{ note.text }}</p>
     </div>

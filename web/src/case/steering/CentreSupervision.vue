@@ -18,12 +18,14 @@ const supervisions = read(() => url('/cases/{case_id}/supervision', { case_id: p
   canWait: true,
 }).answer
 const supervision = computed(() => supervisions.value?.items[0])
+/** Progress reports and instructions, without the current instruction if that is shown separately. */
 const entries = computed(() =>
   (supervision.value?.entries ?? []).filter(({ text, due_on }) => {
     const isLatest = text === supervision.value?.text && due_on === supervision.value.due_on
     return !(isLatest && (props.hideInstruction || supervision.value?.at_centre))
   }),
 )
+/** The entry that gave the current instruction. Only instructions have a `due_on`. */
 const instruction = computed(() =>
   supervision.value?.entries.filter(({ text, due_on }) => due_on && text === supervision.value?.text).pop(),
 )

@@ -6,7 +6,8 @@ import DutyPhone from './DutyPhone.vue'
 import { ownDepartment, dutyUnitCode } from './marks'
 import { t } from './words'
 
-/** The toolbar of a department's order list: map, figures and duty phone. */
+// The toolbar of a department's order list: map, figures and duty phone.
+
 const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
 const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
 const showsMap = ref(false)

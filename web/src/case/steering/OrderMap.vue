@@ -12,13 +12,14 @@ import { named } from '../../words/words'
 import { describeDue } from '../queue/due'
 import { t } from './words'
 
-/** A department's open orders on a map. */
+// A department's open orders on a map.
+
 const MAX_ORDERS = 100
 /** Degrees within which orders share a mark, since the closest map cannot tell them apart. */
 const CLUSTER_RADIUS_DEG = 0.0003
-const reading = read(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
-const orders = computed(() => reading.answer.value?.items ?? [])
-const names = computed(() => reading.answer.value?.names)
+const ordersQuery = read(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
+const orders = computed(() => ordersQuery.answer.value?.items ?? [])
+const names = computed(() => ordersQuery.answer.value?.names)
 const orderTitle = (order: OrderView) => inOneLanguage(order.excerpt ?? '') || named(names.value, order.category)
 
 function orderPosition(order: OrderView): Point | null {
@@ -61,8 +62,8 @@ const listedOrders = computed(
 </script>
 
 <template>
-  <Listing :reading="reading" :empty="!orders.length" :nothing="t.noOrders">
-    <p class="soft">{{ t.mapHow }} {{ reading.answer.value?.next_cursor && t.mapOfFirst(MAX_ORDERS) }}</p>
+  <Listing :reading="ordersQuery" :empty="!orders.length" :nothing="t.noOrders">
+    <p class="soft">{{ t.mapHow }} {{ ordersQuery.answer.value?.next_cursor && t.mapOfFirst(MAX_ORDERS) }}</p>
     <div class="marked"><PlaceMap :marks="marks" @chosen="selectedId = $event" /></div>
     <ul>
       <li v-for="order in listedOrders" :key="order.order_id">

@@ -8,19 +8,22 @@ import { percent } from '../../words/rate'
 import { ownDepartment } from './marks'
 import { t } from './words'
 
-/** A department's published figures of one month, with their counts. */
-const MONTHS = 13
+// A department's published figures of one month, with their counts.
+
+const SELECTABLE_MONTHS = 13
 const [year, currentMonth] = toLocalMinute().split('-').map(Number) as [number, number]
 const monthStart = (monthsAgo: number) =>
   new Date(Date.UTC(year, currentMonth - 1 - monthsAgo)).toISOString().slice(0, 10)
 
 const monthsAgo = ref(0)
-const reading = read(() =>
+// `until` is exclusive: the first day of the next month.
+const figuresQuery = read(() =>
   url('/figures', { scope: 'department', since: monthStart(monthsAgo.value), until: monthStart(monthsAgo.value - 1) }),
 )
 const ownFigures = computed(
-  () => reading.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [],
+  () => figuresQuery.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [],
 )
+/** The figures that have a label in `t.rates`, in the order of those labels. */
 const rates = computed(() =>
   Object.keys(t.rates).flatMap(name => ownFigures.value.filter(({ figure }) => figure === name)),
 )
@@ -28,9 +31,9 @@ const rates = computed(() =>
 
 <template>
   <select v-model="monthsAgo" class="input" :aria-label="t.month">
-    <option v-for="month in MONTHS" :key="month" :value="month - 1">{{ monthStart(month - 1).slice(0, 7) }}</option>
+    <option v-for="month in SELECTABLE_MONTHS" :key="month" :value="month - 1">{{ monthStart(month - 1).slice(0, 7) }}</option>
   </select>
-  <Listing :reading="reading" :empty="!rates.length" :nothing="t.noFigures">
+  <Listing :reading="figuresQuery" :empty="!rates.length" :nothing="t.noFigures">
     <table>
       <tbody>
         <tr v-for="rate in rates" :key="rate.figure">

@@ -11,8 +11,9 @@ export const formatAuthor = ({ role = '', name }: { role?: string; name?: string
 
 /** Return who gave the latest instruction on any of a case's orders: a later round inherits it. */
 export function latestSupervisor(orders: readonly OrderView[]): string {
-  const supervision = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
-  return formatAuthor(supervision.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).pop()?.detail ?? {})
+  const instructions = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
+  const latest = instructions.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).pop()
+  return formatAuthor(latest?.detail ?? {})
 }
 
 function createLine(step: string, at: string, key: string): TimelineLine {

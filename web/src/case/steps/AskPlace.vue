@@ -23,7 +23,7 @@ const { values, files } = form
 const submittedPlace = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
 const home = hasRole('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
-const flat = computed(() => home?.value?.items[1])
+const ownFlat = computed(() => home?.value?.items[1])
 const queuedAnswers = computed(() =>
   entries.value.filter(
     ({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlaceAnswer(body.text),
@@ -35,7 +35,7 @@ const isAnswered = computed(
 const isUnsent = computed(() => queuedAnswers.value.some(({ state }) => state !== 'arrived'))
 
 function submitHomeAddress() {
-  values.place = nameOf(flat.value)
+  values.place = nameOf(ownFlat.value)
   return form.submit(submit)
 }
 
@@ -61,7 +61,7 @@ async function submit() {
   >
     <FormField id="where" v-slot="{ control }" :label="t.whereExactly">
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
-      <button v-if="flat && !values.place" type="button" class="button" @click="submitHomeAddress">
+      <button v-if="ownFlat && !values.place" type="button" class="button" @click="submitHomeAddress">
         {{ words.atHome }}
       </button>
       <input

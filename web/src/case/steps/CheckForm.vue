@@ -27,9 +27,13 @@ const form = useForm({
   draft: `check ${props.case.case_id}`,
   initial: {
     passes: null as boolean | null,
+    /** Why the check fails. */
     reason: '',
+    /** Why it passes despite an objection. */
     whyPass: '',
+    /** Why the checker is not on site; null while that field is hidden. */
     afar: null as string | null,
+    /** Where the check was first submitted. */
     madeAt: null as Point | null,
   },
   files: ['evidence'],
@@ -40,7 +44,7 @@ const isQueued = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
-const isOverruling = computed(() => !!values.passes && addedSince.value.length > 0)
+const passesDespiteObjection = computed(() => !!values.passes && addedSince.value.length > 0)
 const whyPassLabel = computed(() => stepWords.fields['pass_check.reason']!)
 const directions = computed(
   () => position.value && props.case.point && formatDirections(position.value, props.case.point),
@@ -65,7 +69,7 @@ async function submit() {
   const { passes, reason, whyPass, afar } = values
   if (!files.evidence.length) throw new Error(t.needsPhoto)
   if (!passes && !reason.trim()) throw new FieldErrors({ reason: words.needsWords })
-  if (isOverruling.value && !whyPass.trim()) throw new FieldErrors({ whyPass: t.needsWhyPass })
+  if (passesDespiteObjection.value && !whyPass.trim()) throw new FieldErrors({ whyPass: t.needsWhyPass })
   // Editing a queued check keeps its original position.
   position.value = values.madeAt ?? position.value
   if (!afar?.trim() && !(await isOnSite())) {
@@ -81,7 +85,7 @@ async function submit() {
     body: {
       ...(position.value && { point: position.value }),
       ...(!passes && { reason: reason.trim() }),
-      ...(isOverruling.value && { reason: whyPass.trim() }),
+      ...(passesDespiteObjection.value && { reason: whyPass.trim() }),
       ...(afar?.trim() && { afar_reason: afar.trim() }),
     },
     times: { done_at: Date.now() },
@@ -117,9 +121,9 @@ async function submit() {
         <span class="button">{{ t.fails }}</span>
       </label>
     </div>
-    <ErrorMessage v-if="isOverruling" :error="t.passDespite" />
+    <ErrorMessage v-if="passesDespiteObjection" :error="t.passDespite" />
     <TextField
-      v-if="isOverruling"
+      v-if="passesDespiteObjection"
       id="why-pass"
       v-model="values.whyPass"
       name="whyPass"

@@ -12,6 +12,7 @@ import { t } from '../words'
 
 /** The actions at a desk: first those of the user's order, then those of the case. */
 const props = defineProps<{ view: CaseView | null; order: OrderView | undefined }>()
+/** The action whose form is open, or empty. */
 const step = defineModel<string>({ required: true })
 const emit = defineEmits<{ done: [] }>()
 
@@ -27,6 +28,7 @@ const canSupervise = computed(
 const lacksRedaction = computed(
   () => !!props.view?.confidential && !props.view.redaction && allows(props.view, 'redact'),
 )
+/** The name of the role that the case waits for, unless the next step is up to the user. */
 const awaitedRole = computed(
   () => !props.order && props.view && !primaryStep(props.view) && t.roles[props.view.waits_for ?? ''],
 )

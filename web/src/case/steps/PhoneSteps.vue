@@ -16,6 +16,7 @@ import Confidentiality from './Confidentiality.vue'
 
 /** The actions on a phone. Steps taken in the field have their own forms, which work offline. */
 const props = defineProps<{ view: CaseView | null; order: OrderView | undefined; title: string }>()
+/** The action whose form is open, or empty. */
 const step = defineModel<string>({ required: true })
 const emit = defineEmits<{ done: [] }>()
 
@@ -37,14 +38,14 @@ const excludedSteps = computed(() => {
   if (allows(props.view, 'answer_question')) steps.push('add_text')
   return steps
 })
-const state = computed(() => props.order && optimisticState(props.order))
-const isPart = computed(() => !!props.order && allows(props.order, 'complete_part'))
+const orderState = computed(() => props.order && optimisticState(props.order))
+const canCompletePart = computed(() => !!props.order && allows(props.order, 'complete_part'))
 const canComplete = computed(() => {
   const { order } = props
-  if (!order || state.value !== 'signed') return false
+  if (!order || orderState.value !== 'signed') return false
   const isSignedOffline =
     order.state === 'offered' && !order.parts?.some(part => part.part !== 'lead' && part.state === 'open')
-  return isSignedOffline || isPart.value || allows(order, 'complete')
+  return isSignedOffline || canCompletePart.value || allows(order, 'complete')
 })
 const canWithdraw = computed(
   () =>
@@ -86,12 +87,12 @@ async function withdraw() {
 
 <template>
   <template v-if="order">
-    <button v-if="state === 'offered' && allows(order, 'sign')" type="button" class="button main" @click="sign">
+    <button v-if="orderState === 'offered' && allows(order, 'sign')" type="button" class="button main" @click="sign">
       {{ words.sign }}
     </button>
-    <CompletionForm v-if="canComplete" v-show="!step" :order="order" :title="title" :is-part="isPart" />
+    <CompletionForm v-if="canComplete" v-show="!step" :order="order" :title="title" :is-part="canCompletePart" />
     <Actions
-      v-if="state === order.state"
+      v-if="orderState === order.state"
       v-model="step"
       :view="order"
       :without="OFFLINE_ORDER_STEPS"
@@ -107,7 +108,7 @@ async function withdraw() {
       class="steps"
       @done="emit('done')"
     />
-    <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
+    <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && orderState !== 'offered'" :case="view" />
     <div class="wrap">
       <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>
       <Confidentiality :case="view" />

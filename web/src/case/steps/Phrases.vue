@@ -9,7 +9,8 @@ const isSelected = (phrase: string): boolean => text.value.includes(t.sentence(p
 
 function toggle(phrase: string) {
   const sentence = t.sentence(phrase)
-  text.value = isSelected(phrase) ? text.value.replace(sentence, '') : text.value.replace(/[^。\s]$/, '$& ') + sentence
+  const textWithSeparator = text.value.replace(/[^。\s]$/, '$& ')
+  text.value = isSelected(phrase) ? text.value.replace(sentence, '') : textWithSeparator + sentence
 }
 </script>
 

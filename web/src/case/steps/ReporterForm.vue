@@ -53,8 +53,8 @@ const reusableAdditions = computed(() =>
 )
 const appendText = (text: string) => (values.text = `${values.text}\n${text}`.trim())
 
-/** After a choice or a recording, the rest of the form may lie below the screen. */
 const submitButton = ref<HTMLElement>()
+/** Reveal the rest of the form, which may lie below the screen after a choice or a recording. */
 const scrollToSubmit = () => nextTick(() => submitButton.value?.scrollIntoView({ block: 'center' }))
 
 function reuseObjection(text: string) {

@@ -20,6 +20,7 @@ const props = defineProps<{ view: CaseView }>()
 const form = useForm({ draft: `ticket ${props.view.case_id}`, initial: { way: '', text: '' } })
 const { values } = form
 const textField = ref<{ focus(): void }>()
+/** The texts for the chosen way to end the ticket. `begins` opens the reply to the city. */
 const ending = computed(() => t.endings[values.way])
 const canEnd = computed(() => allows(props.view, 'withdraw'))
 const isAtTriage = computed(() => props.view.state === 'reported')

@@ -7,7 +7,7 @@ import { t } from './words'
 /** One recording of a case. */
 const props = defineProps<{ file: EvidenceFile; number: number }>()
 
-/** Every refresh brings a new signed URL. Switch to it only after an error, so that playback is not interrupted. */
+/** The URL being played. A newly signed one replaces it only after an error, so that playback is not interrupted. */
 const sourceUrl = ref(props.file.url!)
 const player = ref<HTMLAudioElement>()
 const hasFailed = ref(false)

@@ -14,7 +14,7 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView }>()
 const emit = defineEmits<{ done: [] }>()
 
-const isNeeded = computed(
+const needsSummary = computed(
   () =>
     !props.view.mine &&
     allows(props.view, 'add_text') &&
@@ -32,7 +32,7 @@ async function save() {
 </script>
 
 <template>
-  <AppForm v-if="isNeeded" :form="form" :action="save" :submit-label="t.save" secondary class="unprinted">
+  <AppForm v-if="needsSummary" :form="form" :action="save" :submit-label="t.save" secondary class="unprinted">
     <TextField
       v-model="form.values.text"
       name="text"

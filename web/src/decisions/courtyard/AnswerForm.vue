@@ -12,15 +12,15 @@ import { t } from './words'
 /** A resident's form for answering a consultation. */
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ answered: [] }>()
-const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation))
-const savedOption = computed(() => answers.answer.value?.items[0]?.option ?? null)
+const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation))
+const savedOption = computed(() => answersQuery.answer.value?.items[0]?.option ?? null)
 const form = useForm({ draft: false, initial: () => ({ option: savedOption.value }), keepValues: true })
 const isSaved = computed(() => savedOption.value !== null && savedOption.value === form.values.option)
 
 async function sendAnswer() {
   const path = url('/consultations/{consultation_id}/answers', props.consultation)
   // A later answer replaces an earlier one, so a changed option is a new command.
-  await api.post(path, { option: form.values.option! }).finally(() => answers.refresh().then(() => emit('answered')))
+  await api.post(path, { option: form.values.option! }).finally(() => answersQuery.refresh().then(() => emit('answered')))
 }
 </script>
 

@@ -17,22 +17,23 @@ import { t } from './words'
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ entered: [] }>()
 const { buildings } = readOwnPlaces()
-const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation), { isPrivate: true })
+const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation), { isPrivate: true })
 const building = ref('')
 const home = shallowRef<Home | null>(null)
 const sending = useAction()
 
+// Preselect the first building that the consultation concerns.
 watchEffect(() => {
   const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
-const savedAnswer = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))
+const savedAnswer = computed(() => answersQuery.answer.value?.items.find(({ household }) => household === home.value?.code))
 
-/** A null option deletes the household's recorded answer. */
+/** Record the household's answer by the index of its option. Null deletes the answer. */
 async function recordAnswer(option: number | null) {
   const path = url('/consultations/{consultation_id}/door-answers', props.consultation)
   await sending.run(() => api.post(path, { household: home.value!.code, option }))
-  await answers.refresh()
+  await answersQuery.refresh()
   emit('entered')
 }
 

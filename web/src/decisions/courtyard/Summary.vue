@@ -8,10 +8,10 @@ import { t } from './words'
 
 /** The public summary of a consultation or a small hearing. A poster omits the counts. */
 const props = defineProps<{ matter: ConsultationView | SmallHearingView; isPoster?: boolean }>()
-const total = computed(() =>
+const totalHouseholds = computed(() =>
   isConsultation(props.matter) ? props.matter.options.reduce((sum, each) => sum + each.households, 0) : 0,
 )
-const toPercent = (households: number): number => Math.round((100 * households) / (total.value || 1))
+const toPercent = (households: number): number => Math.round((100 * households) / (totalHouseholds.value || 1))
 </script>
 
 <template>
@@ -35,11 +35,11 @@ const toPercent = (households: number): number => Math.round((100 * households) 
           <strong>{{ each.text }}</strong>
           <template v-if="!isPoster">
             <span>{{ t.share(each.households, toPercent(each.households)) }}</span>
-            <progress :value="each.households" :max="total || 1" aria-hidden="true" />
+            <progress :value="each.households" :max="totalHouseholds || 1" aria-hidden="true" />
           </template>
         </li>
       </ul>
-      <p v-if="!isPoster">{{ t.total(total, matter.at_door) }}</p>
+      <p v-if="!isPoster">{{ t.total(totalHouseholds, matter.at_door) }}</p>
     </template>
     <p v-else-if="matter.state === 'announced'">{{ t.welcome }}</p>
     <template v-else-if="matter.attended">

@@ -5,12 +5,12 @@ import { account, isOffered, places } from '../../session/session'
 
 /** Read the grids and buildings of the user's community. */
 export function readOwnPlaces() {
-  const all = read(() => url('/reference/places', { tier: 'building' }))
+  const buildingsQuery = read(() => url('/reference/places', { tier: 'building' }))
   const grids = computed(() =>
     places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
   )
   const buildings = computed(
-    () => all.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
+    () => buildingsQuery.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
   )
   return { grids, buildings }
 }

@@ -6,25 +6,26 @@ import { account } from '../../session/session'
 import { isElder, setElder } from '../../ui/elder'
 import ManualLink from '../../ui/ManualLink.vue'
 import { inChinese, setLanguage, words } from '../../words/words'
-import type { KnownValues } from './checks/check'
 import BundlePicker from './BundlePicker.vue'
+import type { KnownValues } from './checks/check'
 import { recountInWorker } from './count'
 import { fetchBundle } from './download'
 import Result from './Result.vue'
 import type { Recount } from './verify'
 import { t } from './words'
 
-/** Lets anyone recount a vote in their browser. Files and typed values never leave the device. */
-const known = shallowRef<KnownValues>({})
-/** Kept so that it can be checked again with other known values. */
-const file = shallowRef<Blob>()
+// Lets anyone recount a vote in their browser. Files and typed values never leave the device.
+
+const knownValues = shallowRef<KnownValues>({})
+/** The last bundle, kept so that it can be checked again with other known values. */
+const bundleFile = shallowRef<Blob>()
 const progress = shallowRef({ done: 0, total: 0 })
 const counting = useAction()
 const result = shallowRef<Recount | null>(null)
 
 async function recount(bundle: Blob) {
-  file.value = bundle
-  const reply = await recountInWorker(await bundle.arrayBuffer(), known.value, (done, total) => {
+  bundleFile.value = bundle
+  const reply = await recountInWorker(await bundle.arrayBuffer(), knownValues.value, (done, total) => {
     progress.value = { done, total }
   })
   result.value = reply.kind === 'counted' ? reply.recount : null
@@ -53,19 +54,19 @@ async function fetchBundleByUrl(address: string): Promise<Blob> {
 }
 
 function recountWithKnownValues(values: KnownValues) {
-  known.value = values
-  startRecount(file.value!)
+  knownValues.value = values
+  startRecount(bundleFile.value!)
 }
 
 function restart() {
-  known.value = {}
+  knownValues.value = {}
   result.value = null
 }
 
-/** The QR code on a posted result carries its digest in the URL fragment, which is never sent to the server. */
+/** Recount the vote in the page's URL. A posted QR code adds the digest as the fragment, which no server sees. */
 function recountFromLocation() {
   if (!id.value) return
-  known.value = location.hash ? { digest: location.hash.slice(1) } : {}
+  knownValues.value = location.hash ? { digest: location.hash.slice(1) } : {}
   startRecount(id.value)
 }
 
@@ -105,7 +106,7 @@ onScopeDispose(() => removeEventListener('hashchange', recountFromLocation))
       <Result
         v-else-if="result"
         :recount="result"
-        :known="known"
+        :known="knownValues"
         @restart="restart"
         @compare="recountWithKnownValues"
       />

@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { inChinese, words } from '../../words/words'
 import type { ElectionOutcome } from './bundle'
-import type { Finding, KnownValues } from './checks/check'
 import BundleDetails from './BundleDetails.vue'
+import type { Finding, KnownValues } from './checks/check'
 import KnownValuesForm from './KnownValuesForm.vue'
 import Totals from './Totals.vue'
 import type { Outcome } from './verdict'
@@ -25,12 +25,12 @@ const listedFindings = computed(() => [
   ...findingsIn('skipped').filter(({ why }) => why === 'openVote'),
 ])
 const skippedFindings = computed(() => findingsIn('skipped').filter(({ why }) => why === 'notGiven'))
-const isBoardCompared = computed(() =>
+const isNoticeBoardCompared = computed(() =>
   props.recount.findings.some(({ check, state }) => check === 'board' && state !== 'skipped'),
 )
 
 const joinNames = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
-const checkNames = (findings: Finding[]): string => joinNames([...new Set(findings.map(({ check }) => t.names[check]))])
+const joinCheckNames = (findings: Finding[]): string => joinNames([...new Set(findings.map(({ check }) => t.names[check]))])
 
 const outcomeText = computed(() => {
   const result = head.value?.outcome as (Outcome & ElectionOutcome) | undefined
@@ -41,7 +41,7 @@ const outcomeText = computed(() => {
   return names.length ? t.elected(joinNames(names)) : t.nobodyElected
 })
 const headline = computed(() =>
-  failures.value.length ? t.differs(checkNames(failures.value)) : t.agrees + words.colon + outcomeText.value,
+  failures.value.length ? t.differs(joinCheckNames(failures.value)) : t.agrees + words.colon + outcomeText.value,
 )
 const explanation = computed(() => {
   if (failures.value.length) return t.differsHow
@@ -80,14 +80,14 @@ function describeFinding({ check, state, why, what }: Finding): string {
         </li>
         <li v-if="skippedFindings.length" class="skipped">
           <span class="sign" aria-hidden="true">–</span>
-          <p>{{ t.notChecked(checkNames(skippedFindings)) }}</p>
+          <p>{{ t.notChecked(joinCheckNames(skippedFindings)) }}</p>
         </li>
       </ul>
     </section>
     <div class="aside">
       <Totals v-if="head" :head="head" />
-      <details class="card" :class="{ waits: !isBoardCompared }">
-        <summary>{{ isBoardCompared ? t.alsoDone : t.alsoCheck }}</summary>
+      <details class="card" :class="{ waits: !isNoticeBoardCompared }">
+        <summary>{{ isNoticeBoardCompared ? t.alsoDone : t.alsoCheck }}</summary>
         <KnownValuesForm :known="known" @compare="values => $emit('compare', values)" />
       </details>
       <BundleDetails v-if="head" :recount="{ ...recount, head }" />

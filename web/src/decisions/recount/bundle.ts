@@ -1,6 +1,7 @@
 import { isObject, UnreadableFile, type Json, type JsonObject } from './json'
 import type { Counts, Outcome } from './verdict'
 
+/** A number of votes, by head count and by floor area. The area is 0 in a secret vote. */
 export interface Votes {
   heads: number
   area_hundredths_m2: number
@@ -34,14 +35,17 @@ export interface Bundle {
   rule_hash: string
   roll: { kind: string; as_of: string; count: number; area_hundredths_m2: number; root: string; leaves: Json[] }
   participated: number
+  /** Entitlements whose co-owners contradict each other. They count as absent. */
   quarantined: number
   ballots_count: number
   ballots_root: string
   ballots?: Json[]
   totals: { all: Votes; options: Record<string, Votes>; invalid: Votes }
+  /** The numbers that the rule compares. */
   counts: Counts
   outcome: Outcome | ElectionOutcome
   corrections?: JsonObject[]
+  /** The public key that verifies `signature`. */
   key: string
   signature: string
 }

@@ -27,9 +27,12 @@ export interface Finding {
 
 /** Values from an independent source, such as the notice board or a receipt, to compare with the bundle. */
 export interface KnownValues {
+  /** The signer's public key. */
   key?: string
+  /** The Merkle root of the ballots. */
   root?: string
   digest?: string
+  /** The Merkle root of the electoral roll. */
   rollRoot?: string
   ruleHash?: string
   /** Receipt hashes, or the contents of receipt files. */
@@ -41,4 +44,5 @@ export interface KnownValues {
 /** A check's first failure, or undefined if it passes. A computed value precedes the one that the bundle states. */
 export type Failure = readonly [why: string, ...what: (string | number)[]] | undefined
 
+/** A check of the bundle's head: everything except the roll entries and the ballots. */
 export type HeadCheck = (bundle: Bundle) => Failure
