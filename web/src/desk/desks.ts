@@ -6,7 +6,7 @@ import type { t } from './frame/words'
 export interface Desk {
   name: keyof typeof t.desks
   to: string
-  /** The roles that see the tab. The server enforces permissions. */
+  /** The roles that see the tab; none for a page without a tab of its own. The server enforces permissions. */
   roles: readonly string[]
   page?: () => Promise<{ default: Component }>
 }
@@ -119,7 +119,7 @@ const DESKS: readonly Desk[] = [
   // Reached from the imports.
   { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/HistoryImports.vue') },
   { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/RedirectToWindow.vue') },
-  // Reached from the window.
+  // Reached from the service counter ("window").
   { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./decisions/hearing/Hearings.vue') },
   { name: 'window', to: '/desk/questions', roles: [], page: () => import('./calls/FindQuestions.vue') },
   // On a projector, without tabs.

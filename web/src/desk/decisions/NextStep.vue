@@ -12,9 +12,10 @@ import { t } from './words'
 const props = defineProps<{ action: DecisionAction; form: string; view: StepSubject }>()
 const emit = defineEmits<{ done: [] }>()
 
-/** For a notice, `not_before` limits the announced event; the notice itself can be given now. */
 const isNotice = computed(() => props.form.includes('notice'))
-const isBlocked = computed(() => !!props.action.lacks?.length || (!!props.action.not_before && !isNotice.value))
+/** For a notice, `not_before` limits the announced event; the notice itself can be given now. */
+const isTooEarly = computed(() => !!props.action.not_before && !isNotice.value)
+const isBlocked = computed(() => !!props.action.lacks?.length || isTooEarly.value)
 </script>
 
 <template>

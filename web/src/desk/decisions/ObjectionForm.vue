@@ -8,12 +8,12 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** Records an objection (异议) that a resident makes in person. */
+/** Records an objection (异议) that a resident makes in person. `id` is that of the assembly or the vote. */
 const props = defineProps<{ to: 'assembly' | 'roll' | 'result'; id: string }>()
 const emit = defineEmits<{ taken: [] }>()
 const form = useForm({ draft: `objection ${props.id}`, initial: { text: '' } })
 const { values } = form
-/** An objection to an assembly is published; one to a vote is not, so it can name people. */
+/** The endpoint and wording. An objection to an assembly is published; one to a vote is not, so it can name people. */
 const target = computed(() =>
   props.to === 'assembly'
     ? {

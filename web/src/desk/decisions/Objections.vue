@@ -14,25 +14,25 @@ import { t } from './words'
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
 const props = defineProps<{ vote: VoteView; version?: number | undefined }>()
 const emit = defineEmits<{ answered: [] }>()
-const objections = read(() => url('/votes/{vote_id}/objections', props.vote))
+const objectionsQuery = read(() => url('/votes/{vote_id}/objections', props.vote))
 const answeringId = ref('')
 watch(
   () => props.vote.objections.length,
-  () => objections.refresh(),
+  () => objectionsQuery.refresh(),
 )
 
-async function finish() {
+async function onAnswered() {
   answeringId.value = ''
-  await objections.refresh()
+  await objectionsQuery.refresh()
   emit('answered')
 }
 </script>
 
 <template>
-  <section class="stack" v-if="objections.answer.value?.items.length">
+  <section class="stack" v-if="objectionsQuery.answer.value?.items.length">
     <h3 class="subheading">{{ t.objections }}</h3>
     <ul class="ruled-list">
-      <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
+      <li v-for="each in objectionsQuery.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
         <p class="soft">
           {{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}
@@ -46,7 +46,7 @@ async function finish() {
           v-else-if="answeringId === each.objection_id"
           :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }"
           step="answer_objection"
-          @done="finish"
+          @done="onAnswered"
           @cancel="answeringId = ''"
         />
         <div v-else>

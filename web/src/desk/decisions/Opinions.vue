@@ -9,9 +9,9 @@ import { t } from './words'
 /** Lists a hearing's opinions and their answers. Both can be edited until the report is published. */
 const props = defineProps<{ hearing: HearingView; people: RegistrationView[] }>()
 const emit = defineEmits<{ answered: [] }>()
-const ANSWER = 'hearing.answer_opinion'
-const RECORD = 'hearing.record_opinion'
-const CORRECT = 'hearing.correct_opinion'
+const ANSWER_STEP = 'hearing.answer_opinion'
+const RECORD_STEP = 'hearing.record_opinion'
+const CORRECT_STEP = 'hearing.correct_opinion'
 const isEditable = computed(() => ['open', 'closed', 'minutes_signed'].includes(props.hearing.state))
 const seatOptions = computed(() =>
   props.people
@@ -19,16 +19,17 @@ const seatOptions = computed(() =>
     .sort((a, b) => a.seat! - b.seat!)
     .map(({ registration_id: id, seat, name }) => ({ id, name: [t.seat(seat!), name].filter(Boolean).join(' ') })),
 )
+/** Which form is open: an opinion's id (to answer it), `CORRECT_STEP` plus that id, or `RECORD_STEP`. */
 const openFormKey = ref('')
 /** A new opinion is attributed to the latest speaker by default. */
-const defaults = computed(() => {
-  const latest = props.hearing.speeches
+const newOpinionDefaults = computed(() => {
+  const latestSpeech = props.hearing.speeches
     .filter(({ started_at: at }) => at)
     .sort((a, b) => b.started_at!.localeCompare(a.started_at!))[0]
-  return { registration_id: props.people.find(({ seat }) => seat === latest?.seat)?.registration_id ?? '' }
+  return { registration_id: props.people.find(({ seat }) => seat === latestSpeech?.seat)?.registration_id ?? '' }
 })
 
-function finish() {
+function onSaved() {
   openFormKey.value = ''
   emit('answered')
 }
@@ -47,15 +48,15 @@ function finish() {
         <ActionForm
           v-if="openFormKey === each.opinion_id"
           :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }"
-          :step="ANSWER"
-          @done="finish"
+          :step="ANSWER_STEP"
+          @done="onSaved"
           @cancel="openFormKey = ''"
         />
         <ActionForm
-          v-else-if="openFormKey === CORRECT + each.opinion_id"
+          v-else-if="openFormKey === CORRECT_STEP + each.opinion_id"
           :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }"
-          :step="CORRECT"
-          @done="finish"
+          :step="CORRECT_STEP"
+          @done="onSaved"
           @cancel="openFormKey = ''"
         />
         <div v-else-if="isEditable" class="wrap">
@@ -65,24 +66,24 @@ function finish() {
             class="button"
             @click="openFormKey = each.opinion_id"
           >
-            {{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER] }}
+            {{ each.answer ? hearingWords.changeAnswer : stepWords.steps[ANSWER_STEP] }}
           </button>
-          <button type="button" class="button plain" @click="openFormKey = CORRECT + each.opinion_id">
-            {{ stepWords.steps[CORRECT] }}
+          <button type="button" class="button plain" @click="openFormKey = CORRECT_STEP + each.opinion_id">
+            {{ stepWords.steps[CORRECT_STEP] }}
           </button>
         </div>
       </li>
     </ul>
     <template v-if="isEditable">
       <ActionForm
-        v-if="openFormKey === RECORD"
-        :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: defaults }"
-        :step="RECORD"
-        @done="finish"
+        v-if="openFormKey === RECORD_STEP"
+        :view="{ hearing_id: hearing.hearing_id, seats: seatOptions, given: newOpinionDefaults }"
+        :step="RECORD_STEP"
+        @done="onSaved"
         @cancel="openFormKey = ''"
       />
       <div v-else>
-        <button type="button" class="button" @click="openFormKey = RECORD">{{ stepWords.steps[RECORD] }}</button>
+        <button type="button" class="button" @click="openFormKey = RECORD_STEP">{{ stepWords.steps[RECORD_STEP] }}</button>
       </div>
     </template>
   </section>

@@ -8,11 +8,11 @@ import { formatFullDate } from '../../time/format'
 /** What an assembly has resolved on one topic. */
 const props = defineProps<{ assemblyId: string; topicId: string }>()
 const assembly = read(() => url('/assemblies/{assembly_id}', { assembly_id: props.assemblyId })).answer
-const points = computed(() => assembly.value?.agenda.filter(each => each.topic_id === props.topicId && each.passed))
+const passedItems = computed(() => assembly.value?.agenda.filter(each => each.topic_id === props.topicId && each.passed))
 </script>
 
 <template>
-  <p v-for="each in points" :key="each.point_id">
+  <p v-for="each in passedItems" :key="each.point_id">
     {{ each.resolution }} {{ t.owner(each.owner!, formatFullDate(each.due_on!)) }}
   </p>
 </template>

@@ -19,9 +19,9 @@ import { t } from './words'
 const props = defineProps<{ vote: VoteView; count: Count }>()
 const digest = ref('')
 
-/** The printed digest lets residents check that the published bundle has not been replaced. */
-async function loadDigest(tries = 15): Promise<void> {
-  if (!tries) throw new Error(t.notSignedYet)
+/** Load the digest of the signed result bundle. Printed, it lets residents check that the bundle was not replaced. */
+async function loadDigest(triesLeft = 15): Promise<void> {
+  if (!triesLeft) throw new Error(t.notSignedYet)
   try {
     const notice = await api.get(url('/votes/{vote_id}/bundle/notice', props.vote))
     digest.value = notice.digest
@@ -29,7 +29,7 @@ async function loadDigest(tries = 15): Promise<void> {
     if (!(error instanceof Problem && error.code === 'not_found')) throw error
     // A bundle is signed in the background, shortly after the count.
     await sleep(1000)
-    await loadDigest(tries - 1)
+    await loadDigest(triesLeft - 1)
   }
 }
 </script>

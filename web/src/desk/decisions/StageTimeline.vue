@@ -6,6 +6,7 @@ import { t } from './words'
 
 /** A timeline of the completed and upcoming stages of a vote or hearing. */
 const props = defineProps<{ stages: Stage[]; isOver: boolean }>()
+/** The first stage that is not completed, or -1 if none is under way. */
 const currentIndex = computed(() => (props.isOver ? -1 : props.stages.findIndex(({ at }) => !at)))
 </script>
 

@@ -21,16 +21,16 @@ const selectedStep = ref('')
 const selectedCorrection = ref('')
 const actionsQuery = read(() => url('/topics/{topic_id}/actions', props.topic))
 const isAdmitted = computed(() => props.topic.state === 'admitted')
-/** Once a topic is admitted, declining it is a correction and not its next step. */
-const steps = computed(() =>
+/** The steps that move the topic on. Once it is admitted, declining it counts as a correction instead. */
+const nextSteps = computed(() =>
   (actionsQuery.answer.value?.actions ?? [])
     .map(({ step }) => step)
     .filter(step => !isAdmitted.value || step !== 'decline'),
 )
 const CORRECTIONS = [{ step: 'topic.correct_title' }, { step: 'topic.decline' }]
-const needsHearing = computed(() => steps.value.includes('hear'))
+const needsHearing = computed(() => nextSteps.value.includes('hear'))
 const reviewActions = computed(() =>
-  steps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })),
+  nextSteps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })),
 )
 
 async function refresh() {
@@ -54,7 +54,7 @@ async function refresh() {
         {{ t.supporters }}
       </p>
       <TopicHistory :topic-id="topic.topic_id" />
-      <section v-if="steps.length" class="next" :aria-label="t.next">
+      <section v-if="nextSteps.length" class="next" :aria-label="t.next">
         <p class="soft">{{ t.next }}</p>
         <h3>{{ needsHearing ? t.prepare : t.judge }}</h3>
         <NewHearing v-if="needsHearing" :topic="topic" @done="receipt => emit('drafted', receipt)" />

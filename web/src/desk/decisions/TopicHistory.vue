@@ -14,6 +14,7 @@ const props = defineProps<{ topicId: string; excludeId?: string }>()
 const course = read(() => url('/topics/{topic_id}/course', { topic_id: props.topicId })).answer
 const proceedings = computed(() => course.value?.proceedings.filter(({ about }) => about !== props.excludeId) ?? [])
 const work = computed(() => course.value?.work.filter(({ origin_id }) => origin_id !== props.excludeId) ?? [])
+/** By kind of proceeding, what precedes its id in the URL hash that selects it. */
 const HASH_PREFIXES: Record<string, string> = { hearing: 'hearing-', assembly: 'assembly-', vote: '' }
 const outcomeLabel = (adopted: boolean | null): string => (adopted ? topicWords.adopted : topicWords.notAdopted)
 </script>

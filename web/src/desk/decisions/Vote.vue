@@ -35,19 +35,21 @@ const RepeatVote = defineAsyncComponent(() => import('./vote/RepeatVote.vue'))
 const Election = defineAsyncComponent(() => import('./election/Election.vue'))
 
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const actionsQuery = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
+const workflowQuery = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
 const vote = voteQuery.answer
-const workflow = actionsQuery.answer
+const workflow = workflowQuery.answer
 const selectedStep = ref('')
-const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
+const hasEndedEarly = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
-const count = computed(() => extractCount(vote.value) ?? extractCount(workflow.value?.preliminary))
+const ballotCount = computed(() => extractCount(vote.value) ?? extractCount(workflow.value?.preliminary))
 const nextAction = computed(() => workflow.value?.actions.find(({ step }) => step === workflow.value!.next))
-/** The edit form only handles plain questions; it would drop the extra fields of an election or a repeat. */
-const isAvailable = ({ step, lacks, not_before }: DecisionAction) =>
-  !lacks?.length &&
-  (!not_before || step === 'correct_notice') &&
-  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
+function isAvailable({ step, lacks, not_before }: DecisionAction): boolean {
+  const isTooEarly = !!not_before && step !== 'correct_notice'
+  if (lacks?.length || isTooEarly) return false
+  // The edit form only handles plain questions; it would drop the extra fields of an election or a repeat.
+  if (step === 'edit') return vote.value!.subject === 'question' && !vote.value!.repeats
+  return true
+}
 const availableActions = computed(() => workflow.value?.actions.filter(isAvailable))
 const nextStepView = computed<StepSubject>(() => ({
   vote_id: props.voteId,
@@ -67,11 +69,11 @@ const findAction = (step: string) => availableActions.value?.find(action => acti
 /** If a draft's subject is unclear, the committee must first edit it to name one. */
 const isSubjectUnclear = computed(() => !!vote.value?.doubted_subjects?.length && !vote.value.topic_subject)
 const clarifyAction = computed(() => (isSubjectUnclear.value ? findAction('edit') : undefined))
-/** After an upheld objection, the roll is compiled again or the ballots are recounted. */
-const hasUpheldObjection = (state: string) =>
+/** Return whether the vote is in `state` and an upheld objection blocks its next step. */
+const isBlockedByObjectionIn = (state: string) =>
   vote.value?.state === state && nextAction.value?.lacks?.some(({ code }) => code === 'objection_upheld')
-const newRollAction = computed(() => (hasUpheldObjection('roll_published') ? findAction('request_roll') : undefined))
-const recountAction = computed(() => (hasUpheldObjection('published') ? findAction('recount') : undefined))
+const newRollAction = computed(() => (isBlockedByObjectionIn('roll_published') ? findAction('request_roll') : undefined))
+const recountAction = computed(() => (isBlockedByObjectionIn('published') ? findAction('recount') : undefined))
 const stepsShownElsewhere = computed(() => [
   ...[nextAction, clarifyAction, recountAction].map(each => each.value?.step ?? ''),
   'object',
@@ -94,12 +96,13 @@ const pollTimer = setInterval(() => {
   const isCounting = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
   // The vote may have changed between the two requests.
   const isStale = vote.value?.state === 'roll_requested' || vote.value?.version !== workflow.value?.version
-  if ((isWaiting || isCounting || (isStale && workflow.value)) && !document.hidden) void refresh()
+  const mayHaveChanged = isWaiting || isCounting || (isStale && workflow.value)
+  if (mayHaveChanged && !document.hidden) void refresh()
 }, POLL_MS)
 onScopeDispose(() => clearInterval(pollTimer))
 
 async function refresh() {
-  await Promise.all([voteQuery.refresh(), actionsQuery.refresh()])
+  await Promise.all([voteQuery.refresh(), workflowQuery.refresh()])
   emit('changed')
 }
 </script>
@@ -116,8 +119,8 @@ async function refresh() {
       <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">
         {{ t.electionDay(formatFullDate(vote.roll.as_of)) }}
       </p>
-      <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
-      <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
+      <p v-if="isElection(vote) && !ballotCount">{{ t.seats(vote.seats) }}</p>
+      <p v-if="vote.void_reason && !ballotCount" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
     <div class="now">
@@ -151,7 +154,7 @@ async function refresh() {
         @done="refresh"
       />
       <section
-        v-else-if="nextAction?.step !== 'name_candidates' && !(isOver && count)"
+        v-else-if="nextAction?.step !== 'name_candidates' && !(hasEndedEarly && ballotCount)"
         class="next"
         :aria-label="t.next"
       >
@@ -163,8 +166,8 @@ async function refresh() {
         </p>
       </section>
       <p v-if="nextAction?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
-      <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
-      <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
+      <Prints v-if="vote.roll?.count && !ballotCount && !hasEndedEarly" :vote="vote" />
+      <p v-if="vote.opens_at && !ballotCount && !hasEndedEarly" class="soft">{{ t.papersHow }}</p>
       <p v-if="vote.followed_by">
         <RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink>
       </p>
@@ -174,7 +177,7 @@ async function refresh() {
         @started="emit('changed')"
       />
       <PaperBallotCounts v-if="vote.participated" :vote-id="voteId" />
-      <Result v-if="count" :vote="vote" :count="count" />
+      <Result v-if="ballotCount" :vote="vote" :count="ballotCount" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="workflow?.actions ?? []" @changed="refresh" />
       <Objections v-if="vote.objections.length" :vote="vote" :version="workflow?.version" @answered="refresh" />
       <details v-if="findAction('object')">
@@ -194,6 +197,6 @@ async function refresh() {
         <Actions v-model="selectedStep" :view="otherStepsView" :without="stepsShownElsewhere" @done="refresh" />
       </details>
     </div>
-    <StageTimeline class="path" :stages="voteStages(vote)" :is-over="isOver" />
+    <StageTimeline class="path" :stages="voteStages(vote)" :is-over="hasEndedEarly" />
   </article>
 </template>

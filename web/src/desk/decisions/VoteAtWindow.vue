@@ -9,7 +9,7 @@ import ObjectionForm from './ObjectionForm.vue'
 import Objections from './Objections.vue'
 import { publicationEnd } from './vote/publication'
 
-/** A clerk's view of a vote: the objection form, and the objections that this clerk has recorded. */
+/** A vote at the service counter ("window"): the objection form, and the objections that this clerk has recorded. */
 const props = defineProps<{ voteId: string }>()
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const vote = voteQuery.answer

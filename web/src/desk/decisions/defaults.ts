@@ -18,8 +18,9 @@ export function voteStepDefaults({ step, not_before, rules = [] }: DecisionActio
   if (step !== 'give_notice') return {}
   const earliest = Math.max(not_before ? Date.parse(not_before) : 0, now())
   // An election's roll is dated on election day.
-  const day = vote?.subject !== 'question' && vote?.roll?.as_of
-  if (day && `${day}T08:00` > toLocalMinute(earliest)) return { opens_at: `${day}T08:00`, closes_at: `${day}T18:00` }
+  const electionDay = vote?.subject !== 'question' && vote?.roll?.as_of
+  if (electionDay && `${electionDay}T08:00` > toLocalMinute(earliest))
+    return { opens_at: `${electionDay}T08:00`, closes_at: `${electionDay}T18:00` }
   return { opens_at: `${addDays(earliest, 1)}T08:00`, closes_at: `${addDays(earliest, 1 + DAYS_OPEN)}T18:00` }
 }
 

@@ -24,7 +24,7 @@ const FLAT_NUMBER = /^[\d\s\-#]+$/
 
 const loadHomes = (place: string): Promise<Homes> => api.get(url('/homes', { place }))
 
-/** A place whose name is unknown is shown by its code. */
+/** Convert an entry for display. A place whose name is unknown is shown by its code. */
 function toRow(
   { entitlement_id, places, electors, organisations }: RollEntryView,
   homes: ReadonlyMap<string, HomeView>,
@@ -38,7 +38,7 @@ function toRow(
 
 const indexByCode = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
 
-/** An import may have added buildings since this device cached the list. */
+/** Reload the places if a home's building is unknown: an import may have added it since they were cached. */
 async function ensureBuildingsLoaded(homes: string[]): Promise<void> {
   if (!homes.every(findBuilding)) await reloadReferenceData()
 }
@@ -60,17 +60,17 @@ const showsFullNames = ({ subject }: Vote): boolean =>
   subject !== 'question' && (hasRole('committee') || hasRole('clerk'))
 
 async function loadEntries(vote: Vote, place: string | null): Promise<RollEntryView[]> {
-  const found: RollEntryView[] = []
+  const entries: RollEntryView[] = []
   let cursor: string | null = null
   do {
     const query = { place, limit: PAGE_SIZE }
     const page: RollEntryPage = await (showsFullNames(vote)
       ? api.post(url('/rolls/{roll_id}/names', vote.roll!), { ...query, cursor })
       : api.get(url('/rolls/{roll_id}/entries', vote.roll!, { ...query, cursor })))
-    found.push(...page.items)
+    entries.push(...page.items)
     cursor = page.next_cursor
   } while (cursor)
-  return found
+  return entries
 }
 
 /** Return a building's part of the roll, ordered by flat. */
@@ -89,9 +89,8 @@ export async function loadWholeRoll(vote: Vote): Promise<RollRow[]> {
 /** Return whether a building or home lies in a community or grid. If that was dissolved, use the user's community. */
 export function isWithin(code: string, area: string): boolean {
   const grid = findBuilding(code)?.parent
-  const place = places.value.some(each => each.parent === area && isOffered(each))
-    ? area
-    : (account.value?.community ?? area)
+  const isAreaInUse = places.value.some(each => each.parent === area && isOffered(each))
+  const place = isAreaInUse ? area : (account.value?.community ?? area)
   return grid === place || places.value.some(each => each.code === grid && each.parent === place)
 }
 
@@ -113,9 +112,9 @@ export async function searchRoll(vote: Vote, text: string): Promise<RollMatches>
     for (const home of items) known.set(home.code, home)
   const codes = [...known.keys()]
   const pages = await Promise.all(codes.slice(0, MAX_HOMES).map(home => loadEntries(vote, home)))
-  const found = new Map((await toRows(pages.flat(), known)).map(each => [each.id, each]))
+  const rowsById = new Map((await toRows(pages.flat(), known)).map(each => [each.id, each]))
   const nameScore = ({ electors }: RollRow): number => Number(electors.includes(text))
-  // The first one gets the focus, so it must be the person who was looked for, and not a housemate.
-  const items = [...found.values()].sort((a, b) => nameScore(b) - nameScore(a))
+  // Rows with a matching name come first: the top row gets the focus, and must not be a housemate's.
+  const items = [...rowsById.values()].sort((a, b) => nameScore(b) - nameScore(a))
   return { items, hasMore: homes.more || codes.length > MAX_HOMES || otherHomes.length > MAX_HOMES }
 }

@@ -64,6 +64,7 @@ function completionTimes(stages: string[], steps: CompletedStep[]): Map<string, 
   return times
 }
 
+/** Return a vote's stages. The Party's study is listed only for an important vote, or if it took place. */
 export function voteStages({ steps, important }: Pick<VoteView, 'steps' | 'important'>): Stage[] {
   const times = completionTimes(VOTE_STAGES, steps)
   return VOTE_STAGES.filter(stage => stage !== 'studied' || important || times.has(stage)).map(stage => ({

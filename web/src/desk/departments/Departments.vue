@@ -18,11 +18,12 @@ import RemoveDepartment from './RemoveDepartment.vue'
 import Rename from './Rename.vue'
 import { t } from './words'
 
-/** The district's departments: add, rename, remove and bring back. */
+// The district's departments: add, rename, remove and bring back.
+
 const emit = defineEmits<{ saved: [] }>()
 
 const usages = shallowRef<DepartmentUse[]>()
-const categories = shallowRef(new Map<string, CategoryView>())
+const categoriesByCode = shallowRef(new Map<string, CategoryView>())
 const form = useForm({ draft: 'new-department', initial: { name: '' } })
 const { values } = form
 /** A name that the server refused as too similar to an existing one. The user may add it anyway. */
@@ -34,18 +35,18 @@ const isDialogOpen = ref(false)
 const loading = useAction({ concurrent: true })
 const restoring = useAction()
 
-const activeDepartments = computed(() => (usages.value ?? []).filter(each => !each.department.removed))
+const activeUsages = computed(() => (usages.value ?? []).filter(each => !each.department.removed))
 const removedDepartments = computed(() =>
   (usages.value ?? []).map(each => each.department).filter(each => each.removed),
 )
-const selected = computed(() => activeDepartments.value.find(each => each.department.code === selectedCode.value))
+const selectedUsage = computed(() => activeUsages.value.find(each => each.department.code === selectedCode.value))
 const otherDepartments = computed(() =>
-  activeDepartments.value.filter(each => each !== selected.value).map(each => each.department),
+  activeUsages.value.filter(each => each !== selectedUsage.value).map(each => each.department),
 )
 
 const countStaff = ({ code }: DepartmentView) =>
   (staff.value ?? []).filter(each => each.state !== 'closed' && each.department === code).length
-const categoryNames = (usage: DepartmentUse) => usage.categories.map(code => nameOf(categories.value.get(code)) || code)
+const categoryNames = (usage: DepartmentUse) => usage.categories.map(code => nameOf(categoriesByCode.value.get(code)) || code)
 const usageSummary = (usage: DepartmentUse) =>
   [
     t.categories(usage.categories.length),
@@ -62,7 +63,7 @@ const load = () =>
       api.get('/reference/categories'),
       loadStaff(),
     ])
-    categories.value = new Map(categoryPage.items.map(each => [each.code, each]))
+    categoriesByCode.value = new Map(categoryPage.items.map(each => [each.code, each]))
     usages.value = usagePage.items
   })
 void load()
@@ -127,7 +128,7 @@ const restore = ({ code }: DepartmentView) =>
     </div>
     <p v-else-if="!usages">{{ words.loading }}</p>
     <ul>
-      <li v-for="each in activeDepartments" :key="each.department.code">
+      <li v-for="each in activeUsages" :key="each.department.code">
         <p>
           <strong>{{ nameOf(each.department) }}</strong>
           {{ ' ' }}
@@ -169,14 +170,14 @@ const restore = ({ code }: DepartmentView) =>
         </li>
       </ul>
     </section>
-    <Sheet v-model="isDialogOpen" :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selected?.department))">
-      <Rename v-if="selected && dialog === 'rename'" :department="selected.department" @done="onDone" />
+    <Sheet v-model="isDialogOpen" :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selectedUsage?.department))">
+      <Rename v-if="selectedUsage && dialog === 'rename'" :department="selectedUsage.department" @done="onDone" />
       <RemoveDepartment
-        v-else-if="selected"
-        :usage="selected"
-        :categories="categoryNames(selected)"
+        v-else-if="selectedUsage"
+        :usage="selectedUsage"
+        :categories="categoryNames(selectedUsage)"
         :others="otherDepartments"
-        :staff-count="countStaff(selected.department)"
+        :staff-count="countStaff(selectedUsage.department)"
         @moved="onChanged"
         @done="onDone"
       />

@@ -12,7 +12,8 @@ import { words } from '../../words/words'
 import { toSmallPng } from './emblem'
 import { t } from './words'
 
-/** Edits the district's name, code, phone numbers and emblem. */
+// Edits the district's name, code, phone numbers and emblem.
+
 const emit = defineEmits<{ saved: [] }>()
 
 const MAX_PHONES = 4
@@ -26,6 +27,7 @@ const resizing = useAction()
 const isSaved = ref(false)
 
 const normalizedCode = computed(() => values.code.normalize('NFKC').replace(/\s/g, ''))
+/** The saved code, if the typed one differs from it. */
 const formerCode = computed(() => (district.value?.code === normalizedCode.value ? null : district.value?.code))
 const emblemPreview = computed(() =>
   newEmblem.value === undefined ? emblemUrl(district.value) : newEmblem.value?.preview,

@@ -10,7 +10,8 @@ import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
 
-/** The desk layout of the message list. Hundreds can pile up, so it offers "mark all as read". */
+// The desk layout of the message list. Hundreds can pile up, so it offers "mark all as read".
+
 const BATCH_SIZE = 10
 const marking = useAction()
 

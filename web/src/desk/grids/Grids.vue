@@ -14,34 +14,34 @@ import Frame from '../Frame.vue'
 import StandInForm from './StandInForm.vue'
 import { t } from './words'
 
-/** 网格: lists each grid with its workers and their stand-ins. */
-const grids = read(() => '/grids')
-const allGrids = computed(() => grids.answer.value?.items ?? [])
+// 网格: lists each grid with its workers and their stand-ins.
+
+const gridsQuery = read(() => '/grids')
+const allGrids = computed(() => gridsQuery.answer.value?.items ?? [])
 void readNames()
 
-const query = ref('')
-const community = ref(account.value?.community ?? '')
+const searchText = ref('')
+/** A community or a street. Empty for the whole district. */
+const selectedArea = ref(account.value?.community ?? '')
 const onlyVacant = ref(false)
 const gridToCover = ref<GridView>()
 const notice = ref('')
 const searchField = ref<InstanceType<typeof SearchField>>()
 useKeys([{ keys: ['f'], name: () => t.find, does: () => searchField.value?.$el.focus() }])
 
-const isVacant = ({ in_charge: workers }: GridView) => !workers.some(each => !each.stands_in)
-const matchesQuery = (grid: GridView) =>
+const regularWorkers = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
+const isVacant = (grid: GridView) => regularWorkers(grid).length === 0
+const matchesSearch = (grid: GridView) =>
   [grid.code, nameOf(grid), nameOfCode(grid.community), ...grid.in_charge.map(({ name }) => name)]
     .join(' ')
     .toLowerCase()
-    .includes(query.value.trim().toLowerCase())
+    .includes(searchText.value.trim().toLowerCase())
+const isInSelectedArea = (grid: GridView) =>
+  !selectedArea.value || [grid.community, streetOf(grid.community)].includes(selectedArea.value)
 const filteredGrids = computed(() =>
-  allGrids.value.filter(
-    each =>
-      (!community.value || [each.community, streetOf(each.community)].includes(community.value)) &&
-      (!onlyVacant.value || isVacant(each)) &&
-      matchesQuery(each),
-  ),
+  allGrids.value.filter(each => isInSelectedArea(each) && (!onlyVacant.value || isVacant(each)) && matchesSearch(each)),
 )
-const groups = computed(() =>
+const gridsByCommunity = computed(() =>
   [...new Set(filteredGrids.value.map(each => each.community))].map(code => ({
     code,
     grids: filteredGrids.value.filter(each => each.community === code),
@@ -49,7 +49,6 @@ const groups = computed(() =>
 )
 const vacantCount = computed(() => filteredGrids.value.filter(isVacant).length)
 
-const regularWorkers = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
 const standIns = (grid: GridView) => grid.in_charge.filter(each => each.stands_in)
 function formatPeriod({ first_day: first, last_day: last }: InCharge): string {
   if (first && last) return t.period(formatFullDate(first), formatFullDate(last))
@@ -60,7 +59,7 @@ function formatPeriod({ first_day: first, last_day: last }: InCharge): string {
 function onStandInSaved(message: string) {
   notice.value = message
   gridToCover.value = undefined
-  void grids.refresh()
+  void gridsQuery.refresh()
 }
 </script>
 
@@ -68,8 +67,8 @@ function onStandInSaved(message: string) {
   <Frame :title="t.title">
     <div class="grids">
       <div class="tools">
-        <SearchField ref="searchField" v-model="query" :label="t.find" is-local />
-        <select v-model="community" class="input" :aria-label="t.every">
+        <SearchField ref="searchField" v-model="searchText" :label="t.find" is-local />
+        <select v-model="selectedArea" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
           <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
@@ -84,7 +83,7 @@ function onStandInSaved(message: string) {
           }}
         </p>
       </div>
-      <Listing :reading="grids" :empty="!filteredGrids.length" :nothing="t.nothing">
+      <Listing :reading="gridsQuery" :empty="!filteredGrids.length" :nothing="t.nothing">
         <table v-if="filteredGrids.length" class="table">
           <thead>
             <tr>
@@ -93,7 +92,7 @@ function onStandInSaved(message: string) {
               <th scope="col">{{ t.standIn }}</th>
             </tr>
           </thead>
-          <tbody v-for="group in groups" :key="group.code">
+          <tbody v-for="group in gridsByCommunity" :key="group.code">
             <tr class="community">
               <th colspan="3" scope="rowgroup">
                 {{ nameOfCode(group.code) }}

@@ -24,22 +24,25 @@ import {
 } from './job'
 import { t } from './words'
 
-/** Imports a spreadsheet of people or flats: a dry run first, then a background job. */
+// Imports a spreadsheet of people or flats: a dry run first, then a background job.
+
 const emit = defineEmits<{ saved: [] }>()
 const file = ref<File>()
 const form = useForm({ draft: false, initial: { kind: 'persons', correct: false }, keepValues: true })
 const { values } = form
-const isReady = ref(false)
+const isRestored = ref(false)
 const importing = useAction()
 const polling = new AbortController()
 onUnmounted(() => polling.abort())
 void restoreImport().then(() => {
-  isReady.value = true
+  isRestored.value = true
   void pollImport(polling.signal)
 })
 
 watch(runningState, (state, previousState) => {
-  if (!isReady.value || state || !previousState || job.value?.state !== 'done' || job.value.dry_run) return
+  const hasJustEnded = isRestored.value && !!previousState && !state
+  if (!hasJustEnded) return
+  if (job.value?.state !== 'done' || job.value.dry_run) return
   // The place picker offers the new buildings at once.
   if (job.value.new_places) void reloadReferenceData()
   emit('saved')
@@ -78,7 +81,7 @@ function startOver() {
       <h2>{{ t.title }}</h2>
       <p class="soft">{{ t.start }}</p>
     </header>
-    <p v-if="!isReady">{{ words.loading }}</p>
+    <p v-if="!isRestored">{{ words.loading }}</p>
     <section v-else-if="runningState" class="way">
       <div role="status">
         <h3>{{ t.states[runningState] }}</h3>

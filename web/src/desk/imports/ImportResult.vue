@@ -15,6 +15,7 @@ const props = defineProps<{
   job: ImportView
   file: string | undefined
   busy: boolean
+  /** The real import was sent but has had no response, so `job` is still the dry run. */
   isUnanswered: boolean
   error: string
 }>()
@@ -30,19 +31,20 @@ const heading = computed(() => {
 const visibleCounters = computed(() =>
   (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
 )
-const missing = computed(() => missingColumns(props.job))
+const missingColumnNames = computed(() => missingColumns(props.job))
 const rowsByError = computed(() => groupRowsByError(rowErrors(props.job)))
 const hasChanges = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
 const canImport = computed(() => props.job.dry_run && props.job.state === 'done' && hasChanges.value)
 const MAX_ROWS_PER_ERROR = 5
 const MAX_LISTED_ROWS = 50
+/** Whether some faulty rows are not shown, because the server or this page cut the list short. */
 const hasMoreErrors = computed(
   () =>
     new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty ||
     [...rowsByError.value.values()].some(rows => rows.length > MAX_ROWS_PER_ERROR),
 )
 const formatRows = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
-const skippedRows = computed(
+const skippedRowsText = computed(
   () =>
     formatRows(props.job.passed_over.slice(0, MAX_LISTED_ROWS)) +
     (props.job.passed_over.length > MAX_LISTED_ROWS ? '…' : ''),
@@ -58,7 +60,7 @@ const skippedRows = computed(
       <p v-else-if="job.dry_run && job.state === 'done'">
         {{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !file ? t.chooseAgain : '' }}
       </p>
-      <p v-for="each in missing" :key="each" class="fault">{{ t.missing[each] }}</p>
+      <p v-for="each in missingColumnNames" :key="each" class="fault">{{ t.missing[each] }}</p>
       <p v-if="canImport && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
@@ -117,7 +119,7 @@ const skippedRows = computed(
         </dd>
       </div>
     </dl>
-    <p v-if="skippedRows" class="soft">{{ t.passedOver(skippedRows) }}</p>
+    <p v-if="skippedRowsText" class="soft">{{ t.passedOver(skippedRowsText) }}</p>
   </section>
 </template>
 

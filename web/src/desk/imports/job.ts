@@ -11,6 +11,7 @@ import { inChinese } from '../../words/words'
 export interface ImportFile {
   file: File
   kind: string
+  /** Whether the file's values replace differing ones on record. */
   correct: boolean
 }
 

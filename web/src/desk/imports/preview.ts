@@ -19,9 +19,9 @@ export function rowErrors(job: ImportView): ImportView['faults'] {
 
 /** Group row numbers by error message, so that one mistake in many rows does not hide the others. */
 export function groupRowsByError(faults: ImportView['faults']): Map<string, number[]> {
-  const causes = new Map<string, number[]>()
-  for (const { text = '', row } of faults) causes.set(text, [...(causes.get(text) ?? []), row])
-  return causes
+  const rowsByError = new Map<string, number[]>()
+  for (const { text = '', row } of faults) rowsByError.set(text, [...(rowsByError.get(text) ?? []), row])
+  return rowsByError
 }
 
 /** Prefix a grid's name with its community's, unless it already includes it. */

@@ -6,8 +6,10 @@ import { splitNameAndAddress } from './query'
 
 /** A search result. The name is masked until it has been revealed for publication. */
 export interface Resident {
+  /** The person's id. */
   account: string
   name: string
+  /** The flat's place code. `home` and `building` are names for display. */
   household: string
   home: string
   building: string

@@ -9,6 +9,7 @@ import { t } from './words'
 const { state } = defineProps<{ state: Operations }>()
 const emit = defineEmits<{ open: [page: string] }>()
 
+/** Say since when an alert has fired. One that was firing when monitoring began may be older. */
 function formatSince(since: string): string {
   if (since === state.watched_since) return t.atLeast(formatDateTime(since))
   const ms = Date.parse(state.at) - Date.parse(since)

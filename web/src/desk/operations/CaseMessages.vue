@@ -29,8 +29,8 @@ async function loadTrace() {
 
 function describeHandling(message: TracedMessage, { service, state: progress, at, tries, reason }: Handling): string {
   const seconds = at && ((Date.parse(at) - Date.parse(message.created_at)) / 1000).toFixed(1)
-  const status = t.progress[progress]!
-  const facts = [seconds ? t.after(status, seconds) : status, t.tries(tries), reason && localized(reason)]
+  const progressLabel = t.progress[progress]!
+  const facts = [seconds ? t.after(progressLabel, seconds) : progressLabel, t.tries(tries), reason && localized(reason)]
   return [displayName(service), ...facts.filter(Boolean)].join(' ')
 }
 </script>

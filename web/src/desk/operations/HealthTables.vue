@@ -11,12 +11,12 @@ const emit = defineEmits<{ open: [page: string] }>()
 const GB = 2 ** 30
 
 const displayName = (code: string) => named(state.names, code)
-const withSoftware = computed(() => state.departments.filter(each => !each.without_software))
-const browserOnlyCount = computed(() => state.departments.length - withSoftware.value.length)
-const withBacklog = computed(() => withSoftware.value.filter(each => each.messages))
-const withoutBacklog = computed(() => withSoftware.value.filter(each => !each.messages))
-const connectedCount = computed(() => withoutBacklog.value.filter(each => each.consumers).length)
-const disconnectedCount = computed(() => withoutBacklog.value.length - connectedCount.value)
+const departmentsWithSoftware = computed(() => state.departments.filter(each => !each.without_software))
+const browserOnlyCount = computed(() => state.departments.length - departmentsWithSoftware.value.length)
+const backloggedDepartments = computed(() => departmentsWithSoftware.value.filter(each => each.messages))
+const caughtUpDepartments = computed(() => departmentsWithSoftware.value.filter(each => !each.messages))
+const connectedCount = computed(() => caughtUpDepartments.value.filter(each => each.consumers).length)
+const disconnectedCount = computed(() => caughtUpDepartments.value.length - connectedCount.value)
 
 function processStatus({ up, failing }: ProcessView): string {
   if (!up) return t.down
@@ -28,7 +28,7 @@ function processStatus({ up, failing }: ProcessView): string {
   <div class="parts">
     <section class="card">
       <h2>{{ t.departments }}</h2>
-      <table v-if="withBacklog.length" class="table">
+      <table v-if="backloggedDepartments.length" class="table">
         <thead>
           <tr>
             <th scope="col">{{ t.department }}</th>
@@ -37,7 +37,7 @@ function processStatus({ up, failing }: ProcessView): string {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="department in withBacklog" :key="department.code">
+          <tr v-for="department in backloggedDepartments" :key="department.code">
             <th scope="row">{{ displayName(department.code) }}</th>
             <td class="number">{{ department.messages }}</td>
             <td :class="{ gone: !department.consumers }">

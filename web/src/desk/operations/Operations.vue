@@ -15,16 +15,18 @@ import TextTemplates from './TextTemplates.vue'
 import Undelivered from './Undelivered.vue'
 import { t } from './words'
 
-/** 运行: the system health page. */
-const reading = readOperations()
-const state = reading.answer
+// 运行: the system health page.
+
+const operationsQuery = readOperations()
+const state = operationsQuery.answer
+/** Leaves out early warnings, which the server lists among the problems. */
 const problemCount = computed(() => state.value?.problems.filter(({ urgency }) => urgency !== 'early').length ?? 0)
 const warningCount = computed(() => (state.value?.problems.length ?? 0) - problemCount.value)
 const headline = computed(() => {
   if (problemCount.value) return t.wrong(problemCount.value)
   return warningCount.value ? t.early(warningCount.value) : t.well
 })
-/** The most urgent problem comes first. */
+/** The server lists the most urgent problem first. */
 const highestUrgency = computed(() => state.value?.problems[0]?.urgency)
 const runbookPage = ref('')
 </script>
@@ -32,8 +34,8 @@ const runbookPage = ref('')
 <template>
   <Frame :title="t.title">
     <div class="operations">
-      <p v-if="reading.outageMessage()" role="alert" class="card away">{{ reading.outageMessage() }}</p>
-      <Listing :reading="reading" :empty="false" nothing="">
+      <p v-if="operationsQuery.outageMessage()" role="alert" class="card away">{{ operationsQuery.outageMessage() }}</p>
+      <Listing :reading="operationsQuery" :empty="false" nothing="">
         <template v-if="state">
           <header>
             <h2 :class="highestUrgency">

@@ -12,11 +12,11 @@ import { t } from './words'
 /** 搁置的消息: lists messages that a service failed to handle, and lets the operator replay them. */
 const { state } = defineProps<{ state: Operations }>()
 const REFRESH_MS = 5000
-const reading = read(() => '/operations/parked')
+const parkedQuery = read(() => '/operations/parked')
 const unreachableServices = computed(() =>
-  (reading.answer.value?.silent ?? []).map(service => named(state.names, service)),
+  (parkedQuery.answer.value?.silent ?? []).map(service => named(state.names, service)),
 )
-const timer = setInterval(() => void reading.refresh(), REFRESH_MS)
+const timer = setInterval(() => void parkedQuery.refresh(), REFRESH_MS)
 onScopeDispose(() => clearInterval(timer))
 
 const selectedMessage = ref<ParkedView>()
@@ -30,7 +30,7 @@ function startReplay(message: ParkedView) {
 function onReplayed() {
   selectedMessage.value = undefined
   notice.value = t.asked
-  void reading.refresh()
+  void parkedQuery.refresh()
 }
 </script>
 
@@ -39,9 +39,9 @@ function onReplayed() {
     <h2>{{ t.parkedMessages }}</h2>
     <p class="soft">{{ t.parkedHow }}</p>
     <p v-if="notice" role="status">{{ notice }}</p>
-    <Listing :reading="reading" :empty="false" nothing="">
+    <Listing :reading="parkedQuery" :empty="false" nothing="">
       <ul>
-        <li v-for="message in reading.answer.value?.items" :key="message.service + message.key">
+        <li v-for="message in parkedQuery.answer.value?.items" :key="message.service + message.key">
           <div>
             <strong>{{ named(state.names, message.service) }}</strong>
             {{ localized(message.title) }}

@@ -8,9 +8,10 @@ import TextField from '../../forms/TextField.vue'
 import { localized } from '../../words/words'
 import { t } from './words'
 
+/** Asks a service to handle a parked message again, with the operator's reason. */
 const { message, serviceName } = defineProps<{ message: ParkedView; serviceName: string }>()
 const emit = defineEmits<{ done: [] }>()
-// A message that is parked again needs a new request.
+// The draft's name includes `parked_at`, because a message that is parked again needs a new request.
 const form = useForm({
   draft: `replay ${message.service} ${message.key} ${message.parked_at}`,
   initial: { reason: '' },

@@ -7,7 +7,7 @@ import { parseBlocks } from './runbook'
 
 /** A page of the runbook, with links to the others. */
 const page = defineModel<string>({ required: true })
-/** Headings are demoted below the dialog's title. */
+/** The HTML tag of each kind of block. Headings are demoted below the dialog's title. */
 const TAGS = { h1: 'h3', h2: 'h4', p: 'p', ul: 'ul', ol: 'ol' }
 const markdown = shallowRef('')
 const hasFailed = shallowRef(false)

@@ -9,28 +9,29 @@ import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** Sends a test message on a channel that is set up, and shows what its vendor answers. */
-const contacts = read(() => '/me/contacts')
-const channels = computed(() => contacts.answer.value?.connected ?? [])
+// Sends a test message on a channel that is set up, and shows what its vendor answers.
+
+const contactsQuery = read(() => '/me/contacts')
+const channels = computed(() => contactsQuery.answer.value?.connected ?? [])
 const form = useForm({
   draft: 'test-message',
   initial: () => ({ channel: channels.value[0], to: '', asWarning: false }),
   keepValues: true,
 })
 const { values } = form
-const outcome = ref<VendorAnswer>()
+const vendorAnswer = ref<VendorAnswer>()
 const isToSelf = computed(() => values.channel === 'wechat' || values.channel === 'wecom')
 const hasTemplates = computed(() => values.channel === 'sms' || values.channel === 'wechat')
 const isWarning = computed(() => hasTemplates.value && values.asWarning)
 watch([() => values.channel, isWarning], () => {
-  outcome.value = undefined
+  vendorAnswer.value = undefined
   form.error = ''
 })
 
 async function send() {
-  outcome.value = undefined
+  vendorAnswer.value = undefined
   const body = { channel: values.channel!, to: isToSelf.value ? null : values.to, warning: isWarning.value }
-  outcome.value = await form.post('/operations/test-messages', body)
+  vendorAnswer.value = await form.post('/operations/test-messages', body)
 }
 </script>
 
@@ -52,9 +53,9 @@ async function send() {
     <CheckboxField v-if="hasTemplates" v-model="values.asWarning" :label="t.trialWarning" :hint="t.trialWarningHow" />
     <p v-if="isToSelf" class="soft">{{ t.trialToSelf }}</p>
     <p v-else-if="values.channel === 'sms' && !isWarning" class="soft">{{ t.trialCode }}</p>
-    <p v-if="outcome" role="status">
-      {{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }}
-      <code>{{ outcome.reason || outcome.receipt }}</code>
+    <p v-if="vendorAnswer" role="status">
+      {{ t.trialOutcomes[vendorAnswer.state] }} {{ t.vendors[vendorAnswer.reason] }}
+      <code>{{ vendorAnswer.reason || vendorAnswer.receipt }}</code>
     </p>
   </AppForm>
 </template>

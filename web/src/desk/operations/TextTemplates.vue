@@ -6,7 +6,8 @@ import type { TextPreviews } from '../../api/types'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
-/** Previews each notification text, with the key that names its template in the settings. */
+// Previews each notification text, with the key that names its template in the settings.
+
 const texts = ref<TextPreviews | null>(null)
 const loading = useAction()
 const load = () => loading.run(async () => (texts.value ??= await api.get('/operations/texts')))

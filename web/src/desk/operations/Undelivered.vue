@@ -3,16 +3,17 @@ import { read } from '../../api/answers'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
-/** Notifications that did not arrive, with the vendor's own code: it is what their support asks for. */
-const reading = read(() => '/operations/undelivered')
+// Notifications that did not arrive, with the vendor's own code: it is what their support asks for.
+
+const undeliveredQuery = read(() => '/operations/undelivered')
 </script>
 
 <template>
-  <section v-if="reading.answer.value?.items.length" class="card">
+  <section v-if="undeliveredQuery.answer.value?.items.length" class="card">
     <h2>{{ t.undelivered }}</h2>
     <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
-      <li v-for="failure in reading.answer.value.items" :key="failure.channel + failure.state + failure.reason">
+      <li v-for="failure in undeliveredQuery.answer.value.items" :key="failure.channel + failure.state + failure.reason">
         <strong class="count">{{ t.times(failure.count) }}</strong>
         <div>
           <p>

@@ -9,13 +9,13 @@ import { countMembers, readRegister } from './entitled'
 
 /** Adds an election's winners to the register of representatives. */
 const props = defineProps<{ voteId: string; isCommittee: boolean }>()
-const register = readRegister()
-const members = computed(() => register.answer.value?.members ?? [])
+const registerQuery = readRegister()
+const members = computed(() => registerQuery.answer.value?.members ?? [])
 const isAdded = computed(() => members.value.some(({ vote_id }) => vote_id === props.voteId))
 const sending = useAction()
 
 const addWinners = () =>
-  sending.run(async () => register.set(await api.post('/representatives/elected', { vote_id: props.voteId })))
+  sending.run(async () => registerQuery.set(await api.post('/representatives/elected', { vote_id: props.voteId })))
 </script>
 
 <template>

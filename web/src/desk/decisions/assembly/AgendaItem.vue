@@ -12,29 +12,28 @@ import WorkLine from '../WorkLine.vue'
 import { percentOfPresent } from './quorum'
 import { workOrderText } from './sentences'
 
-/** An agenda item with its result and its next step. An upheld objection lets a published count be corrected. */
+/** An agenda item (`point`), its result and next step. An upheld objection lets a published count be corrected. */
 const props = defineProps<{ assembly: AssemblyView; point: PointView; upheldObjectionId: string | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const isFormOpen = ref(false)
-const propose = useTaskSuggestion()
+const suggestTask = useTaskSuggestion()
 
 const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
-const step = computed(() => {
+const nextStep = computed(() => {
   const { state } = props.assembly
   const { passed } = props.point
   if (state === 'certified') return passed ? 'assembly.dispatch' : ''
   if (state === 'open' && passed === null) return 'assembly.count_hands'
-  return ['open', 'closed'].includes(state) || (state === 'published' && props.upheldObjectionId)
-    ? 'assembly.correct_hands'
-    : ''
+  const isCorrectable = ['open', 'closed'].includes(state) || (state === 'published' && props.upheldObjectionId)
+  return isCorrectable ? 'assembly.correct_hands' : ''
 })
-const needsDispatch = computed(() => step.value === 'assembly.dispatch' && !work.value.length)
+const needsDispatch = computed(() => nextStep.value === 'assembly.dispatch' && !work.value.length)
 const formView = computed<StepSubject>(() => {
   const { assembly_id, present } = props.assembly
   const { point_id, yes, no, abstain, resolution, question, owner } = props.point
   const hasWork = work.value.length > 0
   const text = hasWork ? '' : workOrderText(props.assembly, props.point)
-  const actions = [{ ...propose(`${question} ${resolution}`, owner ?? ''), text }]
+  const actions = [{ ...suggestTask(`${question} ${resolution}`, owner ?? ''), text }]
   return {
     assembly_id,
     point_id,
@@ -78,15 +77,15 @@ function onDone() {
       <strong>{{ t.notHandedOn }}</strong>
     </p>
     <ActionForm
-      v-if="step && isFormOpen"
-      :key="step"
+      v-if="nextStep && isFormOpen"
+      :key="nextStep"
       :view="formView"
-      :step="step"
+      :step="nextStep"
       @done="onDone"
       @cancel="isFormOpen = false"
     />
-    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length }" @click="isFormOpen = true">
-      {{ work.length ? stepWords.steps.add_work : stepWords.steps[step] }}
+    <button v-else-if="nextStep" type="button" class="button" :class="{ plain: work.length }" @click="isFormOpen = true">
+      {{ work.length ? stepWords.steps.add_work : stepWords.steps[nextStep] }}
     </button>
   </li>
 </template>

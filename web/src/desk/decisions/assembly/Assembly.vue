@@ -35,30 +35,30 @@ const emit = defineEmits<{ changed: [] }>()
 const ANSWER_STEP = 'assembly.answer_objection'
 /** After this delay, an assembly may be entered from paper records and keep its announced time. */
 const LATE_ENTRY_MS = 2 * HOUR_MS
-const ids = { assembly_id: props.assemblyId }
-const assemblyQuery = read(() => url('/assemblies/{assembly_id}', ids))
+const pathParams = { assembly_id: props.assemblyId }
+const assemblyQuery = read(() => url('/assemblies/{assembly_id}', pathParams))
 const assembly = assemblyQuery.answer
-const recordQuery = read(() => url('/assemblies/{assembly_id}/record', ids), { isPrivate: true })
+const recordQuery = read(() => url('/assemblies/{assembly_id}/record', pathParams), { isPrivate: true })
 const record = recordQuery.answer
 const names = useNames(() => [
   ...(record.value?.members.map(each => each.person_id) ?? []),
   ...(record.value?.signed_in ?? []),
 ])
 const sending = useAction()
-/** A head count replaces the number of sign-ins. */
+/** Opens the assembly. A head count, if typed, replaces the number of sign-ins. */
 const form = useForm({
   draft: `assembly-opening ${props.assemblyId}`,
   initial: { headCount: '' as number | '', isEnteredLater: false },
 })
 const { values } = form
 /** The step name or objection id whose form is open. */
-const openForm = ref('')
+const openFormKey = ref('')
 
 const requiredAttendance = computed(() => quorum(assembly.value!.rule, assembly.value!.counts))
-const present = computed(() =>
+const presentCount = computed(() =>
   assembly.value!.state === 'convened' && values.headCount !== '' ? values.headCount : (assembly.value!.present ?? 0),
 )
-const shortfall = computed(() => requiredAttendance.value - present.value)
+const shortfall = computed(() => requiredAttendance.value - presentCount.value)
 const hasRegister = computed(() => !!assembly.value!.entitled?.registered)
 /** Attendance can change until the first show of hands is recorded. */
 const canChangeAttendance = computed(
@@ -89,16 +89,16 @@ const secondarySteps = computed(() => {
 const reload = () => Promise.all([assemblyQuery.refresh(), recordQuery.refresh()])
 
 async function onChanged() {
-  openForm.value = ''
+  openFormKey.value = ''
   await reload()
   emit('changed')
 }
 
-const stepsUrl = url('/assemblies/{assembly_id}/steps', ids)
+const stepsUrl = url('/assemblies/{assembly_id}/steps', pathParams)
 
 async function openAssembly() {
   if (values.headCount !== '')
-    await api.post(url('/assemblies/{assembly_id}/attendance', ids), { present: values.headCount })
+    await api.post(url('/assemblies/{assembly_id}/attendance', pathParams), { present: values.headCount })
   await form.post(stepsUrl, { step: 'open', as_announced: values.isEnteredLater })
 }
 
@@ -132,7 +132,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       <ErrorMessage v-else-if="recordQuery.problem.value" :error="errorMessage(recordQuery.problem.value)" />
       <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">
         <p class="quorum" role="status">
-          <strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong>
+          <strong>{{ t.here(presentCount, assembly.entitled?.electorate) }}</strong>
           {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}
         </p>
         <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
@@ -206,17 +206,17 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
             {{ objection.upheld ? t.upheld : t.dismissed }} · {{ objection.answer }}
           </p>
           <ActionForm
-            v-else-if="openForm === objection.objection_id"
+            v-else-if="openFormKey === objection.objection_id"
             :view="{
-              ...ids,
+              ...pathParams,
               objection_id: objection.objection_id,
               actions: [{ step: ANSWER_STEP, needs: ['upheld'] }],
             }"
             :step="ANSWER_STEP"
             @done="onChanged"
-            @cancel="openForm = ''"
+            @cancel="openFormKey = ''"
           />
-          <button v-else type="button" class="button" @click="openForm = objection.objection_id">
+          <button v-else type="button" class="button" @click="openFormKey = objection.objection_id">
             {{ stepWords.steps[ANSWER_STEP] }}
           </button>
         </div>
@@ -229,13 +229,13 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       />
       <template v-for="step in secondarySteps" :key="step">
         <ActionForm
-          v-if="openForm === step"
-          :view="{ ...ids, given: { venue: assembly.venue } }"
+          v-if="openFormKey === step"
+          :view="{ ...pathParams, given: { venue: assembly.venue } }"
           :step="step"
           @done="onChanged"
-          @cancel="openForm = ''"
+          @cancel="openFormKey = ''"
         />
-        <button v-else type="button" class="button" @click="openForm = step">{{ stepWords.steps[step] }}</button>
+        <button v-else type="button" class="button" @click="openFormKey = step">{{ stepWords.steps[step] }}</button>
       </template>
     </div>
   </article>

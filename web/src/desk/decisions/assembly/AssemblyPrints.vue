@@ -21,12 +21,14 @@ const timeAndVenue = computed(() =>
 const hasState = (...states: string[]): boolean => states.includes(props.assembly.state)
 const signedInIds = computed(() => new Set(props.record.signed_in))
 const memberIds = computed(() => props.record.members.map(each => each.person_id))
+/** The registered members or, without a register, those who have signed in. */
 const listedIds = computed(() => (memberIds.value.length ? memberIds.value : props.record.signed_in))
+/** One row for each member who is counted (`counts.m`) but not registered; without a register, a whole page. */
 const blankRowCount = computed(() =>
   memberIds.value.length ? Math.max(0, props.assembly.counts.m! - memberIds.value.length) : BLANK_LINES,
 )
 const absentIds = computed(() => memberIds.value.filter(each => !signedInIds.value.has(each)))
-const minutes = computed(() => props.record.minutes[props.record.minutes.length - 1])
+const latestMinutes = computed(() => props.record.minutes[props.record.minutes.length - 1])
 const publicUrl = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
 </script>
 
@@ -92,15 +94,15 @@ const publicUrl = computed(() => `/public/assemblies/${props.assembly.assembly_i
           <p>{{ t.signedIn(record.signed_in.map(names.name)) }}</p>
           <p v-if="absentIds.length">{{ t.notSignedIn(absentIds.map(names.name)) }}</p>
         </template>
-        <p v-if="minutes">{{ minutes.text }}</p>
+        <p v-if="latestMinutes">{{ latestMinutes.text }}</p>
         <template v-for="(point, index) in assembly.agenda" :key="index">
           <p class="point">
             <strong>{{ t.numbered(index + 1, point.question) }}</strong>
           </p>
           <p v-for="(line, lineIndex) in describeOutcome(assembly, point)" :key="lineIndex">{{ line }}</p>
         </template>
-        <p v-if="minutes && record.minutes.length > 1">
-          {{ t.minutesCorrected(formatFullDateTime(minutes.written_at)) }}
+        <p v-if="latestMinutes && record.minutes.length > 1">
+          {{ t.minutesCorrected(formatFullDateTime(latestMinutes.written_at)) }}
         </p>
         <p class="signatures">{{ t.signatures }}</p>
         <Issuer :community="assembly.community" />

@@ -45,9 +45,9 @@ const { values } = form
 const topics = read(() => url('/topics', { community: account.value?.community, limit: 100 })).answer
 const decidableTopics = computed(() => topics.value?.items.filter(each => each.may_be_decided) ?? [])
 
-const { registered, problem } = useRegisteredCounts(() => values.who)
+const { registered: registeredCounts, problem } = useRegisteredCounts(() => values.who)
 const canSubmit = computed(
-  () => registered.value !== undefined && !hasTooFewRepresentatives(values.who, values.typed, registered.value),
+  () => registeredCounts.value !== undefined && !hasTooFewRepresentatives(values.who, values.typed, registeredCounts.value),
 )
 const isRegisterOpen = ref(false)
 /** The subject chosen on the previous screen applies only to the first agenda item. */
@@ -66,7 +66,7 @@ async function convene() {
     venue,
     held_at: toTimestamp(heldAt),
     agenda,
-    ...electorateBody(who, typed, registered.value),
+    ...electorateBody(who, typed, registeredCounts.value),
   }
   const receipt = await form.post('/assemblies', body)
   emit('done', receipt.assembly_id)
@@ -93,10 +93,10 @@ async function convene() {
     />
     <TextField v-model="values.venue" name="venue" :label="t.venue" required />
     <EntitledFields
-      v-if="registered !== undefined"
+      v-if="registeredCounts !== undefined"
       v-model="values.typed"
       :electorate="values.who"
-      :registered="registered"
+      :registered="registeredCounts"
     />
     <ErrorMessage v-else-if="problem" :error="errorMessage(problem)" />
     <details v-if="values.who === 'representatives'" @toggle="isRegisterOpen = true">

@@ -20,11 +20,12 @@ import RepresentativeList from './RepresentativeList.vue'
 const props = defineProps<{ assembly: AssemblyView; members: AssemblyMember[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
+/** Only a representative assembly has a number of members, `counts.m`. */
 const electorate = computed(
   () =>
     (props.assembly.counts.m ? 'representatives' : (props.assembly.entitled?.electorate ?? 'households')) as Electorate,
 )
-const { registered } = useRegisteredCounts(() => electorate.value)
+const { registered: registeredCounts } = useRegisteredCounts(() => electorate.value)
 const register = readRegister().answer
 const form = useForm({
   draft: `assembly-entitled ${props.assembly.assembly_id}`,
@@ -33,19 +34,22 @@ const form = useForm({
 const { values } = form
 const isEditing = ref(false)
 
+/** Return a string that is equal for lists with the same people in the same seats. */
 const membershipKey = (members: AssemblyMember[]): string =>
   members
     .map(member => member.person_id + member.seat)
     .sort()
     .join()
-const hasRegisterChanged = computed(() =>
-  electorate.value === 'representatives'
-    ? !!register.value && membershipKey(registered.value ? register.value.members : []) !== membershipKey(props.members)
-    : !!registered.value && registered.value.n !== props.assembly.entitled?.registered?.n,
-)
+const hasRegisterChanged = computed(() => {
+  if (electorate.value !== 'representatives')
+    return !!registeredCounts.value && registeredCounts.value.n !== props.assembly.entitled?.registered?.n
+  if (!register.value) return false
+  const currentMembers = registeredCounts.value ? register.value.members : []
+  return membershipKey(currentMembers) !== membershipKey(props.members)
+})
 
 async function save() {
-  const body = electorateBody(electorate.value, values.manual, registered.value)
+  const body = electorateBody(electorate.value, values.manual, registeredCounts.value)
   await form.post(url('/assemblies/{assembly_id}/entitled', props.assembly), body)
   isEditing.value = false
   emit('changed')
@@ -57,17 +61,17 @@ async function save() {
     <strong>{{ t.registerChanged }}</strong>
   </p>
   <AppForm
-    v-if="isEditing && registered !== undefined"
+    v-if="isEditing && registeredCounts !== undefined"
     :form="form"
     :action="save"
     :submit-label="t.correctEntitled"
-    :disabled="hasTooFewRepresentatives(electorate, values.manual, registered)"
+    :disabled="hasTooFewRepresentatives(electorate, values.manual, registeredCounts)"
     secondary
     @cancel="isEditing = false"
   >
     <h3>{{ t.correctEntitled }}</h3>
     <RepresentativeList v-if="electorate === 'representatives'" />
-    <EntitledFields v-model="values.manual" :electorate="electorate" :registered="registered" />
+    <EntitledFields v-model="values.manual" :electorate="electorate" :registered="registeredCounts" />
   </AppForm>
   <div v-else>
     <button type="button" class="button" @click="isEditing = true">{{ t.correctEntitled }}</button>

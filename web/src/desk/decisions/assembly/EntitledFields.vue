@@ -17,8 +17,8 @@ const counts = computed(() => (isManual.value ? toCounts(props.electorate, manua
 const needsReason = computed(() => !!props.registered && contradictsRegister(counts.value, props.registered))
 
 function prefillFromRegister() {
-  const { n, m, reps } = props.registered!
-  Object.assign(manual.value, { number: reps ?? n, officers: m ? m - reps! : '' })
+  const { n: voters, m: members, reps } = props.registered!
+  Object.assign(manual.value, { number: reps ?? voters, officers: members ? members - reps! : '' })
 }
 </script>
 

@@ -13,11 +13,12 @@ import PersonField from '../../naming/PersonField.vue'
 import { countMembers, readRegister } from './entitled'
 import { useNames } from './names'
 
-/** Edits the register of representatives (居民代表名册). */
+// Edits the register of representatives (居民代表名册).
+
 const registerQuery = readRegister()
 const register = registerQuery.answer
 const counts = computed(() => countMembers(register.value?.members ?? []))
-const isOfficer = ref(false)
+const addsCommitteeMember = ref(false)
 const showsFormer = ref(false)
 const formerMembers = computed(() => (showsFormer.value ? [...(register.value?.former ?? [])].reverse() : []))
 const names = useNames(() =>
@@ -26,14 +27,14 @@ const names = useNames(() =>
 const seatLabel = ({ seat, on_committee }: RegisterEntry): string => (on_committee ? t.bothSeats : t.seats[seat])
 const sending = useAction()
 
-/** Also refresh the rest of the page, where forms show the register's totals. */
+/** Show the changed register, and refresh the rest of the page, where forms show its totals. */
 function updateRegister(changed: RepresentativeRegister) {
   registerQuery.set(changed)
   refreshAll()
 }
 const addMember = async (person_id: string) =>
   updateRegister(
-    await api.post('/representatives', { person_id, seat: isOfficer.value ? 'committee' : 'representative' }),
+    await api.post('/representatives', { person_id, seat: addsCommitteeMember.value ? 'committee' : 'representative' }),
   )
 function removeMember(person_id: string) {
   if (!confirm(t.reallyRemove(names.name(person_id)))) return
@@ -46,7 +47,7 @@ function removeMember(person_id: string) {
   <section v-else class="stack" :aria-label="t.register">
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
     <label class="tick">
-      <input v-model="isOfficer" type="checkbox" />
+      <input v-model="addsCommitteeMember" type="checkbox" />
       {{ t.addOfficer }}
     </label>
     <PersonField :label="t.addByName" :pick="({ account }) => addMember(account)" />

@@ -21,21 +21,21 @@ const props = defineProps<{
 const MAX_ARRIVALS_SHOWN = 20
 const search = ref('')
 /** Changes that the server has not confirmed yet, by person id. */
-const pending = reactive(new Map<string, boolean>())
+const pendingPresence = reactive(new Map<string, boolean>())
 const sending = useAction({ concurrent: true })
 
 const signedInIds = computed(() => new Set(props.record.signed_in))
 const filterByName = (ids: string[]) => ids.filter(personId => props.names.name(personId).includes(search.value))
-const members = computed(() => filterByName(props.record.members.map(member => member.person_id)))
-const arrivals = computed(() => filterByName(props.record.signed_in).slice(-MAX_ARRIVALS_SHOWN).reverse())
+const matchingMemberIds = computed(() => filterByName(props.record.members.map(member => member.person_id)))
+const latestArrivalIds = computed(() => filterByName(props.record.signed_in).slice(-MAX_ARRIVALS_SHOWN).reverse())
 
 const postSignIn = (person_id: string, present = true) =>
   api.post(url('/assemblies/{assembly_id}/sign-ins', props.assembly), { person_id, present }).finally(props.refresh)
 
 async function setPresent(personId: string, present: boolean) {
-  pending.set(personId, present)
+  pendingPresence.set(personId, present)
   await sending.run(() => postSignIn(personId, present))
-  pending.delete(personId)
+  pendingPresence.delete(personId)
 }
 </script>
 
@@ -50,12 +50,12 @@ async function setPresent(personId: string, present: boolean) {
     />
     <ErrorMessage :error="sending.error || names.error()" />
     <ol v-if="record.members.length" class="attendees ticks">
-      <li v-for="personId in members" :key="personId">
+      <li v-for="personId in matchingMemberIds" :key="personId">
         <label class="tick">
           <input
             type="checkbox"
-            :checked="pending.get(personId) ?? signedInIds.has(personId)"
-            :disabled="pending.has(personId)"
+            :checked="pendingPresence.get(personId) ?? signedInIds.has(personId)"
+            :disabled="pendingPresence.has(personId)"
             @change="setPresent(personId, !signedInIds.has(personId))"
           />
           <span>
@@ -66,7 +66,7 @@ async function setPresent(personId: string, present: boolean) {
       </li>
     </ol>
     <ol v-else class="attendees">
-      <li v-for="personId in arrivals" :key="personId">
+      <li v-for="personId in latestArrivalIds" :key="personId">
         <span>
           <strong>{{ names.name(personId) }}</strong>
           <small class="soft">{{ names.home(personId) }}</small>
@@ -75,7 +75,7 @@ async function setPresent(personId: string, present: boolean) {
           type="button"
           class="button plain"
           :aria-label="t.takeBackNamed(names.name(personId))"
-          :disabled="pending.has(personId)"
+          :disabled="pendingPresence.has(personId)"
           @click="setPresent(personId, false)"
         >
           {{ t.takeBack }}

@@ -8,9 +8,11 @@ export type Electorate = 'representatives' | 'households' | 'adults'
 
 /** A number of eligible voters entered by hand. `number` excludes the committee's `officers`. Stored in drafts. */
 export interface ManualCounts {
+  /** Whether the user has chosen to override the register. */
   isTyped: boolean
   number: number | ''
   officers: number | ''
+  /** Why the numbers contradict the register. The user must then also tick `confirmed`. */
   reason: string
   confirmed: boolean
 }
@@ -34,29 +36,31 @@ export function useRegisteredCounts(electorate: () => Electorate): {
   registered: ComputedRef<Counts | null | undefined>
   problem: ComputedRef<Error | null>
 } {
-  const register = readRegister()
-  const roster = read(() => url('/rolls/preview', {}))
+  const registerQuery = readRegister()
+  const rosterQuery = read(() => url('/rolls/preview', {}))
   const registered = computed(() => {
     const kind = electorate()
     if (kind === 'representatives') {
-      if (!register.answer.value) return undefined
-      const counts = countMembers(register.answer.value.members)
+      if (!registerQuery.answer.value) return undefined
+      const counts = countMembers(registerQuery.answer.value.members)
       return counts?.reps ? counts : null
     }
-    const n = roster.answer.value?.[kind]
+    const n = rosterQuery.answer.value?.[kind]
     if (n === undefined) return undefined
     return n ? { n } : null
   })
-  return { registered, problem: computed(() => (electorate() === 'representatives' ? register : roster).problem.value) }
+  const problem = computed(() => (electorate() === 'representatives' ? registerQuery : rosterQuery).problem.value)
+  return { registered, problem }
 }
 
+/** Convert to the API's counts: all members (`m`) and representatives (`reps`), or residents or households (`n`). */
 export function toCounts(electorate: Electorate, { number, officers }: ManualCounts): Counts {
   return electorate === 'representatives'
     ? { m: Number(number) + Number(officers), reps: Number(number) }
     : { n: Number(number) }
 }
 
-/** A total above the register is allowed, since committee members may live elsewhere. */
+/** Return whether typed counts disagree with the register. Extra committee members do not: they may live elsewhere. */
 export const contradictsRegister = (manual: Counts, registered: Counts): boolean =>
   registered.m ? manual.reps !== registered.reps || manual.m! < registered.m : manual.n !== registered.n
 

@@ -46,7 +46,8 @@ function sendCorrection(): Promise<unknown> {
   if (isConsultation(matter))
     return form.post(url('/consultations/{consultation_id}/corrections', matter), { ...common, closes_at: time })
   if (!places.length) throw new FieldErrors({ places: t.needsPlaces })
-  const body = { ...common, held_at: time, venue, ...(places.join() !== originalPlaces.join() && { places }) }
+  const havePlacesChanged = places.join() !== originalPlaces.join()
+  const body = { ...common, held_at: time, venue, ...(havePlacesChanged && { places }) }
   return form.post(url('/small-hearings/{small_hearing_id}/corrections', matter), body)
 }
 

@@ -12,9 +12,10 @@ import NewSmallMatter from './NewSmallMatter.vue'
 import SmallMatter from './SmallMatter.vue'
 import { t } from './words'
 
-/** The committee's consultations and small hearings. */
+// The committee's consultations and small hearings.
+
 const { chosen, choose } = useChoice()
-const { matters, reading, refresh } = readMatters()
+const { matters, reading: mattersQuery, refresh } = readMatters()
 const rows = computed(() =>
   matters.value.map(({ id, at, kind, view }) => ({
     key: id,
@@ -26,7 +27,7 @@ const rows = computed(() =>
 )
 const isNew = computed(() => ['ask', 'announce'].includes(chosen.value))
 const matter = computed(() => matters.value.find(({ id }) => id === chosen.value))
-loadMoreWhile(reading, () => !!chosen.value && !isNew.value && !matter.value)
+loadMoreWhile(mattersQuery, () => !!chosen.value && !isNew.value && !matter.value)
 </script>
 
 <template>
@@ -36,7 +37,7 @@ loadMoreWhile(reading, () => !!chosen.value && !isNew.value && !matter.value)
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
         <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
       </div>
-      <Listing :reading="reading" :empty="!rows.length" :nothing="courtyardWords.nothing">
+      <Listing :reading="mattersQuery" :empty="!rows.length" :nothing="courtyardWords.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

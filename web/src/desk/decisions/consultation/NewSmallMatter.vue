@@ -14,8 +14,9 @@ import { t } from './words'
 const props = defineProps<{ isHearing?: boolean; matter?: Matter }>()
 const emit = defineEmits<{ done: [id: string] }>()
 const MIN_OPTIONS = 2
+const DEFAULT_DAYS_AHEAD = 3
 const { title = '', text = '', places = [], topic_id = null } = props.matter ?? {}
-const defaultTime = `${localDay(3)}T${props.isHearing ? '15:00' : '20:00'}`
+const defaultTime = `${localDay(DEFAULT_DAYS_AHEAD)}T${props.isHearing ? '15:00' : '20:00'}`
 const form = useForm({
   draft: `${props.isHearing ? 'new-small-hearing' : 'new-consultation'} ${topic_id ?? title}`,
   initial: { title, text, places, options: t.usualOptions, at: defaultTime, venue: '' },

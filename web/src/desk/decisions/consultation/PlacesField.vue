@@ -15,7 +15,8 @@ const { grids, buildings } = readOwnPlaces()
 const placeOptions = computed(() => {
   const community = places.value.filter(({ code }) => code === account.value?.community)
   const all = [...(props.savedPlaces ?? []), ...buildings.value, ...grids.value, ...community]
-  return [...new Map(all.map(each => [each.code, { key: each.code, name: nameOf(each), hint: '' }])).values()]
+  const optionsByCode = new Map(all.map(each => [each.code, { key: each.code, name: nameOf(each), hint: '' }]))
+  return [...optionsByCode.values()]
 })
 </script>
 

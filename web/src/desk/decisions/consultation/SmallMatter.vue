@@ -19,8 +19,9 @@ import { t } from './words'
 /** The committee's view of a consultation or a small hearing, with its link, print-outs and actions. */
 const props = defineProps<{ id: string; matter: ConsultationView | SmallHearingView }>()
 const emit = defineEmits<{ changed: [] }>()
+/** The forms that can be opened. `door` enters answers that were collected door to door. */
 type Step = 'record' | 'door' | 'correct' | 'end' | 'cancel'
-const step = ref<Step | ''>('')
+const openStep = ref<Step | ''>('')
 const menuSteps = computed(
   (): { [Name in Step]?: string } =>
     ({
@@ -31,7 +32,7 @@ const menuSteps = computed(
       cancelled: {},
     })[props.matter.state],
 )
-const toggleStep = (name: Step) => (step.value = step.value === name ? '' : name)
+const toggleStep = (name: Step) => (openStep.value = openStep.value === name ? '' : name)
 /** The public page needs no account; answering a consultation does. */
 const publicPath = computed(
   () => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`,
@@ -45,8 +46,8 @@ const sheets = computed(() => [
 
 const categoryName = (code: string): string => nameOf(categories.value.find(each => each.code === code))
 
-function finish() {
-  step.value = ''
+function onStepDone() {
+  openStep.value = ''
   emit('changed')
 }
 </script>
@@ -72,8 +73,8 @@ function finish() {
         v-if="matter.state === 'announced'"
         type="button"
         class="button"
-        :class="{ main: !step }"
-        :aria-expanded="step === 'record'"
+        :class="{ main: !openStep }"
+        :aria-expanded="openStep === 'record'"
         @click="toggleStep('record')"
       >
         {{ t.record }}
@@ -82,7 +83,7 @@ function finish() {
         v-if="matter.state === 'open'"
         type="button"
         class="button"
-        :aria-expanded="step === 'door'"
+        :aria-expanded="openStep === 'door'"
         @click="toggleStep('door')"
       >
         {{ courtyardWords.door }}
@@ -102,26 +103,26 @@ function finish() {
           :key="name"
           type="button"
           class="button"
-          :aria-expanded="step === name"
+          :aria-expanded="openStep === name"
           @click="toggleStep(name)"
         >
           {{ label }}
         </button>
       </ActionMenu>
     </div>
-    <h3 v-if="step && menuSteps[step]">{{ menuSteps[step] }}</h3>
-    <RecordForm v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
+    <h3 v-if="openStep && menuSteps[openStep]">{{ menuSteps[openStep] }}</h3>
+    <RecordForm v-if="openStep === 'record' && !isConsultation(matter)" :hearing="matter" @done="onStepDone" />
     <DoorAnswers
-      v-else-if="step === 'door' && isConsultation(matter)"
+      v-else-if="openStep === 'door' && isConsultation(matter)"
       :consultation="matter"
       @entered="emit('changed')"
     />
     <CorrectionForm
-      v-else-if="step === 'correct' || step === 'end' || step === 'cancel'"
-      :key="step"
+      v-else-if="openStep === 'correct' || openStep === 'end' || openStep === 'cancel'"
+      :key="openStep"
       :matter="matter"
-      :step="step"
-      @done="finish"
+      :step="openStep"
+      @done="onStepDone"
     />
   </article>
 </template>

@@ -23,6 +23,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const isAvailable = (step: string): boolean => props.actions.some(each => each.step === step && !each.lacks?.length)
 const isFinal = computed(() => ['certified', 'rejected'].includes(props.vote.state))
+/** A run-off is due, or an election missed its quorum and must be repeated. */
 const needsNextRound = computed(() =>
   isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall',
 )

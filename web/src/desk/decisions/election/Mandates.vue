@@ -22,6 +22,7 @@ import { t } from './words'
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ changed: [] }>()
 
+/** The absent elector gives the mandate; its holder votes for them. */
 const SIDES = ['giver', 'holder'] as const
 const mandatesQuery = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
 const canRecord = computed(() => acceptsMandates(props.vote))

@@ -31,6 +31,7 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [id: string] }>()
 
 const DEFAULT_SEATS = { all: 5, director: 1, deputies: 1, members: 3 }
+/** The value of `group` when the user picks the electing places one by one. */
 const CUSTOM_GROUP = 'some'
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
@@ -50,7 +51,7 @@ const form = useForm({
     text: relatedVote?.text || matter?.text || null,
     seats: vacatedSeats || null,
     rollKind: relatedVote?.roll_kind === 'households' ? ('households' as const) : ('adults' as const),
-    day: sharedDay() ?? localDay(DEFAULT_DAYS_AHEAD),
+    day: relatedElectionDay() ?? localDay(DEFAULT_DAYS_AHEAD),
   },
 })
 const { values } = form
@@ -63,17 +64,18 @@ const seats = withDefault(values, 'seats', () => DEFAULT_SEATS[isCommittee.value
 const maxSeats = computed(() => (isCommittee.value && values.post === 'director' ? 1 : MAX_SEATS[values.office]))
 
 /** Return the day of the other post's election, if there is still time to publish a roll. */
-function sharedDay(): string | undefined {
+function relatedElectionDay(): string | undefined {
   const day = relatedVote?.roll?.as_of
   return day && relatedVote.rule_data && day > localDay(relatedVote.rule_data.roll_days) ? day : undefined
 }
 
-const elections = readElections(community)
-const duplicate = computed(() => {
+const electionsQuery = readElections(community)
+/** The latest election that already fills the chosen post. */
+const existingElection = computed(() => {
   // On a retry, the existing election is the one that this form created.
   const isRetry = values.voteId || values.sentPlan
   if (!isCommittee.value || vacatedSeats || isRetry) return undefined
-  return roundsForPost(values.post, elections.answer.value ?? []).pop()
+  return roundsForPost(values.post, electionsQuery.answer.value ?? []).pop()
 })
 
 const rules = read(() => '/decision-rules' as const).answer
@@ -91,8 +93,8 @@ const timetable = computed(() => {
 
 async function submit() {
   if (isCustomGroup.value && !customPlaces.value.length) throw new FieldErrors({ places: t.needsPlaces })
-  if (isCommittee.value) await elections.refresh()
-  if (duplicate.value && !confirm(t.reallyBegin(duplicate.value.title))) return false
+  if (isCommittee.value) await electionsQuery.refresh()
+  if (existingElection.value && !confirm(t.reallyBegin(existingElection.value.title))) return false
   const baseTitle = title.value.trim()
   const suffix = vacatedSeats ? t.byElectionEnding : ''
   const draft = {
@@ -127,9 +129,9 @@ async function submit() {
       :hint="values.post === 'all' ? t.noPostsHow : t.postHow"
       @change="values.seats = null"
     />
-    <p v-if="duplicate && !form.busy" class="caution" role="note">
+    <p v-if="existingElection && !form.busy" class="caution" role="note">
       {{ t.begunBefore }}
-      <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink>
+      <RowLink :to="existingElection.vote_id">{{ existingElection.title }}</RowLink>
     </p>
     <SelectField v-if="!isCommittee" v-model="values.group" :label="t.group">
       <option :value="community">{{ t.wholeCommunity }}</option>

@@ -23,6 +23,7 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [] }>()
 
 interface Nominee extends Elector {
+  /** Who nominated them: the Party organisation, or the electors in `nominators`. */
   by?: 'party' | 'electors'
   nominators: Elector[]
   /** What the committee has typed to tell namesakes apart. */
@@ -49,7 +50,7 @@ function addUnlessListed<Person extends Elector>(list: Person[], person: Person)
   if (!duplicateMessage.value) list.push(person)
 }
 
-/** Ballots list candidates in the order of their codes. */
+/** Return `c01`, `c02`, and so on. Ballots list candidates in the order of these codes. */
 const candidateCode = (index: number): string => `c${String(index + 1).padStart(2, '0')}`
 const hasNamesake = (person: Nominee): boolean =>
   nominees.value.some(each => each !== person && each.name === person.name)
@@ -74,7 +75,7 @@ const buildCandidates = () =>
 function validationError(): string {
   if (nominees.value.length <= props.vote.seats) return t.tooFew(props.vote.seats)
   const ambiguous = nominees.value.find(
-    (person, at, all) => all.findIndex(each => ballotName(each) === ballotName(person)) < at,
+    (person, index, all) => all.findIndex(each => ballotName(each) === ballotName(person)) < index,
   )
   if (ambiguous) return t.alike(ambiguous.name)
   const unattributed = nominees.value.find(({ by }) => !by)
@@ -87,7 +88,7 @@ function validationError(): string {
     : ''
 }
 
-/** An empty list carries over the candidates of the previous round. */
+/** Publish the candidates. An empty list carries over those of the previous round. */
 async function publish(list: ReturnType<typeof buildCandidates>) {
   try {
     await api.post(url('/votes/{vote_id}/candidates', props.vote), { candidates: list })

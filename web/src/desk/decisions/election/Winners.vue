@@ -12,7 +12,7 @@ const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue
 
 /** Lists the winners (当选名单) of an election, including its earlier rounds. */
 const props = defineProps<{ vote: VoteView }>()
-const members = ref<{ name: string; ballots: number; withdrawn: boolean }[]>([])
+const winners = ref<{ name: string; ballots: number; withdrawn: boolean }[]>([])
 const loading = useAction()
 
 const roundWinners = ({ elected, candidates, totals }: VoteView) =>
@@ -25,16 +25,16 @@ void loading.run(async () => {
   const rounds = [props.vote]
   while (rounds[0]!.run_off_of)
     rounds.unshift(await api.get(url('/votes/{vote_id}', { vote_id: rounds[0]!.run_off_of })))
-  members.value = rounds.flatMap(roundWinners)
+  winners.value = rounds.flatMap(roundWinners)
 })
 </script>
 
 <template>
   <ErrorMessage v-if="loading.error" :error="loading.error" />
-  <section v-else-if="members.length" class="stack" :aria-label="t.members">
+  <section v-else-if="winners.length" class="stack" :aria-label="t.members">
     <h3 class="subheading">{{ t.members }}</h3>
     <ol class="ruled-list">
-      <li v-for="(each, index) in members" :key="index">
+      <li v-for="(each, index) in winners" :key="index">
         <div class="wrap">
           <strong>{{ each.name }}</strong>
           <span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span>

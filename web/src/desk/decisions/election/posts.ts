@@ -6,13 +6,15 @@ import { now, DAY_MS } from '../../../time/clock'
 import { withSuffix } from '../vote/titles'
 import { POST_ENDINGS, t } from './words'
 
-/** Each post has a ballot of its own, and so is an election of its own. Only its title names the post. */
+/** The positions on a committee. Each has an election of its own, and only that election's title names the post. */
 export const POSTS = ['director', 'deputies', 'members'] as const
+/** `all` is an election whose title names no post: it fills all seats together. */
 export type Post = (typeof POSTS)[number] | 'all'
 export const REPRESENTATIVES_TITLE = /代表|representative/i
 
 /** A term lasts five years, so elections within a year of each other are taken to fill the same committee. */
 const SAME_COMMITTEE_MS = 365 * DAY_MS
+/** The note in brackets that tells candidates of the same name apart. */
 const NAMESAKE_MARK = /\s*[（(].*[）)]$/
 
 const findPostSuffix = (title: string) => POST_ENDINGS.find(({ ending }) => title.includes(ending))
@@ -21,13 +23,14 @@ export const parsePost = ({ title }: { title: string }): Post => (findPostSuffix
 
 /** Return a title without its post and its round. */
 export function withoutPost(title: string): string {
-  const found = findPostSuffix(title)
-  return found ? title.slice(0, title.indexOf(found.ending)) : title
+  const suffix = findPostSuffix(title)
+  return suffix ? title.slice(0, title.indexOf(suffix.ending)) : title
 }
 
 export const withPost = (title: string, post: Post, round = ''): string =>
   post === 'all' ? withoutPost(title) : withSuffix(withoutPost(title), t.postEnding(t.posts[post]) + round)
 
+/** A first filter on summaries. The `office` of the full vote decides. */
 const mayBeCommitteeElection = (vote: VoteSummary): boolean =>
   ['election', 'run_off'].includes(vote.subject) &&
   vote.state !== 'voided' &&
@@ -43,8 +46,8 @@ async function fetchElections(community: string, aroundMs: number): Promise<Vote
     votes.push(...page.items)
   }
   const related = votes.filter(each => mayBeCommitteeElection(each) && Math.abs(msBefore(each)) < SAME_COMMITTEE_MS)
-  const found = await Promise.all(related.map(each => api.get(url('/votes/{vote_id}', each))))
-  return found.filter(({ office }) => office === 'committee').reverse()
+  const elections = await Promise.all(related.map(each => api.get(url('/votes/{vote_id}', each))))
+  return elections.filter(({ office }) => office === 'committee').reverse()
 }
 
 /** Read all rounds that elect a community's committee around a time, oldest first. Voided ones are left out. */
@@ -62,14 +65,15 @@ export const seatedWinners = ({ candidates, elected }: VoteView): CandidateView[
 export function vacatedSeats(rounds: VoteView[]): number {
   let seats = 0
   for (const round of rounds) {
-    if (round.subject === 'election' && !round.repeats) seats = Math.max(0, seats - round.seats)
+    const isFirstRound = round.subject === 'election' && !round.repeats
+    if (isFirstRound) seats = Math.max(0, seats - round.seats)
     if (round.state === 'certified' && round.elected)
       seats += round.elected.elected.length - seatedWinners(round).length
   }
   return seats
 }
 
-/** Published candidates have no id, so they are compared by name. */
+/** Return a name without its namesake note. Published candidates have no id, so they are compared by this. */
 const bareName = ({ name }: { name: string }): string => name.replace(NAMESAKE_MARK, '')
 
 /** Return a warning if someone of this name has won, or is running in, one of the other elections. */

@@ -16,39 +16,39 @@ import { t } from './words'
 /** The chair's controls: call the next speaker, pause or end a speech, and queue a raised hand. */
 const props = defineProps<{ hearingId: string; panel: Participant[] }>()
 const emit = defineEmits<{ changed: [] }>()
-const { reading, floor, remainingMs } = useLiveHearing(() => props.hearingId)
+const { reading: hearingQuery, floor, remainingMs } = useLiveHearing(() => props.hearingId)
 const form = useForm({ draft: false, initial: { seat: '' as number | '' } })
 const sending = useAction()
 
-const ids = computed(() => ({ hearing_id: props.hearingId }))
-const speaking = computed(() => floor.value.speaking)
+const pathParams = computed(() => ({ hearing_id: props.hearingId }))
+const currentSpeech = computed(() => floor.value.speaking)
 const nextSpeech = computed(() => floor.value.waiting[0])
 const attendees = computed(() => props.panel.filter(({ present }) => present))
 const participantAt = (seat: number) => props.panel.find(participant => participant.seat === seat)
 const speakerLabel = ({ seat, side }: SpeechView) =>
   `${t.seat(seat)} ${participantAt(seat)?.name ?? ''} · ${t.sides[side]}`
 
-const reload = () => reading.refresh().then(() => emit('changed'))
+const reload = () => hearingQuery.refresh().then(() => emit('changed'))
 const runAndReload = (action: () => Promise<unknown>) => sending.run(() => action().finally(reload))
-const postStep = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', ids.value), { step })
-const togglePause = () => runAndReload(() => postStep(speaking.value?.paused_at ? 'resume_speech' : 'pause_speech'))
+const postStep = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', pathParams.value), { step })
+const togglePause = () => runAndReload(() => postStep(currentSpeech.value?.paused_at ? 'resume_speech' : 'pause_speech'))
 const endSpeech = () => runAndReload(() => postStep('end_speech'))
 
 const giveFloor = ({ seat }: SpeechView) =>
   runAndReload(async () => {
     const { registration_id } = participantAt(seat)!
-    if (speaking.value) await postStep('end_speech')
-    await api.post(url('/hearings/{hearing_id}/floor', ids.value), { registration_id })
+    if (currentSpeech.value) await postStep('end_speech')
+    await api.post(url('/hearings/{hearing_id}/floor', pathParams.value), { registration_id })
   })
 
 async function addToQueue() {
   const { registration_id } = participantAt(Number(form.values.seat))!
-  await form.post(url('/hearings/{hearing_id}/floor/requests', ids.value), { registration_id })
+  await form.post(url('/hearings/{hearing_id}/floor/requests', pathParams.value), { registration_id })
   form.reset()
   await reload()
 }
 
-/** Once a speaker's time is up, the hearing can be closed. */
+// Tell the parent when a speaker's time starts or runs out: once it is up, the hearing can be closed.
 watch(
   () => remainingMs.value > 0,
   () => emit('changed'),
@@ -57,13 +57,13 @@ watch(
 
 <template>
   <section class="floor" :aria-label="t.floor">
-    <div class="current" :class="{ over: speaking && remainingMs <= 0 }">
-      <p class="soft">{{ speaking ? t.speaking : t.free }}</p>
-      <template v-if="speaking">
-        <h3>{{ speakerLabel(speaking) }}</h3>
+    <div class="current" :class="{ over: currentSpeech && remainingMs <= 0 }">
+      <p class="soft">{{ currentSpeech ? t.speaking : t.free }}</p>
+      <template v-if="currentSpeech">
+        <h3>{{ speakerLabel(currentSpeech) }}</h3>
         <p class="time" role="timer">
           {{ remainingMs > 0 ? formatCountdown(remainingMs) : t.timeUp }}
-          <span v-if="speaking.paused_at" class="paused">{{ t.paused }}</span>
+          <span v-if="currentSpeech.paused_at" class="paused">{{ t.paused }}</span>
         </p>
       </template>
       <div class="wrap">
@@ -76,9 +76,9 @@ watch(
         >
           {{ t.next(nextSpeech.seat) }}
         </button>
-        <template v-if="speaking">
+        <template v-if="currentSpeech">
           <button type="button" class="button" :disabled="sending.busy" @click="togglePause">
-            {{ speaking.paused_at ? t.resume : t.pause }}
+            {{ currentSpeech.paused_at ? t.resume : t.pause }}
           </button>
           <button type="button" class="button" :disabled="sending.busy" @click="endSpeech">{{ t.end }}</button>
         </template>

@@ -12,8 +12,8 @@ import { formatMeetingTime, t } from './words'
 const props = defineProps<{ hearingId: string }>()
 const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = hearingQuery.answer
-const { people, refresh, reveal } = useParticipants(props.hearingId, () => hearing.value?.state)
-const reload = () => Promise.all([hearingQuery.refresh(), refresh()])
+const { people, refresh: refreshParticipants, reveal } = useParticipants(props.hearingId, () => hearing.value?.state)
+const reload = () => Promise.all([hearingQuery.refresh(), refreshParticipants()])
 </script>
 
 <template>

@@ -13,21 +13,22 @@ import { voteKindLabel, t as decisionWords } from '../words'
 import HearingAtWindow from './HearingAtWindow.vue'
 import { formatMeetingTime, t } from './words'
 
-/** Lists the community's hearings, published rolls and results, for serving visitors at the window. */
+// Lists the community's hearings, published rolls and results, for serving visitors at the service counter.
+
 const { chosen, choose } = useChoice()
 const VoteAtWindow = defineAsyncComponent(() => import('../VoteAtWindow.vue'))
-const hearings = readList(url('/hearings', { community: account.value?.community }))
-const assemblies = readList(url('/assemblies', { community: account.value?.community }))
+const hearingsQuery = readList(url('/hearings', { community: account.value?.community }))
+const assembliesQuery = readList(url('/assemblies', { community: account.value?.community }))
 const publishedAssemblies = computed(
-  () => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [],
+  () => assembliesQuery.answer.value?.items.filter(({ state }) => state === 'published') ?? [],
 )
 const selectedAssembly = computed(() => publishedAssemblies.value.find(each => each.assembly_id === chosen.value))
-const votes = readList(url('/votes', { community: account.value?.community }), 100)
+const votesQuery = readList(url('/votes', { community: account.value?.community }), 100)
 const PUBLISHED_VOTE_STATES = ['roll_published', 'roll_frozen', 'noticed', 'published']
 const publishedVotes = computed(
-  () => votes.answer.value?.items.filter(({ state }) => PUBLISHED_VOTE_STATES.includes(state)) ?? [],
+  () => votesQuery.answer.value?.items.filter(({ state }) => PUBLISHED_VOTE_STATES.includes(state)) ?? [],
 )
-const isVoteSelected = computed(() => votes.answer.value?.items.some(each => each.vote_id === chosen.value))
+const isVoteSelected = computed(() => votesQuery.answer.value?.items.some(each => each.vote_id === chosen.value))
 const rows = computed(() => [
   ...publishedVotes.value.map(each => ({
     key: each.vote_id,
@@ -41,7 +42,7 @@ const rows = computed(() => [
     hint: formatMeetingTime(each.held_at),
     state: assemblyWords.states.published,
   })),
-  ...(hearings.answer.value?.items ?? []).map(each => ({
+  ...(hearingsQuery.answer.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
     hint: formatMeetingTime(each.opened_at ?? each.held_at!),
@@ -53,7 +54,7 @@ const rows = computed(() => [
 <template>
   <Panes :title="t.atWindow" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="hearings" :empty="!rows.length" :nothing="t.nothing">
+      <Listing :reading="hearingsQuery" :empty="!rows.length" :nothing="t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -8,11 +8,13 @@ import { formatCountdown } from './floor'
 import { useLiveHearing } from './liveHearing'
 import { t } from './words'
 
-/** A read-only projector view, legible at ten metres: the speaker, the remaining time and who is next. */
+// A read-only projector view, legible at ten metres: the speaker, the remaining time and who is next.
+
 const { chosen } = useChoice()
-const { reading, floor, remainingMs } = useLiveHearing(() => chosen.value)
-const hearing = reading.answer
+const { reading: hearingQuery, floor, remainingMs } = useLiveHearing(() => chosen.value)
+const hearing = hearingQuery.answer
 const nextSpeech = computed(() => floor.value.waiting[0])
+/** The seats of the three speakers after the next one. */
 const laterSeats = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
 const timerText = computed(() => (remainingMs.value > 0 ? formatCountdown(remainingMs.value) : t.timeUp))
 
@@ -35,7 +37,7 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(reading.at.value)) }}</p>
+      <p v-if="hearingQuery.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(hearingQuery.at.value)) }}</p>
     </header>
     <section v-if="floor.speaking" class="speaking" :class="{ over: remainingMs <= 0 }">
       <p class="who">
@@ -62,7 +64,7 @@ onUnmounted(() => {
     </footer>
   </main>
   <main v-else class="screen">
-    <p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p>
+    <p class="who" role="status">{{ hearingQuery.problem.value ? words.unreachable : words.loading }}</p>
   </main>
 </template>
 

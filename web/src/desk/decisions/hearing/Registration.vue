@@ -37,7 +37,7 @@ const isRegistrationOpen = computed(
 function selectResident({ account, name, home, bornIn }: Resident) {
   applicant.value = { label: t.found(name, home, bornIn), identity: { person_id: account } }
 }
-const outsider = {
+const nonResidentOption = {
   label: (name: string) => t.outsider(name),
   pick: (name: string) => (applicant.value = { label: t.outsider(name), identity: { name } }),
 }
@@ -63,7 +63,7 @@ async function withdraw({ registration_id, name }: Participant) {
 <template>
   <section class="participants" :aria-label="t.registration">
     <h3>{{ t.registered(hearing.registered, hearing.seats) }}</h3>
-    <PersonField v-if="isRegistrationOpen" :label="t.whoRegisters" :pick="selectResident" :outsider="outsider" />
+    <PersonField v-if="isRegistrationOpen" :label="t.whoRegisters" :pick="selectResident" :outsider="nonResidentOption" />
     <AppForm
       v-if="isRegistrationOpen && applicant"
       class="card"

@@ -21,8 +21,8 @@ export function speakingOrder({ speeches }: Pick<HearingView, 'speeches'>): Floo
   const queue = speeches.filter(speech => !speech.started_at).sort((a, b) => a.asked_at.localeCompare(b.asked_at))
   const waiting: SpeechView[] = []
   const eligibleNow = (): SpeechView[] => {
-    const isOthersTurn = !!lastSide && queue.some(({ side }) => side === OPPOSITE_SIDE[lastSide!])
-    return queue.filter(({ side }) => !isOthersTurn || side !== lastSide)
+    const mustSwitchSides = !!lastSide && queue.some(({ side }) => side === OPPOSITE_SIDE[lastSide!])
+    return queue.filter(({ side }) => !mustSwitchSides || side !== lastSide)
   }
   const eligible = eligibleNow()
   while (queue.length) {

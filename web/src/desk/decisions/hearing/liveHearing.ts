@@ -11,19 +11,19 @@ const TIMEOUT_S = 5
 
 /** Poll a hearing in progress for its speaker and queue. */
 export function useLiveHearing(id: () => string) {
-  const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
+  const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
     ask: address => api.get(address, { timeoutS: TIMEOUT_S }),
   })
   const clock = useNow(TICK_MS)
-  const pollTimer = setInterval(() => void reading.refresh(), POLL_MS)
+  const pollTimer = setInterval(() => void hearingQuery.refresh(), POLL_MS)
   onScopeDispose(() => clearInterval(pollTimer))
 
-  const floor = computed(() => speakingOrder(reading.answer.value ?? { speeches: [] }))
+  const floor = computed(() => speakingOrder(hearingQuery.answer.value ?? { speeches: [] }))
   /** The speaker's countdown, which keeps running offline. */
   const remainingMs = computed(() =>
     floor.value.speaking
-      ? remainingSpeechMs(floor.value.speaking, reading.answer.value!.speech_minutes, clock.value)
+      ? remainingSpeechMs(floor.value.speaking, hearingQuery.answer.value!.speech_minutes, clock.value)
       : 0,
   )
-  return { reading, floor, remainingMs }
+  return { reading: hearingQuery, floor, remainingMs }
 }

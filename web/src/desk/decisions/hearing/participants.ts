@@ -14,6 +14,7 @@ export type Participant = RegistrationView & { name: string; mark: string }
 /** Who has registered for a hearing, and the minutes that they are to sign. */
 export interface Participants {
   all: Participant[]
+  /** Those who have a seat. */
   panel: Participant[]
   minutes: { text: string; sha256: string } | null
 }
@@ -25,6 +26,7 @@ interface ParticipantsQuery {
   reveal: () => Promise<void>
 }
 
+/** The states of a hearing in which the panel's names are unmasked. */
 const FULL_NAME_STATES = ['check_in', 'open', 'closed']
 
 /** Return the masked name with address and year of birth, which distinguish similar names. */
@@ -36,7 +38,7 @@ async function describePerson({ name, household, born_in }: PersonView): Promise
 
 /** Load a hearing's participants. Residents' names stay masked until check-in starts or a list is printed. */
 export function useParticipants(id: string, state: () => HearingView['state'] | undefined): ParticipantsQuery {
-  const registrations = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), { isPrivate: true })
+  const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), { isPrivate: true })
   const maskedNames = reactive(new Map<string, string>())
   const fullNames = reactive(new Map<string, string>())
   function hasNamesake({ person_id: personId }: RegistrationView): boolean {
@@ -44,7 +46,7 @@ export function useParticipants(id: string, state: () => HearingView['state'] | 
     return !!name && [...fullNames].some(([otherId, otherName]) => otherId !== personId && otherName === name)
   }
   const people = computed<Participants>(() => {
-    const { items = [], minutes, minutes_sha256: sha256 } = registrations.answer.value ?? {}
+    const { items = [], minutes, minutes_sha256: sha256 } = registrationsQuery.answer.value ?? {}
     const all = items.map(registration => ({
       ...registration,
       name:
@@ -86,12 +88,12 @@ export function useParticipants(id: string, state: () => HearingView['state'] | 
       await loadMissingNames(maskedNames, people.value.panel.filter(hasNamesake), fetchMaskedName)
     })
   // Failed look-ups are retried on the next change.
-  watch([registrations.answer, state], ([, currentState]) => {
+  watch([registrationsQuery.answer, state], ([, currentState]) => {
     if (!currentState) return
     const loading = FULL_NAME_STATES.includes(currentState)
       ? reveal()
       : runInSequence(() => loadMissingNames(maskedNames, people.value.all, fetchMaskedName))
     loading.catch(() => undefined)
   })
-  return { people, refresh: registrations.refresh, reveal }
+  return { people, refresh: registrationsQuery.refresh, reveal }
 }

@@ -28,7 +28,7 @@ const matchList = ref<HTMLElement>()
 /** The entry just registered, or found to be registered already. It can be undone if the envelope was someone else's. */
 const undoableEntry = ref<RollRow | null>(null)
 
-/** If every adult votes, a flat has several entries, so the label names the voter too. */
+/** Name a roll entry by its flat. If every adult votes, a flat has several entries, so name the voter too. */
 const entryLabel = ({ name, electors }: RollRow): string =>
   props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name
 

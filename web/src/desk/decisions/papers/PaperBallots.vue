@@ -18,11 +18,11 @@ import { t } from './words'
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
 const props = defineProps<{ voteId: string }>()
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
+const slipsQuery = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
 const vote = voteQuery.answer
-const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
-const isEntering = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
-const isCounted = computed(() => !!vote.value?.outcome && !isEntering.value && !voteQuery.problem.value)
+const isVotingOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
+const isEnteringSlips = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
+const isCounted = computed(() => !!vote.value?.outcome && !isEnteringSlips.value && !voteQuery.problem.value)
 watch(isCounted, () => {
   if (isCounted.value) void eraseUnsent(vote.value!)
 })
@@ -30,9 +30,11 @@ watch(isCounted, () => {
 /** The envelopes of a non-secret vote, cached by their joined entitlement ids. */
 const envelopeCache = shallowRef<{ ids: string; envelopes: Envelope[] }>()
 const loadingEnvelopes = useAction()
-watch([vote, slips.answer], () => {
-  const ids = slips.answer.value?.envelopes
-  if (!ids || !isEntering.value || vote.value!.mode !== 'open' || envelopeCache.value?.ids === ids.join()) return
+watch([vote, slipsQuery.answer], () => {
+  const ids = slipsQuery.answer.value?.envelopes
+  if (!ids) return
+  const needsEnvelopes = isEnteringSlips.value && vote.value!.mode === 'open'
+  if (!needsEnvelopes || envelopeCache.value?.ids === ids.join()) return
   void loadingEnvelopes.run(async () => {
     envelopeCache.value = { ids: ids.join(), envelopes: await loadEnvelopes(vote.value!.roll!.roll_id, ids) }
   })
@@ -41,13 +43,13 @@ watch([vote, slips.answer], () => {
 /** Poll, because other clerks enter slips at the same time. */
 const POLL_MS = 5000
 const pollTimer = setInterval(() => {
-  if (!document.hidden) void Promise.all([voteQuery.refresh(), slips.refresh()])
+  if (!document.hidden) void Promise.all([voteQuery.refresh(), slipsQuery.refresh()])
 }, POLL_MS)
 onScopeDispose(() => clearInterval(pollTimer))
 </script>
 
 <template>
-  <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : voteQuery" :empty="false" nothing="" />
+  <Listing v-if="!vote || !slipsQuery.answer.value" :reading="vote ? slipsQuery : voteQuery" :empty="false" nothing="" />
   <article v-else-if="acceptsMandates(vote)" class="paper">
     <header>
       <p class="soft">{{ electionWords.mandates }}</p>
@@ -60,18 +62,18 @@ onScopeDispose(() => clearInterval(pollTimer))
       <p class="soft">{{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
     </header>
-    <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
-    <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
-    <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
+    <Counts :slips="slipsQuery.answer.value" @recorded="slipsQuery.refresh" />
+    <HandIn v-if="isVotingOpen" :vote="vote" @registered="slipsQuery.refresh" />
+    <p v-else-if="!isEnteringSlips" class="soft">{{ t.counted }}</p>
     <SlipForm
       v-else-if="vote.mode === 'secret' || envelopeCache"
       :key="envelopeCache?.ids ?? ''"
       :vote="vote"
-      :slips="slips"
+      :slips="slipsQuery"
       :envelopes="envelopeCache?.envelopes"
     />
     <ErrorMessage :error="loadingEnvelopes.error" />
-    <details v-if="isOpen && vote.subject !== 'question'">
+    <details v-if="isVotingOpen && vote.subject !== 'question'">
       <summary>{{ electionWords.mandates }}</summary>
       <Mandates :vote="vote" />
     </details>

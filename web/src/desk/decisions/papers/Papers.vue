@@ -13,11 +13,12 @@ import { t as electionWords } from '../election/words'
 import PaperBallots from './PaperBallots.vue'
 import { t } from './words'
 
-/** Lists the votes that have paper ballots (纸质选票) to register or enter. */
+// Lists the votes that have paper ballots (纸质选票) to register or enter.
+
 const { chosen, choose } = useChoice()
-const votes = readList(url('/votes', { community: account.value?.community }), 100)
+const votesQuery = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
-  (votes.answer.value?.items ?? [])
+  (votesQuery.answer.value?.items ?? [])
     .filter(vote => vote.state in t.states || acceptsMandates(vote))
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
@@ -32,7 +33,7 @@ const rows = computed<Row[]>(() =>
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing">
+      <Listing :reading="votesQuery" :empty="!rows.length" :nothing="t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -8,15 +8,15 @@ import { useForm } from '../../../forms/form'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import KeyCap from '../../../ui/KeyCap.vue'
 import { parseChoice, choiceName, optionName } from './choices'
+import ConflictingEntries from './ConflictingEntries.vue'
 import type { Envelope } from './envelopes'
 import RecentEntries from './RecentEntries.vue'
-import ConflictingEntries from './ConflictingEntries.vue'
 import Scan from './Scan.vue'
 import { indexScans, type Scans } from './scans'
 import { isUnsent, useSlipQueue } from './slipEntry'
 import { t } from './words'
 
-/** Enters paper slips one by one with the number keys, beside an optional scan. */
+/** Enters paper ballots (slips) one by one with the number keys, beside an optional scan. */
 const props = defineProps<{ vote: VoteView; slips: Reading<Slips>; envelopes?: Envelope[] | undefined }>()
 const { lines, remainingNumbers, disputedSlips, restored, enter, takeBack } = useSlipQueue(
   props.vote,
@@ -25,10 +25,11 @@ const { lines, remainingNumbers, disputedSlips, restored, enter, takeBack } = us
 )
 
 const scans = shallowRef<Scans>(new Map())
+/** Whether the clerk settles slips that two others entered differently, instead of entering new ones. */
 const isResolving = ref(!remainingNumbers.value.length && !!disputedSlips.value.length)
-/** Does not advance when a colleague enters this slip, so that input never lands on a different one. */
+/** The slip being entered. It stays even if a colleague enters it, so that input never lands on a different one. */
 const currentNumber = ref<number>()
-/** Never locked or reset automatically: clerks type the next slip at once. */
+/** The option numbers typed for this slip. Never locked or reset automatically: clerks type the next slip at once. */
 const form = useForm({ draft: false, initial: { digits: '' }, keepValues: true })
 const { values } = form
 const field = ref<HTMLInputElement>()
@@ -45,7 +46,7 @@ const numbersWithoutScan = computed(() => slipNumbers.value.filter(number => !sc
 const conflictingEntries = computed(() =>
   isResolving.value ? disputedSlips.value.find(({ number }) => number === currentNumber.value)?.entries : undefined,
 )
-const preview = computed(() => {
+const typedChoiceName = computed(() => {
   try {
     return values.digits && choiceName(props.vote, parseChoice(values.digits, props.vote))
   } catch {
@@ -53,6 +54,7 @@ const preview = computed(() => {
   }
 })
 
+/** Move to the next higher slip number, or wrap around to the first. */
 function advance() {
   currentNumber.value = slipNumbers.value.find(number => number > (currentNumber.value ?? 0)) ?? slipNumbers.value[0]
 }
@@ -156,7 +158,7 @@ void restored.then(() => {
               :aria-invalid="!!form.error"
               @keydown.backspace="onBackspace"
             />
-            <output for="choice">{{ preview }}</output>
+            <output for="choice">{{ typedChoiceName }}</output>
           </div>
           <p id="choice-how" class="soft">{{ t.keysHow }}</p>
           <template #buttons>

@@ -10,15 +10,18 @@ import type { Envelope } from './envelopes'
 import { hashFile } from './scans'
 import { unsentSlips, type UnsentSlip } from './unsent'
 
-/** A clerk's entry for one slip. */
+/** A clerk's entry for one paper ballot (slip). Two clerks enter each slip independently. */
 export interface SlipLine {
   number: number
+  /** The digits as typed. */
   typed: string
+  /** The options that they stand for. Empty for an invalid ballot. */
   choice: string[]
   /** The scan, or its hash once that is known. */
   scan: File | string | undefined
   /** Whether this entry settles a conflict between two earlier ones. */
   resolves: boolean
+  /** The idempotency key of the request. */
   key: string
   /** The latest entry is `held` briefly before sending, so that it can be undone. */
   state: 'held' | 'waiting' | 'sent' | 'refused'
@@ -57,13 +60,15 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
   const enteredNumbers = computed(
     () => new Set(lines.value.filter(({ state }) => state !== 'refused').map(({ number }) => number)),
   )
-  const positions = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
+  const numberByEnvelopeId = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
   const slipsByNumber = computed(
-    () => new Map(slips.answer.value?.items.map(each => [each.number ?? positions.get(each.entitlement_id!), each])),
+    () => new Map(slips.answer.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each])),
   )
   function canEnter(number: number): boolean {
     const slip = slipsByNumber.value.get(number)
-    return !enteredNumbers.value.has(number) && (!slip || (slip.stage === 'entered_once' && !slip.mine))
+    if (enteredNumbers.value.has(number)) return false
+    const isEnteredOnceByColleague = slip?.stage === 'entered_once' && !slip.mine
+    return !slip || isEnteredOnceByColleague
   }
   const remainingNumbers = computed(() => {
     const length = envelopes?.length ?? slips.answer.value?.handed_in ?? 0
@@ -116,7 +121,7 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
 
   async function restore(): Promise<void> {
     for (const { key, resolves, body } of await store.all()) {
-      const number = body.number ?? positions.get(body.entitlement_id!)
+      const number = body.number ?? numberByEnvelopeId.get(body.entitlement_id!)
       if (!number || lines.value.some(each => each.key === key)) continue
       const line = { key, resolves, number, choice: body.choice, scan: body.scan_sha256 }
       lines.value = [...lines.value, shallowReactive<SlipLine>({ ...line, typed: '', state: 'waiting', error: '' })]

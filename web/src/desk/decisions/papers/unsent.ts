@@ -2,7 +2,7 @@ import { callerId } from '../../../api/call'
 import type { VoteView } from '../../../api/types'
 import { erase, loadLocal, localKeys, saveLocal } from '../../../storage/store'
 
-/** An entered slip that the server has not confirmed yet, as stored on the device. */
+/** An entered slip that the server has not confirmed yet, as stored on the device. See `SlipLine` for the fields. */
 export interface UnsentSlip {
   key: string
   resolves: boolean
@@ -13,7 +13,8 @@ const storagePrefix = ({ vote_id }: VoteView): string => `slip ${callerId()} ${v
 
 /** Access the clerk's unsent slips on this device. A recount changes the prefix, which excludes earlier entries. */
 export function unsentSlips(vote: VoteView) {
-  const prefix = `${storagePrefix(vote)}${vote.steps.filter(({ step }) => step === 'recount').length} `
+  const recounts = vote.steps.filter(({ step }) => step === 'recount').length
+  const prefix = `${storagePrefix(vote)}${recounts} `
   return {
     save: (slip: UnsentSlip): Promise<void> => saveLocal(prefix + slip.key, slip),
     remove: (key: string): Promise<void> => saveLocal(prefix + key, undefined),

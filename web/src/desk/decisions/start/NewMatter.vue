@@ -93,7 +93,7 @@ function finish(createdId: string) {
 }
 
 const beginsAsTopic = computed(() => procedure.value === 'topic' || procedure.value === 'hearing')
-/** If only the admission fails, a retry must not raise the topic again. */
+/** The topic that `submit` has created. If only its admission fails, a retry must not raise it again. */
 let raisedTopicId = ''
 async function submit() {
   if (!places.value.length && values.subject !== ELECTION) throw new FieldErrors({ places: t.needsPlaces })

@@ -19,38 +19,39 @@ defineProps<{ partsOnly?: boolean }>()
 const emit = defineEmits<{ resolved: [placeCodes: string[]] }>()
 const selection = defineModel<PlaceSelection>({ required: true })
 
-/** Estates are not stored as places. They are derived from building names that differ only in this suffix. */
-const BUILDING_NUMBER = /[A-Za-z\d一二三四五六七八九十-]+(号楼|栋|幢|号|楼)$/
+const BUILDING_NUMBER_SUFFIX = /[A-Za-z\d一二三四五六七八九十-]+(号楼|栋|幢|号|楼)$/
 const id = useId()
 const { grids, buildings } = readOwnPlaces()
-const doorways = reactive(new Map<string, PlaceView[]>())
+const doorwaysByBuilding = reactive(new Map<string, PlaceView[]>())
 const loading = useAction({ concurrent: true })
 
-const estates = computed(() => {
+/** Estates are not stored as places. They are derived from building names that differ only in their number. */
+const buildingCodesByEstate = computed(() => {
   const codesByEstate = new Map<string, string[]>()
   for (const { code, name_zh } of buildings.value) {
-    const name = name_zh.replace(BUILDING_NUMBER, '')
+    const name = name_zh.replace(BUILDING_NUMBER_SUFFIX, '')
     if (name && name !== name_zh) codesByEstate.set(name, [...(codesByEstate.get(name) ?? []), code])
   }
   return new Map([...codesByEstate].filter(([, codes]) => codes.length > 1))
 })
 const placeOptions = computed(() => [
   ...[...grids.value, ...buildings.value].map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
-  ...[...estates.value.keys()].map(name => ({ key: name, name, hint: '' })),
+  ...[...buildingCodesByEstate.value.keys()].map(name => ({ key: name, name, hint: '' })),
 ])
 const pickedBuildings = computed(() => buildings.value.filter(({ code }) => selection.value.keys.includes(code)))
 
 async function loadDoorways(parent: string) {
-  if (doorways.has(parent)) return
-  doorways.set(parent, (await api.get(url('/reference/places', { parent, tier: 'doorway' }))).items)
+  if (doorwaysByBuilding.has(parent)) return
+  doorwaysByBuilding.set(parent, (await api.get(url('/reference/places', { parent, tier: 'doorway' }))).items)
 }
 watch(pickedBuildings, all => all.forEach(({ code }) => loading.run(() => loadDoorways(code))))
 const doorwayOptions = (building: string) =>
-  (doorways.get(building) ?? []).map(each => ({ value: each.code, label: nameOf(each) }))
+  (doorwaysByBuilding.get(building) ?? []).map(each => ({ value: each.code, label: nameOf(each) }))
 
+/** Expand a selected key to the building's chosen doorways, the estate's buildings, or else the place itself. */
 function toPlaceCodes(key: string): string[] {
   const selectedDoorways = selection.value.doorways[key]
-  return selectedDoorways?.length ? [...selectedDoorways].sort() : (estates.value.get(key) ?? [key])
+  return selectedDoorways?.length ? [...selectedDoorways].sort() : (buildingCodesByEstate.value.get(key) ?? [key])
 }
 watchEffect(() => {
   const { isEverybody, keys } = selection.value

@@ -26,16 +26,20 @@ export const ELECTION = 'election'
 /** Listed subjects that the neighbours of one courtyard can settle by agreement. */
 const COURTYARD_SUBJECTS = ['animals', 'public_space', 'parking']
 
+/** The facts about a matter that determine which procedures suit it. */
 interface Circumstances {
+  /** `hearing`: it needs a hearing first. `of_owners`: only the property owners may decide it. */
   subject: Pick<SubjectView, 'code' | 'hearing' | 'of_owners'>
+  /** Whether it concerns the whole community. */
   isEverybody: boolean
+  /** Whether its topic has had a hearing. */
   isHeard: boolean
 }
 
 export function suggestProcedure({ subject, isEverybody, isHeard }: Circumstances): Procedure {
   if (subject.code === ELECTION) return 'election'
-  if (subject.hearing && !isHeard)
-    return !isEverybody && COURTYARD_SUBJECTS.includes(subject.code) ? 'small_hearing' : 'hearing'
+  const isCourtyardMatter = !isEverybody && COURTYARD_SUBJECTS.includes(subject.code)
+  if (subject.hearing && !isHeard) return isCourtyardMatter ? 'small_hearing' : 'hearing'
   if (subject.of_owners) return 'vote'
   if (isEverybody) return 'assembly'
   return subject.hearing || subject.code === 'pact' ? 'vote' : 'consultation'

@@ -30,6 +30,7 @@ const emit = defineEmits<{ done: [id: string] }>()
 
 const DAYS_OPEN = 3
 const MIN_SECRET_ROLL = 10
+/** Who can be asked, with the kind of roll and the decision rule. `major` is the owners, with a higher majority. */
 const ELECTORATES = {
   households: { kind: 'households', rule: 'CN-2026.residents' },
   adults: { kind: 'adults', rule: 'CN-2026.residents' },
@@ -39,6 +40,7 @@ const ELECTORATES = {
 type Electorate = keyof typeof ELECTORATES
 
 const community = account.value!.community!
+/** The places that vote. Empty for the whole community. */
 const places = computed(() => (props.matter.places.includes(community) ? [] : props.matter.places))
 const subjects = read(() => '/topics/subjects').answer
 const rules = read(() => '/decision-rules').answer
@@ -75,16 +77,17 @@ const electorate = computed({
   get: () => (allowedElectorates.value.includes(values.electorate) ? values.electorate : allowedElectorates.value[0]!),
   set: selected => (values.electorate = selected),
 })
-const electorateRules = computed(() => ELECTORATES[electorate.value])
-const rule = computed(() => rules.value?.items.find(({ rule }) => rule.code === electorateRules.value.rule)?.rule)
-const rollSize = computed(() => rollSizes.value?.[electorateRules.value.kind])
-const isSecret = computed(() => values.isSecret && electorateRules.value.kind !== 'owners')
+const rollAndRule = computed(() => ELECTORATES[electorate.value])
+const rule = computed(() => rules.value?.items.find(({ rule }) => rule.code === rollAndRule.value.rule)?.rule)
+const rollSize = computed(() => rollSizes.value?.[rollAndRule.value.kind])
+const isSecret = computed(() => values.isSecret && rollAndRule.value.kind !== 'owners')
 const fullText = computed(() => withBackground(withBackground(values.title, values.question), values.background))
 const meetsOwnersRule = ({ of_owners, major }: SubjectView): boolean =>
-  !!of_owners && (major ? electorate.value === 'major' : electorateRules.value.kind === 'owners')
+  !!of_owners && (major ? electorate.value === 'major' : rollAndRule.value.kind === 'owners')
 const rollError = computed(() => {
   if (rollSize.value === 0) return t.nobody
-  return isSecret.value && (rollSize.value ?? MIN_SECRET_ROLL) < MIN_SECRET_ROLL ? t.tooFew : ''
+  const isTooSmallForSecrecy = (rollSize.value ?? Infinity) < MIN_SECRET_ROLL
+  return isSecret.value && isTooSmallForSecrecy ? t.tooFew : ''
 })
 
 const noticeDays = computed(() => rule.value?.notice_days ?? 0)
@@ -102,7 +105,7 @@ async function announce() {
     // The title heads every ballot and notice, so it is not repeated.
     text: withBackground(question === title ? '' : question, background) || title,
     important,
-    roll_kind: electorateRules.value.kind,
+    roll_kind: rollAndRule.value.kind,
     mode: isSecret.value ? ('secret' as const) : ('open' as const),
     topic_id: topic_id ?? null,
     topic_subject: props.matter.subject || null,
@@ -112,7 +115,7 @@ async function announce() {
   const period = { opens_at: toTimestamp(opens.value), closes_at: toTimestamp(closes.value) }
   emit(
     'done',
-    await announceVote(form, { draft, rule: electorateRules.value.rule, study: important ? study : null, period }),
+    await announceVote(form, { draft, rule: rollAndRule.value.rule, study: important ? study : null, period }),
   )
 }
 </script>
@@ -139,7 +142,7 @@ async function announce() {
       :options="allowedElectorates.map(value => ({ value, label: t.electorates[value] }))"
     />
     <SubjectWarning :text="fullText" :subject="matter.subject || null" :is-met="meetsOwnersRule" />
-    <CheckboxField v-if="electorateRules.kind !== 'owners'" v-model="values.isSecret" :label="t.secret" />
+    <CheckboxField v-if="rollAndRule.kind !== 'owners'" v-model="values.isSecret" :label="t.secret" />
     <CheckboxField v-model="values.important" :label="t.important" />
     <template v-if="values.important">
       <TextField v-model="values.study.studied_on" :label="t.studiedOn" type="date" required :max="localDay()" />
@@ -155,10 +158,10 @@ async function announce() {
     <TextField v-model="closes" :label="t.closes" type="datetime-local" required :min="opens" />
     <section class="card" :aria-label="t.preview" aria-live="polite">
       <p v-if="rollSize !== undefined">
-        <strong>{{ t[electorateRules.kind](rollSize) }}</strong>
+        <strong>{{ t[rollAndRule.kind](rollSize) }}</strong>
       </p>
       <p v-if="rule">
-        {{ turnoutNeeded(rule, electorateRules.kind, rollSize) }} {{ supportNeeded(rule, electorateRules.kind) }}
+        {{ turnoutNeeded(rule, rollAndRule.kind, rollSize) }} {{ supportNeeded(rule, rollAndRule.kind) }}
       </p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>

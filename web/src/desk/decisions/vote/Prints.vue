@@ -13,12 +13,13 @@ import { loadWholeRoll, type RollRow } from '../rollSearch'
 import SheetFooter from './SheetFooter.vue'
 import { t } from './words'
 
-/** Prints a vote's notice, roll and ballots. An open vote gets a named ballot for each roll entry. */
+/** Prints a vote's notice, roll and ballots. A non-secret vote gets a named ballot for each roll entry. */
 const props = defineProps<{ vote: VoteView }>()
 const MAX_SINGLE_COLUMN_OPTIONS = 10
 const roll = shallowRef<RollRow[]>([])
 const loadRoll = async () => void (roll.value = await loadWholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
+/** The ballots to print. A secret vote has a single unnamed one, `null`. */
 const ballots = computed(() => (isNamed.value ? roll.value : [null]))
 const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), formatDateTime(props.vote.closes_at!)))
 </script>

@@ -16,7 +16,7 @@ const matter = {
   places: places?.length ? places : [place],
   ...(topic_id && { topic_id }),
 }
-const isOpen = ref(false)
+const isFormOpen = ref(false)
 
 function openNewVote(id: string) {
   emit('started')
@@ -25,11 +25,11 @@ function openNewVote(id: string) {
 </script>
 
 <template>
-  <section v-if="!vote.followed_by || isOpen" class="stack">
+  <section v-if="!vote.followed_by || isFormOpen" class="stack">
     <p>{{ t.decidedNothing }}</p>
-    <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="openNewVote" />
+    <NewVote v-if="isFormOpen" :matter="matter" :repeats="vote" @done="openNewVote" />
     <div v-else>
-      <button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button>
+      <button type="button" class="button main" @click="isFormOpen = true">{{ t.again }}</button>
     </div>
   </section>
 </template>

@@ -1,4 +1,4 @@
-/** Announcing a vote takes several requests. A retry continues with the same vote, even after a reload. */
+// Announcing a vote takes several requests. A retry continues with the same vote, even after a reload.
 import { isFinal } from '../../../api/call'
 import { api } from '../../../api/client'
 import { pollJob } from '../../../api/poll'
@@ -10,7 +10,7 @@ import { localDay } from '../../../time/calendar'
 import { MINUTE_MS, now } from '../../../time/clock'
 import { t } from './words'
 
-/** The fields in which a form's draft records the vote that it has created, and the plan that it sent, as JSON. */
+/** Initial values of the fields that let a form resume: the vote that it has created, and the plan sent, as JSON. */
 export const NOT_SENT = { voteId: '', sentPlan: '' }
 export type VoteForm = Form<typeof NOT_SENT>
 export type VoteDraft = Body<'/votes'>
@@ -21,6 +21,7 @@ export type Steps = Partial<Record<VoteView['state'], (vote: VoteView) => Promis
 interface VotePlan {
   draft: VoteDraft
   rule: string
+  /** The Party organisation's prior study, which an important vote needs. */
   study: { studied_on: string; text: string } | null
   period: { opens_at: string; closes_at: string }
 }
