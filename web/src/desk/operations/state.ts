@@ -9,14 +9,16 @@ const REFRESH_MS = 3000
 
 /** Poll the system's health while the page is visible. `outageMessage` explains a failed poll. */
 export function readOperations(): Reading<Operations> & { outageMessage: () => string } {
-  const reading = read(() => '/operations')
+  const operationsQuery = read(() => '/operations')
   const outage = ref<keyof typeof t.away | null>(null)
-  watch(reading.problem, async problem => (outage.value = problem && (await diagnoseOutage(problem))))
+  watch(operationsQuery.problem, async problem => {
+    outage.value = problem && (await diagnoseOutage(problem))
+  })
   const timer = setInterval(() => {
-    if (document.visibilityState === 'visible') void reading.refresh()
+    if (document.visibilityState === 'visible') void operationsQuery.refresh()
   }, REFRESH_MS)
   onScopeDispose(() => clearInterval(timer))
-  return { ...reading, outageMessage: () => (outage.value ? t.away[outage.value] : '') }
+  return { ...operationsQuery, outageMessage: () => (outage.value ? t.away[outage.value] : '') }
 }
 
 /** Find out what is down. `/healthz` needs no session, so it answers even without the database. */

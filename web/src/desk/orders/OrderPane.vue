@@ -15,6 +15,7 @@ import { t } from './words'
 
 /** The selected order in a department's queue, with its case and actions. */
 const props = defineProps<{ id: string }>()
+/** The action whose form is open, such as `complete`, or ''. */
 const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [notice: string] }>()
 

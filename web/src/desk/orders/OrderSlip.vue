@@ -23,7 +23,8 @@ const joinNotes = (notes: { text: string }[]): string =>
   truncate(notes.map(each => each.text).join(' / '), MAX_NOTE_LENGTH)
 const additions = computed(() => joinNotes(additionNotes(props.lines)))
 const reworkReason = computed(() => joinNotes(reworkNotes(props.lines)))
-const text = computed(() =>
+/** The report's text, cut to the room that the notes leave. Each of their characters counts double. */
+const reportText = computed(() =>
   truncate(
     props.order.case?.text || nameOfCode(props.order.category),
     MAX_TEXT_LENGTH - 2 * (additions.value + reworkReason.value).length,
@@ -83,7 +84,7 @@ usePageClass('has-slip')
           </tr>
           <tr class="matter">
             <th>{{ t.matter }}</th>
-            <td colspan="3">{{ text }}</td>
+            <td colspan="3">{{ reportText }}</td>
           </tr>
           <tr v-if="additions">
             <th>{{ t.added }}</th>

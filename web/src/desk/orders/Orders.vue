@@ -21,7 +21,8 @@ import Queue from '../queue/Queue.vue'
 import OrderPane from './OrderPane.vue'
 import { t } from './words'
 
-/** 工单: a department's orders by deadline. They can be signed in bulk. */
+// 工单: a department's orders by deadline. They can be signed in bulk.
+
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   mine: { mine: 'true', order: 'due' },
@@ -44,8 +45,10 @@ const views = computed(() => {
 const filter = ref(FILTERS.open!)
 const search = ref('')
 const searchField = ref<InstanceType<typeof SearchField>>()
-const orders = readList(() => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value), 50)
-const page = orders.answer
+const PAGE_SIZE = 50
+const ordersUrl = () => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value)
+const ordersQuery = readList(ordersUrl, PAGE_SIZE)
+const page = ordersQuery.answer
 const items = computed(() => page.value?.items ?? [])
 const needsSignature = (key: string) =>
   items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
@@ -100,7 +103,7 @@ async function sign() {
     .filter(Boolean)
     .join(' ')
   checkedKeys.value = [...failed.keys()]
-  await orders.refresh()
+  await ordersQuery.refresh()
 }
 
 /** The next order opens at once, so the list links back to the one just completed. */
@@ -111,7 +114,7 @@ function onDone(message: string) {
   notice.value = message
   step.value = ''
   queue.advance()
-  void orders.refresh()
+  void ordersQuery.refresh()
 }
 </script>
 
@@ -120,7 +123,7 @@ function onDone(message: string) {
     :title="t.title"
     :rows="rows"
     :queue="queue"
-    :reading="orders"
+    :reading="ordersQuery"
     :nothing="search ? t.notFound : t.nothing"
     can-pick
   >
@@ -128,7 +131,7 @@ function onDone(message: string) {
       <SearchField ref="searchField" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
       <DepartmentTools />
-      <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
+      <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="ordersQuery.refresh" />
       <p v-if="lastCompletedId" class="soft">
         {{ t.lastCompleted }}
         <a :href="`/orders/${lastCompletedId}`">{{ t.openIt }}</a>

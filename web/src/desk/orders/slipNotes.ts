@@ -1,13 +1,13 @@
 import { extractAdditions, findExplainingEvent, type TimelineLine } from '../../case/timeline'
 import { t } from './words'
 
-/** Leaves room for the answer. */
+/** A question is cut to this length on the printed order, to leave room for its answer. */
 const MAX_QUESTION_LENGTH = 50
 
 export const truncate = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
-/** Return the additions and answers for a slip, the latest first, each answer after its question. */
+/** Return the additions and answers for a printed order, the latest first, each answer after its question. */
 export const additionNotes = (lines: TimelineLine[]): { text: string }[] =>
   extractAdditions(lines)
     .reverse()

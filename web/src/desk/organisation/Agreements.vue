@@ -11,9 +11,11 @@ import AgreementForm from './AgreementForm.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** 共驻共建: the agreements between the user's community and its partner organisations. */
-const reading = read(() => '/agreements')
-const agreements = reading.answer
+// 共驻共建: the agreements between the user's community and its partner organisations.
+
+const agreementsQuery = read(() => '/agreements')
+const agreements = agreementsQuery.answer
+/** The open form, or null. `renews` is null for a new agreement. */
 const editor = shallowRef<{ renews: AgreementView | null } | null>(null)
 const { openStep, sendStep } = useStepDialog()
 const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) =>
@@ -25,7 +27,7 @@ const askForReason = (
 
 function onSaved() {
   editor.value = null
-  void reading.refresh()
+  void agreementsQuery.refresh()
 }
 </script>
 
@@ -40,7 +42,7 @@ function onSaved() {
         {{ t.draftAgreement }}
       </button>
     </header>
-    <Listing :reading="reading" :empty="!agreements?.items.length" :nothing="t.noAgreements">
+    <Listing :reading="agreementsQuery" :empty="!agreements?.items.length" :nothing="t.noAgreements">
       <ul class="stack">
         <li v-for="agreement in agreements?.items" :key="agreement.agreement_id" class="card">
           <header class="wrap apart">

@@ -13,17 +13,18 @@ import PlaceTimeline from './PlaceTimeline.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** 一委一居一中心: lists each community with its three bodies, the user's own first. */
+// 一委一居一中心: lists each community with its three bodies, the user's own first.
+
 const MIN_CENTRE_HUNDREDTHS_M2 = 100 * 100
-const reading = read(() => '/organisation')
+const organisationQuery = read(() => '/organisation')
 const search = ref('')
 const visibleCommunities = computed(() => {
-  const isOwn = (code: string): number => Number(code === account.value?.community)
+  const rank = (code: string): number => (code === account.value?.community ? 0 : 1)
   const matches =
-    reading.answer.value?.items.filter(({ name }) =>
+    organisationQuery.answer.value?.items.filter(({ name }) =>
       localized(name).toLowerCase().includes(search.value.toLowerCase()),
     ) ?? []
-  return matches.sort((a, b) => isOwn(b.code) - isOwn(a.code))
+  return matches.sort((a, b) => rank(a.code) - rank(b.code))
 })
 const { openStep, sending } = useStepDialog()
 
@@ -49,7 +50,7 @@ const appointSecretary = () =>
   <div class="stack">
     <header class="wrap apart">
       <div>
-        <h2>{{ localized(reading.answer.value?.district) || t.parts.chart }}</h2>
+        <h2>{{ localized(organisationQuery.answer.value?.district) || t.parts.chart }}</h2>
         <p class="soft">{{ t.chartHow }}</p>
       </div>
       <div class="wrap">
@@ -60,7 +61,7 @@ const appointSecretary = () =>
       </div>
     </header>
     <PlaceTimeline />
-    <Listing :reading="reading" :empty="false" nothing="">
+    <Listing :reading="organisationQuery" :empty="false" nothing="">
       <ul class="columns">
         <li v-for="community in visibleCommunities" :key="community.code" class="card">
           <header class="wrap apart">

@@ -18,6 +18,7 @@ type Phase = 'before' | 'after'
 // Only the district sees the plan, and the cases and money behind it.
 const preview = file.plan ? read(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).answer : null
 
+// Indexes into the result of `rowValues`.
 const STAFF_COLUMN = 2
 const AREA_COLUMNS = [3, 4]
 const FUNDS_COLUMN = 5
@@ -39,6 +40,7 @@ const tables = computed(() =>
       each[phase] ? [{ name: localized(each.name), numbers: rowValues(each.code, each[phase], phase) }] : [],
     )
     const columns = rows[0]?.numbers.map((_, index) => index) ?? []
+    // Staff who move to or from district departments count on the side where no unit has them.
     const atDistrict = Math.max(0, phase === 'after' ? effects.staff_to_district : -effects.staff_to_district)
     const totals = columns.map(column =>
       rows.reduce((sum, row) => sum + row.numbers[column]!, column === STAFF_COLUMN ? atDistrict : 0),

@@ -13,7 +13,8 @@ import { formatYuan } from './format'
 import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 
-/** The accounts of a community in a year. The district grants its budget, and its committee records the rest. */
+// The accounts of a community in a year. The district grants its budget, and its committee records the rest.
+
 const YEARS_BACK = 5
 const PAGE_SIZE = 50
 const thisYear = Number(localDay().slice(0, 4))
@@ -24,10 +25,10 @@ const communityCode = computed({
   set: each => (selectedCode.value = each),
 })
 const isBookkeeper = computed(() => hasRole('committee') && communityCode.value === account.value?.community)
-const view = computed(() => (isBookkeeper.value || hasRole('inspector') ? 'books' : 'accounts'))
-const ledgerUrl = () => url(`/communities/{code}/${view.value}`, { code: communityCode.value }, { year: year.value })
-const reading = readList(ledgerUrl, PAGE_SIZE, { isPrivate: true })
-const ledger = reading.answer
+const ledgerEndpoint = computed(() => (isBookkeeper.value || hasRole('inspector') ? 'books' : 'accounts'))
+const ledgerUrl = () => url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
+const ledgerQuery = readList(ledgerUrl, PAGE_SIZE, { isPrivate: true })
+const ledger = ledgerQuery.answer
 const { openStep, sendStep } = useStepDialog()
 
 const amountField = (fen?: number): Field<'amount_fen'> => ({
@@ -67,6 +68,7 @@ function recordPayment() {
       dayField(),
       voucherField(),
     ],
+    // The chosen `fund` is either a fund's name or a task's ID.
     body: answers => (t.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
   })
 }
@@ -82,7 +84,7 @@ const returnFunds = (task: TaskMoney) =>
     path: url('/tasks/{task_id}/returns', task),
     fields: [amountField(task.left_fen), dayField(), voucherField()],
   })
-const reverse = (line: LedgerLine) =>
+const reverseEntry = (line: LedgerLine) =>
   openStep({
     title: `${t.reverse} · ${formatYuan(line.amount_fen)}`,
     path: '/funds/reversals',
@@ -131,7 +133,7 @@ const describeLine = (line: LedgerLine): string =>
         </button>
       </div>
     </header>
-    <Listing :reading="reading" :empty="!ledger?.items.length" :nothing="t.noLines">
+    <Listing :reading="ledgerQuery" :empty="!ledger?.items.length" :nothing="t.noLines">
       <template v-if="ledger">
         <div class="both">
           <dl class="card figures">
@@ -250,7 +252,7 @@ const describeLine = (line: LedgerLine): string =>
                       v-else-if="canReverse(line)"
                       type="button"
                       class="button plain unprinted"
-                      @click="reverse(line)"
+                      @click="reverseEntry(line)"
                     >
                       {{ t.reverse }}
                     </button>

@@ -12,8 +12,8 @@ import { t } from './words'
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
 const groupBy = <Item,>(items: Item[], key: (item: Item) => string): Item[][] =>
   [...new Set(items.map(key))].map(groupKey => items.filter(each => key(each) === groupKey))
-const elections = computed(() => groupBy(file.public.elections, each => each.community))
-const handover = computed(() => groupBy(file.handover, each => each.place))
+const electionsByCommunity = computed(() => groupBy(file.public.elections, each => each.community))
+const handoverByPlace = computed(() => groupBy(file.handover, each => each.place))
 const monthAndDay = (day: string): string => day.slice(5)
 const { openStep, sending } = useStepDialog()
 
@@ -30,6 +30,7 @@ const recordElection = ({ community, body }: ElectionRecord) =>
       const candidates = items.filter(
         each => incomingIds.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')),
       )
+      // Staff who move into this community come first.
       candidates.sort((a, b) => Number(incomingIds.includes(b.account_id)) - Number(incomingIds.includes(a.account_id)))
       fields.push({
         name: 'members',
@@ -46,8 +47,8 @@ const recordElection = ({ community, body }: ElectionRecord) =>
     })
   })
 
-const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
-  const signedItem = row.find(({ day }) => day)
+const signHandover = ({ place, kind }: HandoverItem, itemsOfPlace: HandoverItem[]) => {
+  const signedItem = itemsOfPlace.find(({ day }) => day)
   openStep({
     title: `${nameOf(place)} · ${t.things[kind]}`,
     path: url('/reorganisations/{reorganisation_id}/handover', file.public),
@@ -62,7 +63,7 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
 </script>
 
 <template>
-  <section v-if="handover.length" class="card">
+  <section v-if="handoverByPlace.length" class="card">
     <header class="wrap apart">
       <h3>{{ t.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
       <span v-if="file.public.handover_overdue" class="tag bad">{{ t.overdue(file.public.handover_overdue) }}</span>
@@ -75,11 +76,11 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
         <thead>
           <tr>
             <th>{{ t.unit }}</th>
-            <th v-for="item in handover[0]" :key="item.kind">{{ t.things[item.kind] }}</th>
+            <th v-for="item in handoverByPlace[0]" :key="item.kind">{{ t.things[item.kind] }}</th>
           </tr>
         </thead>
         <tbody>
-          <tr v-for="row in handover" :key="row[0]!.place">
+          <tr v-for="row in handoverByPlace" :key="row[0]!.place">
             <th scope="row">
               {{ nameOf(row[0]!.place) }}
               <span class="soft">→ {{ nameOf(row[0]!.heir) }}</span>
@@ -105,17 +106,17 @@ const signHandover = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
       </table>
     </div>
   </section>
-  <section v-if="elections.length" class="card">
+  <section v-if="electionsByCommunity.length" class="card">
     <h3>{{ t.elections }}</h3>
     <table class="table">
       <thead>
         <tr>
           <th>{{ t.community }}</th>
-          <th v-for="election in elections[0]" :key="election.body">{{ t.elected[election.body] }}</th>
+          <th v-for="election in electionsByCommunity[0]" :key="election.body">{{ t.elected[election.body] }}</th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="row in elections" :key="row[0]!.community">
+        <tr v-for="row in electionsByCommunity" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
           <td v-for="election in row" :key="election.body">
             <span v-if="election.elected_on" class="tag good">✓ {{ formatFullDate(election.elected_on) }}</span>

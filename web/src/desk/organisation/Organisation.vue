@@ -17,7 +17,8 @@ import StepForm from './StepForm.vue'
 import Tasks from './Tasks.vue'
 import { t } from './words'
 
-/** The organisation page. The URL fragment is `tab` or `tab/selection`. */
+// The organisation page. The URL fragment is `tab` or `tab/selection`.
+
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
 const TABS: Record<string, { component: Component; roles: string[] }> = {
   tasks: { component: Tasks, roles: ['department', 'committee'] },
@@ -33,7 +34,7 @@ const activeTab = computed(
   () => allowedTabs.find(name => name === chosen.value.split('/')[0]) ?? allowedTabs[0] ?? 'chart',
 )
 const { step, sending } = provideStepDialog()
-void readNames(true)
+void readNames(/* force */ true)
 
 function onStepDone() {
   step.value = null

@@ -13,10 +13,11 @@ import { nameOf } from '../../words/words'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device. */
-const reading = read(() => '/party', { isPrivate: true })
-const party = reading.answer
-const isForbidden = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
+// For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device.
+
+const partyQuery = read(() => '/party', { isPrivate: true })
+const party = partyQuery.answer
+const isForbidden = computed(() => partyQuery.problem.value instanceof Problem && partyQuery.problem.value.status === 403)
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const
 
@@ -65,7 +66,7 @@ const recordService = ({ offer_id }: OfferView) =>
       <p class="soft">{{ t.partyHow }}</p>
     </header>
     <p v-if="isForbidden" class="aside">{{ t.notSecretary }}</p>
-    <Listing v-else :reading="reading" :empty="false" nothing="">
+    <Listing v-else :reading="partyQuery" :empty="false" nothing="">
       <template v-if="party">
         <section class="card">
           <h3>{{ t.offers(party.used, party.offers.length) }}</h3>

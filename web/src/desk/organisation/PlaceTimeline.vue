@@ -10,7 +10,8 @@ import { localized, nameOf } from '../../words/words'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** Shows which community a place has belonged to over time. */
+// Shows which community a place has belonged to over time.
+
 const code = ref('')
 const timeline = shallowRef<PlaceHistory | null>(null)
 const { sending } = useStepDialog()

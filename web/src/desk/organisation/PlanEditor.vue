@@ -13,7 +13,7 @@ const { id } = defineProps<{ id: string }>()
 defineEmits<{ close: [id: string] }>()
 const formProps = shallowRef<Omit<InstanceType<typeof PlanForm>['$props'], 'id'> | null>(null)
 const loading = useAction()
-const DAYS_AHEAD = 60
+const DEFAULT_DAYS_UNTIL_EFFECTIVE = 60
 
 const load = () =>
   loading.run(async () => {
@@ -34,7 +34,7 @@ const load = () =>
     const units = [...new Set([...changedPlaces.map(findCommunity), ...existingUnits.map(unit => unit.code)])].sort()
     const initial = toPlanFields(
       file?.public.title ?? '',
-      file?.public.effective_on ?? localDay(DAYS_AHEAD),
+      file?.public.effective_on ?? localDay(DEFAULT_DAYS_UNTIL_EFFECTIVE),
       units,
       file?.plan,
     )

@@ -33,12 +33,12 @@ const toOption = (each: { code: string; name_zh: string; name_en: string }) => (
 })
 const newUnits = computed(() => plan.founded.filter(({ code }) => code))
 const isGrid = ({ sort }: { sort: string }) => sort !== COMMUNITY && sort !== OFFICE
-const units = computed(() => places.filter(({ code }) => plan.units.includes(code)))
+const affectedUnits = computed(() => places.filter(({ code }) => plan.units.includes(code)))
 /** Possible destinations: new units, and affected ones that are not dissolved. */
-const communities = computed(() =>
-  [...newUnits.value.filter(unit => !isGrid(unit)), ...units.value.filter(survives)].map(toOption),
+const destinationCommunities = computed(() =>
+  [...newUnits.value.filter(unit => !isGrid(unit)), ...affectedUnits.value.filter(survives)].map(toOption),
 )
-const grids = computed(() =>
+const destinationGrids = computed(() =>
   [
     ...newUnits.value.filter(isGrid),
     ...places.filter(each => each.tier === 'grid' && plan.units.includes(each.parent!) && survives(each)),
@@ -110,7 +110,7 @@ async function save() {
           <option :value="COMMUNITY">{{ t.community }}</option>
           <option :value="OFFICE">{{ t.streetOffice }}</option>
           <option
-            v-for="community in communities.filter(({ value }) => value !== unit.code)"
+            v-for="community in destinationCommunities.filter(({ value }) => value !== unit.code)"
             :key="community.value"
             :value="community.value"
           >
@@ -131,11 +131,11 @@ async function save() {
       </select>
     </header>
     <PlanUnit
-      v-for="unit in units"
+      v-for="unit in affectedUnits"
       :key="unit.code"
       :model-value="plan"
       :unit="unit"
-      v-bind="{ places, staff, listings, communities, grids }"
+      v-bind="{ places, staff, listings, communities: destinationCommunities, grids: destinationGrids }"
     />
     <div class="card">
       <CheckboxField v-model="plan.pooled" :label="t.pooled" :hint="t.pooledHow" />

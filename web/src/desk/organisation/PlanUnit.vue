@@ -23,6 +23,7 @@ const plan = defineModel<PlanFields>({ required: true })
 const childPlaces = (code: string): PlaceView[] => props.places.filter(({ parent }) => parent === code)
 const staff = computed(() => props.staff.filter(({ community, grid }) => community === props.unit.code && !grid))
 const rooms = computed(() => props.listings.filter(({ community }) => community === props.unit.code))
+/** Turn places into choices: `move CODE` moves something there, `end CODE` dissolves it into that place. */
 const destinations = (verb: 'move' | 'end', options: Option[], excluded: string | null = null): Option[] =>
   options
     .filter(({ value }) => value !== excluded)

@@ -19,16 +19,18 @@ const emit = defineEmits<{ edit: []; drafted: [id: string] }>()
 const STAGES = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
 const REFRESH_MS = 5000
 const pathParams = { reorganisation_id: id }
-const reading = read(() => url('/reorganisations/{reorganisation_id}/file', pathParams))
-const file = reading.answer
+const fileQuery = read(() => url('/reorganisations/{reorganisation_id}/file', pathParams))
+const file = fileQuery.answer
 const reorganisation = computed(() => file.value!.public)
-const can = (step: string): boolean => file.value!.steps.includes(step)
+const allowsStep = (step: string): boolean => file.value!.steps.includes(step)
 const placeName = (code: string): string => {
   const { units = [], places = [] } = reorganisation.value.effects ?? {}
   return localized([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
 const { openStep, sendStep } = useStepDialog()
 
+const CONSULTATION_DAYS = 30
+const earliestDay = (...days: string[]) => days.sort()[0]
 const consult = () =>
   openStep({
     title: t.steps.consult!,
@@ -38,7 +40,7 @@ const consult = () =>
         name: 'until',
         label: t.until,
         kind: 'date',
-        value: [localDay(30), reorganisation.value.effective_on].sort()[0],
+        value: earliestDay(localDay(CONSULTATION_DAYS), reorganisation.value.effective_on),
       },
     ],
     version: file.value!.version,
@@ -71,16 +73,16 @@ const undo = () =>
     onDone: receipt => emit('drafted', receipt.reorganisation_id),
   })
 
-// The server puts it into force on its effective date, so poll for that.
+// The server puts the reorganisation into force on its effective date, so poll for that.
 watch(file, (current, before, onCleanup) => {
-  if (before && current?.public.in_force_on !== before.public.in_force_on) void readNames(true)
-  const timer = current?.public.state === 'elected' ? setTimeout(reading.refresh, REFRESH_MS) : undefined
+  if (before && current?.public.in_force_on !== before.public.in_force_on) void readNames(/* force */ true)
+  const timer = current?.public.state === 'elected' ? setTimeout(fileQuery.refresh, REFRESH_MS) : undefined
   onCleanup(() => clearTimeout(timer))
 })
 </script>
 
 <template>
-  <Listing :reading="reading" :empty="false" nothing="">
+  <Listing :reading="fileQuery" :empty="false" nothing="">
     <article v-if="file" class="stack">
       <header>
         <h2>{{ reorganisation.title }}</h2>
@@ -118,10 +120,10 @@ watch(file, (current, before, onCleanup) => {
             </template>
           </p>
           <div class="wrap unprinted">
-            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">
+            <button v-if="allowsStep('withdraw')" type="button" class="button plain" @click="withdraw">
               {{ t.steps.withdraw }}
             </button>
-            <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
+            <button v-if="allowsStep('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
             <button
               v-if="reorganisation.in_force_on && hasRole('dispatcher')"
               type="button"
@@ -130,14 +132,14 @@ watch(file, (current, before, onCleanup) => {
             >
               {{ t.steps.undo }}
             </button>
-            <button v-if="can('consult')" type="button" class="button main" @click="consult">
+            <button v-if="allowsStep('consult')" type="button" class="button main" @click="consult">
               {{ t.steps.consult }}
             </button>
-            <button v-if="can('approve')" type="button" class="button main" @click="approve">
+            <button v-if="allowsStep('approve')" type="button" class="button main" @click="approve">
               {{ t.steps.approve }}
             </button>
             <button
-              v-if="can('settle')"
+              v-if="allowsStep('settle')"
               type="button"
               class="button main"
               @click="sendStep(url('/reorganisations/{reorganisation_id}/settlement', pathParams), {})"

@@ -12,11 +12,11 @@ import { t } from './words'
 const { chosen } = defineProps<{ chosen: string[] }>()
 const emit = defineEmits<{ choose: [segments: string[]] }>()
 const NEW = 'new'
-const reading = read(() => '/reorganisations/files')
+const reorganisationsQuery = read(() => '/reorganisations/files')
 const id = computed(() => chosen[0] ?? '')
 
 function show(selectedId: string) {
-  void reading.refresh()
+  void reorganisationsQuery.refresh()
   emit('choose', selectedId ? [selectedId] : [])
 }
 </script>
@@ -31,9 +31,9 @@ function show(selectedId: string) {
         {{ t.draft }}
       </button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.none">
+    <Listing :reading="reorganisationsQuery" :empty="!reorganisationsQuery.answer.value?.items.length" :nothing="t.none">
       <ul class="stack">
-        <li v-for="item in reading.answer.value?.items" :key="item.reorganisation_id" class="card">
+        <li v-for="item in reorganisationsQuery.answer.value?.items" :key="item.reorganisation_id" class="card">
           <div class="wrap apart">
             <button type="button" class="button plain" @click="show(item.reorganisation_id)">{{ item.title }}</button>
             <p class="wrap">

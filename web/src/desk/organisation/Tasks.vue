@@ -13,10 +13,11 @@ import { formatYuan } from './format'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
-/** 费随事转: tasks delegated by the user's department or to the user's community, with their funding. */
+// 费随事转: tasks delegated by the user's department or to the user's community, with their funding.
+
 const ownDepartment = account.value?.department ?? ''
 const catalogue = read(() => '/tasks/entry-list').answer
-const reading = read(() => '/tasks/own', { isPrivate: true })
+const tasksQuery = read(() => '/tasks/own', { isPrivate: true })
 const delegableItems = computed(
   () => catalogue.value?.items.filter(({ departments }) => departments.includes(ownDepartment)) ?? [],
 )
@@ -67,9 +68,9 @@ const reopen = (task: OwnTask) =>
       </div>
       <button v-if="delegableItems.length" type="button" class="button main" @click="propose">{{ t.propose }}</button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.noTasks">
+    <Listing :reading="tasksQuery" :empty="!tasksQuery.answer.value?.items.length" :nothing="t.noTasks">
       <ul class="stack">
-        <li v-for="task in reading.answer.value?.items" :key="task.task_id" class="card">
+        <li v-for="task in tasksQuery.answer.value?.items" :key="task.task_id" class="card">
           <div class="wrap apart">
             <p class="text">
               {{ task.text }}

@@ -6,17 +6,23 @@ export interface PlanFields {
   effective_on: string
   /** The codes of the affected communities and street offices. */
   units: string[]
-  /** `sort` is `community`, `office`, or the community of a new grid. */
+  /** New units. `sort` is `COMMUNITY`, `OFFICE` or, for a grid, its community's code. */
   founded: (Pick<Founding, 'code' | 'name_zh' | 'name_en'> & { sort: string })[]
+  /** Where each place moves, or which place succeeds it, by place code. */
   fates: Record<string, string>
+  /** New names, by place code. */
   names: Record<string, { name_zh: string; name_en: string }>
+  /** Where each member of staff goes, by account ID. */
   posts: Record<string, string>
   secretaries: string[]
+  /** Where premises go, by listing ID. `uses` has their new purpose. */
   rooms: Record<string, string>
   uses: Record<string, string>
+  /** Pool the units' money and divide it by their grids afterwards. */
   pooled: boolean
 }
 
+// Values of a new unit's `sort`. The leading space keeps them apart from community codes.
 export const COMMUNITY = ' community'
 export const OFFICE = ' office'
 

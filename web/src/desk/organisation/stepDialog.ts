@@ -5,10 +5,11 @@ import { api } from '../../api/client'
 import type { Answer, Body, Target } from '../../api/routes'
 import type { Option } from '../../forms/field'
 
-/** `text` is multi-line, `yuan` is typed in yuan and sent in fen, and `one` and `many` choose from `options`. */
+/** One input of a `Step`'s form. `value` is its initial value. */
 export interface Field<Name extends string = string> {
   name: Name
   label: string
+  /** `text` is multi-line, `yuan` is typed in yuan and sent in fen, and `one` and `many` choose from `options`. */
   kind?: 'text' | 'date' | 'yuan' | 'number' | 'flag' | 'one' | 'many'
   options?: Option[]
   value?: unknown

@@ -40,45 +40,44 @@ const statusMessage = ref('')
 
 /** Manually assigned place codes, by feature label. */
 const assignments = reactive(new Map<string, string>())
-/** Only one feature shows the place list at a time: there can be a thousand of each. */
+/** The feature whose place list is open. Only one is, since there can be a thousand of each. */
 const labelBeingAssigned = ref<string>()
 const distantFeature = shallowRef<OutlinePreview['far']>(null)
 
 const outlines = computed(() => (preview.value?.outlines ?? []).map(withAssignment))
-const assignable = computed(() => preview.value?.outlines.filter(each => each.unmatched) ?? [])
+const unmatchedByServer = computed(() => preview.value?.outlines.filter(each => each.unmatched) ?? [])
 const matchedCodes = computed(() => new Set(outlines.value.map(each => each.code)))
-const unmatched = computed(() => outlines.value.filter(each => each.unmatched))
-const places = computed(() => new Map(preview.value?.places.map(each => [each.code, each])))
+const stillUnmatched = computed(() => outlines.value.filter(each => each.unmatched))
+const placesByCode = computed(() => new Map(preview.value?.places.map(each => [each.code, each])))
 const mapOutlines = computed(() =>
   outlines.value
     .filter(each => each.polygons.length)
     .map(each => ({ name: outlineName(each), kind: each.tier ?? 'unmatched', polygons: each.polygons }) as NamedOutline)
     .sort((a, b) => DRAWING_ORDER.indexOf(a.kind) - DRAWING_ORDER.indexOf(b.kind)),
 )
+/** The first corner of the middle outline, used to tell the user where the file's outlines lie. */
 const samplePoint = computed(() => mapOutlines.value[mapOutlines.value.length >> 1]?.polygons[0]?.[0]?.[0])
-const canSave = computed(
-  () =>
-    outlines.value.length > unmatched.value.length &&
-    (values.skipUnmatched || !unmatched.value.length) &&
-    (values.allowFar || !distantFeature.value),
-)
+const hasMatches = () => outlines.value.length > stillUnmatched.value.length
+const areUnmatchedResolved = () => values.skipUnmatched || !stillUnmatched.value.length
+const isDistanceAccepted = () => values.allowFar || !distantFeature.value
+const canSave = computed(() => hasMatches() && areUnmatchedResolved() && isDistanceAccepted())
 const canRetry = computed(() => form.error && !outlines.value.length && file.value && file.value.size <= MAX_BYTES)
 
 const countInTier = (tier: string) =>
   new Set(outlines.value.filter(each => each.tier === tier).map(each => each.code)).size
 const matchSummary = computed(() => t.found(countInTier('community'), countInTier('grid')))
 /** A grid is a place whose parent is in the list too. */
-const isGrid = (code: string) => places.value.has(places.value.get(code)?.parent ?? '')
+const isGrid = (code: string) => placesByCode.value.has(placesByCode.value.get(code)?.parent ?? '')
 /** Only grids need an outline. */
 const gridsWithoutOutline = computed(() =>
   (preview.value?.missing ?? []).filter(code => isGrid(code) && !matchedCodes.value.has(code)),
 )
 const translateLabel = (label: string) => label.replace(/^(.*)feature (\d+)$/, (_, layer, n) => t.feature(layer, n))
 const outlineName = ({ code, label }: PreviewedOutline) =>
-  code ? nameOf(places.value.get(code)) : translateLabel(label)
+  code ? nameOf(placesByCode.value.get(code)) : translateLabel(label)
 function fullName(code: string) {
-  const place = places.value.get(code)
-  return [places.value.get(place?.parent ?? ''), place].flatMap(each => (each ? [nameOf(each)] : [])).join(' ')
+  const place = placesByCode.value.get(code)
+  return [placesByCode.value.get(place?.parent ?? ''), place].flatMap(each => (each ? [nameOf(each)] : [])).join(' ')
 }
 
 function withAssignment(outline: PreviewedOutline): PreviewedOutline {
@@ -87,7 +86,7 @@ function withAssignment(outline: PreviewedOutline): PreviewedOutline {
 }
 
 const placeGroups = computed(() => {
-  const codes = [...places.value.keys()].sort()
+  const codes = [...placesByCode.value.keys()].sort()
   const others = new Set(outlines.value.filter(each => each.label !== labelBeingAssigned.value).map(each => each.code))
   const isFree = (code: string) => !others.has(code)
   return [
@@ -162,7 +161,7 @@ async function save() {
   emit('saved')
 }
 
-/** A browser reports no change if the same file is chosen again after it was corrected. */
+/** Reset the file input, so that choosing the same file again fires `change`. */
 function clearFile() {
   if (fileInput.value) fileInput.value.value = ''
   void onFileChange()
@@ -221,11 +220,11 @@ function clearFile() {
         <p class="soft">{{ preview.meridians.length ? '' : t.lies(describeLocation(...samplePoint)) }}{{ t.zoom }}</p>
         <OutlineMap :key="mapKey" :outlines="mapOutlines" :label="t.map" />
       </template>
-      <section v-if="assignable.length">
-        <h3>{{ unmatched.length ? t.unmatched(unmatched.length) : t.allAssigned }}</h3>
-        <p v-if="unmatched.length" class="soft">{{ t.assignHow }}</p>
+      <section v-if="unmatchedByServer.length">
+        <h3>{{ stillUnmatched.length ? t.unmatched(stillUnmatched.length) : t.allAssigned }}</h3>
+        <p v-if="stillUnmatched.length" class="soft">{{ t.assignHow }}</p>
         <ul>
-          <li v-for="outline in assignable" :key="outline.label">
+          <li v-for="outline in unmatchedByServer" :key="outline.label">
             <p>
               <strong>{{ translateLabel(outline.label) }}</strong>
               {{
@@ -260,7 +259,7 @@ function clearFile() {
           </li>
         </ul>
         <CheckboxField
-          v-if="unmatched.length && unmatched.length < outlines.length"
+          v-if="stillUnmatched.length && stillUnmatched.length < outlines.length"
           v-model="values.skipUnmatched"
           :label="t.leave"
         />

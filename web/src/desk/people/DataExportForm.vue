@@ -10,7 +10,7 @@ import { canDownload } from '../../lib/capabilities'
 import { t as frameWords } from '../frame/words'
 import { t } from './words'
 
-/** Downloads all data stored about a resident who asks for it at the service window. */
+/** Downloads all data stored about a resident who asks for it at the service counter. */
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 

@@ -29,7 +29,7 @@ const deletionHint = computed(() => {
   return isSecondApproval.value ? t.confirmHow : t.deletionHow
 })
 
-async function sendAnswer(agreed: boolean) {
+async function sendAnswer({ agreed }: { agreed: boolean }) {
   const answer = values.answer.trim()
   if (!agreed && !answer) throw new FieldErrors({ answer: t.sayWhy })
   const path = url('/people/{person_id}/data-requests/{request_id}/answer', props.request)
@@ -37,8 +37,8 @@ async function sendAnswer(agreed: boolean) {
   if (isDeletion.value && state === 'done') emit('answered', t.isDeleted, true)
   else emit('answered', state === 'checked' ? t.isChecked : t.isAnswered, false)
 }
-const approve = () => sendAnswer(true)
-const decline = () => sendAnswer(false)
+const approve = () => sendAnswer({ agreed: true })
+const decline = () => sendAnswer({ agreed: false })
 </script>
 
 <template>

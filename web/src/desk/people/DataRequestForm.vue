@@ -8,7 +8,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** Records a request, made at the service window, to correct or delete a resident's data. */
+/** Records a request, made at the service counter, to correct or delete a resident's data. */
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 

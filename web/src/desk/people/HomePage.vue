@@ -18,6 +18,7 @@ const props = defineProps<{ code: string }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 
 const MAX_ITEMS = 1000
+/** The place that `code` names, followed by the homes inside it. */
 const homes = ref<HomeView[]>([])
 const people = ref<PersonView[]>([])
 const units = ref<UnitView[]>([])

@@ -21,7 +21,8 @@ import PersonPage from './PersonPage.vue'
 import { findBuilding, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './register'
 import { t } from './words'
 
-/** 居民: the homes of a community, who lives in them, and who owns them. */
+// 居民: the homes of a community, who lives in them, and who owns them.
+
 const canEdit = canEditRegister()
 const { chosen, choose } = useChoice()
 const form = useForm({ draft: false, initial: { query: '' }, keepValues: true })
@@ -49,6 +50,7 @@ const loadDataRequests = async () => {
   if (canEdit) dataRequests.value = (await api.get('/data-requests').catch(() => null))?.items ?? dataRequests.value
 }
 void loadDataRequests()
+/** One row for each resident with an open request. */
 const requestRows = computed<Row[]>(() =>
   [...new Map(dataRequests.value.map(each => [each.person_id, each])).values()].map(each => ({
     key: each.person_id,
@@ -59,6 +61,7 @@ const requestRows = computed<Row[]>(() =>
   })),
 )
 
+/** `chosen` is either a person's UUID or a home's code. */
 const isPersonSelected = computed(() => /^[\da-f]{8}-[\da-f]{4}-/.test(chosen.value))
 /** The community's first thousand doorways and households; their buildings are listed first. */
 const homeCodes = ref<string[]>([])
@@ -71,6 +74,7 @@ watch(
   },
   { immediate: true },
 )
+/** The community's buildings, those with registered homes first. */
 const buildingRows = computed<Row[]>(() => {
   const grids = new Map(
     places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]),
@@ -124,8 +128,8 @@ function onPersonDeleted() {
   void loadDataRequests()
 }
 watch([person, communityOptions], ([resident]) => {
-  const home = findCommunityCode(resident?.household ?? '')
-  if (!ownCommunity && home) community.value = home
+  const residentCommunity = findCommunityCode(resident?.household ?? '')
+  if (!ownCommunity && residentCommunity) community.value = residentCommunity
 })
 watch(
   chosen,

@@ -20,7 +20,7 @@ type MaskedField = (typeof MASKED_FIELDS)[number]
 
 const revealed = ref<Partial<PersonRevealed>>({})
 const fieldToReveal = ref<MaskedField>()
-/** The reason is kept, since it often applies to several values. Each reveal is logged separately. */
+/** Asks why a value is to be revealed. The reason is kept for the next value, but each reveal is logged. */
 const form = useForm({
   draft: `reveal ${props.person.person_id}`,
   tabOnly: true,

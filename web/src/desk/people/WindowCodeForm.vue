@@ -7,7 +7,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import { t } from './words'
 
-/** Issues a sign-in code to a resident at the service window who cannot receive one by phone. */
+/** Issues a sign-in code to a resident at the service counter who cannot receive one by phone. */
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [message: string]; cancel: [] }>()
 

@@ -5,6 +5,9 @@ import { nameOf } from '../../words/words'
 import type { Row } from '../Rows.vue'
 import { t } from './words'
 
+const MIN_PHONE_DIGITS = 7
+const MIN_ID_DIGITS = 15
+const MAX_ID_DIGITS = 18
 const NUMERIC_QUERY = /^[+\d\s-]+[xX]?$/
 /** A passport or permit number. All-digit ones are shorter than a mobile number or a landline with its area code. */
 const DOCUMENT_NUMBER = /^(?=(\D*\d){4})(?=.*[a-z])[a-z\d]{5,14}$|^\d{7,9}$|^[1-9]\d{9}$/i
@@ -24,8 +27,8 @@ function classifyQuery(text: string): 'phone' | 'id_number' | 'address' | 'words
   if (DOCUMENT_NUMBER.test(text)) return 'id_number'
   if (!NUMERIC_QUERY.test(text)) return 'words'
   const digits = text.replace(/\D/g, '').length
-  if (digits < 7 || digits > 18) return 'address'
-  return digits < 15 ? 'phone' : 'id_number'
+  if (digits < MIN_PHONE_DIGITS || digits > MAX_ID_DIGITS) return 'address'
+  return digits < MIN_ID_DIGITS ? 'phone' : 'id_number'
 }
 
 function toHomeRow(home: HomeView): Row {
@@ -50,9 +53,10 @@ export async function searchRegister(text: string): Promise<SearchResults> {
   const kind = classifyQuery(text)
   const mayBeAddress = kind === 'address' || kind === 'words'
   const isName = kind === 'words' && text.length > 1
+  const mayBePerson = isName || !mayBeAddress
   const [homes, people] = await Promise.all([
     mayBeAddress ? api.post('/homes/search', { address: text }) : null,
-    isName || !mayBeAddress ? api.post('/people/search', { [isName ? 'name' : kind]: text }) : null,
+    mayBePerson ? api.post('/people/search', { [isName ? 'name' : kind]: text }) : null,
   ])
   return {
     homes: homes?.items.map(toHomeRow) ?? [],

@@ -6,9 +6,9 @@ import HolderLink from './HolderLink.vue'
 import PhoneChange from './PhoneChange.vue'
 import { t } from './words'
 
-/** The district's changed numbers. */
+/** Lists the district's phone number changes that await confirmation, or were made close to a vote. */
 const { only } = defineProps<{ only: 'pending' | 'near_vote' }>()
-const list = readList(
+const changesQuery = readList(
   () => url('/phones/changes', { pending: only === 'pending', near_vote: only === 'near_vote' }),
   undefined,
   { isPrivate: true },
@@ -16,9 +16,9 @@ const list = readList(
 </script>
 
 <template>
-  <Listing :reading="list" :empty="!list.answer.value?.items.length" :nothing="t.nothing">
+  <Listing :reading="changesQuery" :empty="!changesQuery.answer.value?.items.length" :nothing="t.nothing">
     <ol>
-      <li v-for="change in list.answer.value?.items" :key="change.change_id">
+      <li v-for="change in changesQuery.answer.value?.items" :key="change.change_id">
         <HolderLink :person="change.person" />
         <PhoneChange :change="change" />
       </li>

@@ -14,9 +14,9 @@ import { t } from './words'
 
 /** Lists the changes of a resident's phone number. The guidance centre confirms the latest one here. */
 const { person } = defineProps<{ person: PersonView }>()
-const changes = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), { isPrivate: true })
-const items = computed(() => changes.answer.value?.items ?? [])
-const canConfirm = computed(() => items.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
+const changesQuery = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), { isPrivate: true })
+const changes = computed(() => changesQuery.answer.value?.items ?? [])
+const canConfirm = computed(() => changes.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
 const form = useForm({
   draft: `confirm-phone ${person.person_id}`,
   tabOnly: true,
@@ -25,21 +25,21 @@ const form = useForm({
 const { values } = form
 watch(
   () => person,
-  () => changes.refresh(),
+  () => changesQuery.refresh(),
 )
 
 async function confirmNumber() {
   await form.post('/phones/confirmations', { ...values, person_id: person.person_id })
   form.reset()
-  await changes.refresh()
+  await changesQuery.refresh()
 }
 </script>
 
 <template>
-  <section v-if="items.length">
+  <section v-if="changes.length">
     <h3>{{ t.changes }}</h3>
     <ol aria-live="polite">
-      <li v-for="change in items" :key="change.change_id"><PhoneChange :change="change" /></li>
+      <li v-for="change in changes" :key="change.change_id"><PhoneChange :change="change" /></li>
     </ol>
     <AppForm v-if="canConfirm" :form="form" :action="confirmNumber" :submit-label="t.confirm">
       <p>{{ t.how }}</p>

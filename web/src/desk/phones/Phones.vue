@@ -6,7 +6,8 @@ import PhoneChangeList from './PhoneChangeList.vue'
 import SharedNumbers from './SharedNumbers.vue'
 import { t } from './words'
 
-/** 号码核实: audits phone numbers that staff could misuse to act in a resident's name. */
+// 号码核实: audits phone numbers that staff could misuse to act in a resident's name.
+
 const { chosen, choose } = useChoice()
 const selectedList = computed(() =>
   chosen.value === 'shared' || chosen.value === 'near_vote' ? chosen.value : 'pending',

@@ -5,14 +5,15 @@ import Listing from '../../ui/Listing.vue'
 import HolderLink from './HolderLink.vue'
 import { t } from './words'
 
-/** Lists phone numbers that several households share. */
-const list = readList(() => url('/phones/shared', {}), undefined, { isPrivate: true })
+// Lists phone numbers that several households share.
+
+const sharedNumbersQuery = readList(() => url('/phones/shared', {}), undefined, { isPrivate: true })
 </script>
 
 <template>
-  <Listing :reading="list" :empty="!list.answer.value?.items.length" :nothing="t.nothing">
+  <Listing :reading="sharedNumbersQuery" :empty="!sharedNumbersQuery.answer.value?.items.length" :nothing="t.nothing">
     <ol>
-      <li v-for="number in list.answer.value?.items" :key="number.holders[0]?.person_id">
+      <li v-for="number in sharedNumbersQuery.answer.value?.items" :key="number.holders[0]?.person_id">
         <p>
           <b>{{ number.phone }}</b>
           · {{ t.households(number.households) }}

@@ -19,6 +19,7 @@ import { t } from './words'
 /** Filters a queue by view, place and category, and manages the user's saved filters. */
 const props = defineProps<{
   list: 'cases' | 'orders' | 'department_orders'
+  /** The built-in filters. The first is the default. */
   views: Record<string, { name: string; parameters: Record<string, string> }>
   /** The kind of place to filter by. */
   by: 'community' | 'grid'

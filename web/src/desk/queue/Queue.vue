@@ -12,8 +12,11 @@ const props = defineProps<{
   title: string
   rows: QueueRow[]
   queue: QueueState
+  /** The query that loads the rows. */
   reading: Reading<unknown> & Partial<List<unknown>>
+  /** The text for an empty queue. */
   nothing?: string
+  /** Rows can be ticked for a bulk action. */
   canPick?: boolean
 }>()
 

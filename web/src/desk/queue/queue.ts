@@ -20,7 +20,7 @@ export interface QueueState {
   checkedKeys: Ref<string[]>
   /** A confirmation that disappears after a few seconds. */
   notice: Ref<string>
-  /** The step whose form is open. It is cleared when the selection changes. */
+  /** The action whose form is open. It is cleared when the selection changes. */
   step: Ref<string>
   choose: (key: string) => void
   toggleChecked: (key: string) => void
@@ -47,7 +47,7 @@ export function useQueue(rows: () => QueueRow[], pageShortcuts: Shortcut[] = [],
     if (text) timer = setTimeout(() => (notice.value = ''), NOTICE_MS)
   })
 
-  /** Unlike `choose`, this adds no history entry. */
+  /** Select a row and scroll to it. Unlike `choose`, this adds no history entry. */
   function select(key: string | undefined): void {
     history.replaceState(null, '', `${location.pathname}${key ? `#${key}` : ''}`)
     selectedKey.value = key ?? ''

@@ -9,6 +9,7 @@ import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
+/** Renames or removes a building. */
 const { building } = defineProps<{ building: PlaceView }>()
 const emit = defineEmits<{ renamed: [name: string]; removed: []; cancel: [] }>()
 const form = useForm({ draft: `rename-building ${building.code}`, initial: { name: building.name_zh } })
@@ -19,6 +20,7 @@ async function rename() {
   emit('renamed', name)
 }
 
+/** Remove the building. Return false if the user cancels, so that the form keeps its draft. */
 async function remove() {
   if (!confirm(t.removeBuilding(nameOf(building)))) return false
   await form.post(url('/reference/places/{code}/removal', building), {})

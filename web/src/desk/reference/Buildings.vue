@@ -10,13 +10,14 @@ import BuildingForm from './BuildingForm.vue'
 import { itemName } from './data'
 import { t } from './words'
 
-/** Finds a building by its name or grid, renames it, or removes it if it is empty. */
+// Finds a building by its name or grid, renames it, or removes it if it is empty.
+
 const MAX_SHOWN = 30
-const buildings = read(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
+const buildingsQuery = read(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
 const search = ref('')
 const gridName = ({ parent }: PlaceView) => itemName('place', parent!)
 const matches = computed(() =>
-  (buildings.answer.value?.items ?? []).filter(each =>
+  (buildingsQuery.answer.value?.items ?? []).filter(each =>
     `${nameOf(each)} ${gridName(each)}`.includes(search.value.trim()),
   ),
 )
@@ -31,7 +32,7 @@ function startEditing({ code }: PlaceView) {
 function finishEditing(message: string) {
   editedCode.value = ''
   statusMessage.value = message
-  void buildings.refresh()
+  void buildingsQuery.refresh()
 }
 
 function onRenamed(name: string) {
@@ -50,7 +51,7 @@ function onRenamed(name: string) {
     <section>
       <SearchField v-model="search" :label="t.findBuilding" is-local />
       <p role="status">{{ statusMessage }}</p>
-      <Listing :reading="buildings" :empty="!matches.length" :nothing="t.nothingFound">
+      <Listing :reading="buildingsQuery" :empty="!matches.length" :nothing="t.nothingFound">
         <ul>
           <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
             <BuildingForm

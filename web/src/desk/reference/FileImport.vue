@@ -46,13 +46,14 @@ function onFileChange(event: Event) {
   form.error = statusMessage.value = ''
 }
 
-/** Browsers fire no `change` event if the same file is chosen again after it was corrected. */
+/** Reset the file input, so that choosing the same file again fires `change`. */
 function clearFile(event: Event) {
   const input = event.target as HTMLInputElement
   input.value = ''
   onFileChange(event)
 }
 
+/** Return a text about the added `places`, and the number of other changes. */
 function summarize({ changed, communities }: ReferenceOutcome) {
   const added = communities.filter(each => each.is_new).length
   const grids = communities.reduce((sum, each) => sum + each.grids.length, 0)
@@ -60,6 +61,7 @@ function summarize({ changed, communities }: ReferenceOutcome) {
 }
 const summary = computed(() => preview.value && summarize(preview.value))
 
+/** Show the job's progress, and return whether it is still running. */
 function trackProgress(latest: ReferenceJobView): boolean {
   job.value = latest
   return RUNNING_STATES.includes(latest.state)

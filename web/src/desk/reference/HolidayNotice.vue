@@ -26,7 +26,7 @@ async function loadPreview(file: Blob) {
   statusMessage.value = ''
   const calendar = await api.post('/calendar', buildUpload(file, { dryRun: true }))
   preview.value = { file, calendar, title: t.noticeChanges(calendar.year, calendar.changes?.length ?? 0) }
-  // Keep the text until it is published.
+  // Returning false makes the form keep the text until it is published.
   return false
 }
 

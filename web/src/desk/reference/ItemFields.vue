@@ -9,6 +9,7 @@ import { toOptions, activeValues, type Kind } from './data'
 import type { Fields } from './itemForm'
 import { t } from './words'
 
+/** The form fields of a category, department or place. A new item has no `code`. */
 const props = defineProps<{ kind: Kind; code: string | undefined }>()
 const fields = defineModel<Fields>({ required: true })
 

@@ -13,14 +13,15 @@ import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { itemName } from './data'
 
-/** 公开类别: the categories whose cases anybody may see. */
-const list = ref<PublicCategories>()
+// 公开类别: the categories whose cases anybody may see.
+
+const savedList = ref<PublicCategories>()
 const form = useForm({ draft: false, initial: { categories: [] as string[] }, keepValues: true })
 const isSaved = ref(false)
 
 const optionsByParent = computed(() => {
   const groups = new Map<string, Option[]>()
-  for (const code of list.value?.eligible ?? []) {
+  for (const code of savedList.value?.eligible ?? []) {
     const parent = code.slice(0, 2)
     groups.set(parent, [...(groups.get(parent) ?? []), { value: code, label: itemName('category', code) }])
   }
@@ -28,14 +29,14 @@ const optionsByParent = computed(() => {
 })
 
 async function load() {
-  list.value = await api.get('/public-categories')
-  form.values.categories = [...list.value.categories]
+  savedList.value = await api.get('/public-categories')
+  form.values.categories = [...savedList.value.categories]
 }
 void form.submit(load)
 
 async function save() {
   try {
-    await form.post('/public-categories', form.values, { version: list.value!.version })
+    await form.post('/public-categories', form.values, { version: savedList.value!.version })
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'stale_version')) throw error
     // Show the colleague's list, so that it is not overwritten unseen.
@@ -54,7 +55,7 @@ async function save() {
       <h2>{{ t.categories }}</h2>
       <p class="soft">{{ t.categoriesHow }}</p>
     </header>
-    <AppForm :form="form" :action="save" :submit-label="list && t.save" @change="isSaved = false">
+    <AppForm :form="form" :action="save" :submit-label="savedList && t.save" @change="isSaved = false">
       <ChoiceField
         v-for="[parent, options] in optionsByParent"
         :key="parent"
@@ -64,12 +65,12 @@ async function save() {
         list
       />
       <template #buttons>
-        <button v-if="!list && form.error" type="button" class="button" @click="form.submit(load)">
+        <button v-if="!savedList && form.error" type="button" class="button" @click="form.submit(load)">
           {{ words.tryAgain }}
         </button>
         <a class="button plain" href="/nearby">{{ t.title }}</a>
         <p class="soft" role="status">
-          {{ isSaved ? t.saved : list?.saved_at && t.savedAt(formatDateTime(list.saved_at)) }}
+          {{ isSaved ? t.saved : savedList?.saved_at && t.savedAt(formatDateTime(savedList.saved_at)) }}
         </p>
       </template>
     </AppForm>

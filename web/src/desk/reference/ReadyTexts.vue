@@ -5,7 +5,8 @@ import TextField from '../../forms/TextField.vue'
 import ReplyList from '../../steps/ReplyList.vue'
 import { t } from './words'
 
-/** 常用语: edits the canned replies that all staff share. */
+// 常用语: edits the canned replies that all staff share.
+
 const { values } = useForm({ draft: 'ready-made-text', initial: { text: '' } })
 </script>
 

@@ -34,6 +34,8 @@ import { t } from './words'
 import WorkingHours from './WorkingHours.vue'
 import YearCalendar from './YearCalendar.vue'
 
+// Edits reference data. The URL fragment is `kind/code`, `kind/new`, `time/year`, or one of the pages below.
+
 const HOURS = 'time/hours'
 const FILE = 'file'
 const OUTLINES = 'outlines'
@@ -69,6 +71,7 @@ const isValidSelection = computed(
     !!year.value,
 )
 
+/** The date of each scheduled change, by item key. Such a change has no version yet. */
 const plannedDays = computed(
   () => new Map(changes.value.filter(each => !each.version).map(each => [itemKey(each.kind, each.code), each.on])),
 )

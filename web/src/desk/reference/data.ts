@@ -19,10 +19,12 @@ import { t } from './words'
 
 export type Kind = 'category' | 'department' | 'place'
 export type Value = CategoryView | DepartmentView | PlaceView
+/** A category, department or place. `key` is `kind/code`; a closed item has ended or been removed. */
 export type Item = { kind: Kind; key: string; isClosed: boolean; value: Value }
 
 export const items = shallowRef<Item[] | null>(null)
 export const changes = shallowRef<ReferenceChange[]>([])
+/** The working-day calendars of this year and the following ones. */
 export const years = shallowRef<CalendarView[]>([])
 export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids: {}, departments: {} })
 
@@ -110,10 +112,10 @@ function parentCode(code: string): string | null {
 }
 
 function isCurrentAppointmentIn(
-  { grid, community, department, last_day: last }: Appointment,
+  { grid, community, department, last_day: lastDay }: Appointment,
   kind: string,
   isAffected: (code?: string | null) => boolean,
 ): boolean {
-  const place = { place: grid ?? community, department }[kind]
-  return isAffected(place) && (!last || last >= localDay())
+  const workplace = { place: grid ?? community, department }[kind]
+  return isAffected(workplace) && (!lastDay || lastDay >= localDay())
 }

@@ -5,9 +5,11 @@ export interface Month {
   firstColumn: number
 }
 
+const SUNDAY = 0
+const SATURDAY = 6
 const weekday = (day: string): number => new Date(day).getUTCDay()
 
-export const isWeekend = (day: string): boolean => weekday(day) % 6 === 0
+export const isWeekend = (day: string): boolean => [SATURDAY, SUNDAY].includes(weekday(day))
 
 export const monthsInYear = (year: number): Month[] =>
   Array.from({ length: 12 }, (_, month) => {
@@ -22,6 +24,7 @@ export function normalizeHours(typed: string): string {
     ([, hour, minute]) => `${hour!.padStart(2, '0')}:${minute}`,
   )
   const isInOrder = times.every((time, index) => !index || time >= times[index - 1]!)
-  if (times.length % 2 || !isInOrder) return ''
+  const hasUnpairedTime = times.length % 2 === 1
+  if (hasUnpairedTime || !isInOrder) return ''
   return times.flatMap((time, index) => (index % 2 ? [] : `${time}-${times[index + 1]}`)).join(',')
 }

@@ -10,9 +10,11 @@ export interface Fields {
   parent: string
   street: string
   successor: string
+  /** A category's kind of case, not the item's `Kind`. */
   kind: string
   department: string
   urgency: string
+  /** A category's time limit, such as `3wd` for three working days. */
   limit: string
   small: boolean
   photos: boolean

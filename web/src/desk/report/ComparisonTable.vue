@@ -11,6 +11,7 @@ const props = defineProps<{ reviews: Reviews; scope: string; measure: 'reported'
 
 const periods = computed(() => [props.reviews.shown, props.reviews.before, props.reviews.lastYear])
 const groups = computed(() => groupsInScope(props.scope, props.reviews.shown, props.reviews.before))
+/** Only departments have a rate of returned orders. */
 const hasMeasure = computed(() => props.measure !== 'returns' || props.scope === 'department')
 
 function buildCell(review: PeriodReview | null, group: ReviewedGroup) {

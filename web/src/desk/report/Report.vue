@@ -29,9 +29,10 @@ import { formatPeriod, readReview, readWorkload } from './review'
 import { t } from './words'
 import WorkloadTable from './WorkloadTable.vue'
 
-/** 周报和月报: the printable report of a period, compared with the previous period and the previous year. */
+// 周报和月报: the printable report of a period, compared with the previous period and the previous year.
+
 const MAX_OVERDUE_SHOWN = 15
-const FETCH_LIMIT = 100
+const MAX_OVERDUE_FETCHED = 100
 
 const today = localDay()
 const selectedPeriod = ref(parsePeriod(location.hash, today))
@@ -39,15 +40,15 @@ watch(selectedPeriod, period => history.replaceState(history.state, '', `#${new 
 const ranges = computed(() => comparisonRanges(selectedPeriod.value, today))
 const period = computed(() => ranges.value.shown)
 
-const shown = readReview(() => period.value)
-const before = readReview(() => ranges.value.before)
-const lastYear = readReview(() => ranges.value.lastYear)
+const shownQuery = readReview(() => period.value)
+const beforeQuery = readReview(() => ranges.value.before)
+const lastYearQuery = readReview(() => ranges.value.lastYear)
 const reviews = computed(
   () =>
-    shown.answer.value && { shown: shown.answer.value, before: before.answer.value, lastYear: lastYear.answer.value },
+    shownQuery.answer.value && { shown: shownQuery.answer.value, before: beforeQuery.answer.value, lastYear: lastYearQuery.answer.value },
 )
-const failedReadings = computed(() => [shown, before, lastYear].filter(({ problem }) => problem.value))
-const workloadReading = readWorkload(() => period.value)
+const failedQueries = computed(() => [shownQuery, beforeQuery, lastYearQuery].filter(({ problem }) => problem.value))
+const workloadQuery = readWorkload(() => period.value)
 const previousWorkload = readWorkload(() => ranges.value.before, { canWait: true }).answer
 const isPast = computed(() => period.value.until <= today)
 const loadedFigures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
@@ -59,12 +60,12 @@ const figures = computed(() => {
   const matchesPeriod = loaded && (isPast.value ? loaded.until === period.value.until : loaded.until > today)
   return matchesPeriod ? loaded : null
 })
-const overdueOrders = read(() => url('/orders', { overdue: true, order: 'due', limit: FETCH_LIMIT }), {
+const overdueOrders = read(() => url('/orders', { overdue: true, order: 'due', limit: MAX_OVERDUE_FETCHED }), {
   canWait: true,
 }).answer
 void readNames()
 
-const workload = workloadReading.answer
+const workload = workloadQuery.answer
 const casesUrl = (count: TableFilters['work']): string => caseTableUrl({ ...period.value, work: count })
 /** Sum the communities of the whole district, or of one street office. */
 const sumWorkload = (source: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
@@ -84,7 +85,7 @@ const rates = computed(() =>
     .map(rate => ({ ...rate, percent: percent(rate.numerator, rate.denominator) })),
 )
 
-/** For a past period, the server lists the cases that were overdue at its end. */
+/** The cases that were overdue at the end of a past period, or else the orders that are overdue now. */
 const overdueCases = computed<(LateCase | OrderView)[] | undefined>(
   () => workload.value?.late_cases ?? overdueOrders.value?.items,
 )
@@ -95,12 +96,14 @@ const longestOverdue = computed(() =>
     .slice(0, MAX_OVERDUE_SHOWN),
 )
 const overdueCountLabel = computed(
-  () => `${overdueCases.value?.length ?? 0}${overdueCases.value?.length === FETCH_LIMIT ? '+' : ''}`,
+  () => `${overdueCases.value?.length ?? 0}${overdueCases.value?.length === MAX_OVERDUE_FETCHED ? '+' : ''}`,
 )
 const caseTitle = (each: { excerpt?: string | null; category: string | null }) =>
   inOneLanguage(each.excerpt ?? '') || nameOfCode(each.category)
-const formatDelay = (due: string) =>
-  formatDuration((workload.value?.late_cases ? Date.parse(workload.value.at) : now()) - Date.parse(due))
+function formatDelay(due: string) {
+  const measuredAt = workload.value?.late_cases ? Date.parse(workload.value.at) : now()
+  return formatDuration(measuredAt - Date.parse(due))
+}
 
 const overdueOutsideDepartments = computed(() =>
   (workload.value?.departments ?? []).reduce((rest, each) => rest - each.late, districtTotals.value.late),
@@ -122,7 +125,7 @@ async function exportWorkbook() {
   await exportReview(...args)
 }
 
-/** Department sheets stay mounted after printing, and would be printed instead of the report. */
+/** Remove department sheets left from an earlier print, which would be printed instead of the report. */
 function unmountSheets() {
   mounted.value = null
 }
@@ -161,14 +164,14 @@ usePageClass('has-report')
         </div>
       </header>
       <ErrorMessage :error="exporting.error" />
-      <Listing v-if="failedReadings[0]" :reading="failedReadings[0]" :empty="false" nothing="" />
+      <Listing v-if="failedQueries[0]" :reading="failedQueries[0]" :empty="false" nothing="" />
       <NotableChanges
         v-if="reviews?.before"
         :shown="reviews.shown"
         :before="reviews.before"
         :last-year="reviews.lastYear"
       />
-      <Listing :reading="workloadReading" :empty="false" nothing="">
+      <Listing :reading="workloadQuery" :empty="false" nothing="">
         <template v-if="workload">
           <dl class="numbers">
             <div>

@@ -7,7 +7,7 @@ export type Rate = (typeof RATES)[number]
 
 /** A rate of fewer cases is unreliable. The ranking of communities uses the same minimum. */
 export const MIN_CASES = 10
-const MIN_DIFFERENCE = 3
+const MIN_COUNT_DIFFERENCE = 3
 /** Smaller changes often happen by chance. */
 const MIN_Z_SCORE = 2
 const MAX_CHANGES = 6
@@ -43,7 +43,7 @@ export interface Change {
 }
 
 const countZScore = (now: number, before: number): number =>
-  Math.abs(now - before) < MIN_DIFFERENCE ? 0 : (now - before) / Math.sqrt(now + before)
+  Math.abs(now - before) < MIN_COUNT_DIFFERENCE ? 0 : (now - before) / Math.sqrt(now + before)
 
 function rateZScore(now: Share | null | undefined, before: Share | null | undefined): number {
   if (!now || !before || Math.min(now.denominator, before.denominator) < MIN_CASES) return 0

@@ -15,21 +15,22 @@ interface Group {
 }
 type Column = [heading: string, cell: (row: Group) => Cell]
 
-/** Measured in Latin characters. */
+/** The room for a heading's filter button, in Latin characters. */
 const FILTER_BUTTON_WIDTH = 4
 
 const formatRange = ({ since, until }: DateRange): string => `${since}–${addDays(until, -1)}`
+/** Return a column heading. `index` is 0 for the shown period, 1 for the one before and 2 for a year earlier. */
 const periodHeading = (figure: string, index: number): string =>
   index ? t.inPeriod(figure, t.periods[index]!) : figure
 const percentCell = (share: Share | null | undefined): Cell =>
   share?.denominator ? rateOf(share.numerator, share.denominator) : undefined
-/** Categories have no workload. */
+/** Return the workload rows that make up a scope. Categories have none. */
 const workloadInScope = ({ communities, departments }: Workload, scope: string): GroupWork[] | undefined =>
   ({ district: communities, community: communities, department: departments })[scope]
-/** A Chinese character is as wide as two Latin letters. */
+/** Return a cell's width in Latin characters. A Chinese character counts as two. */
 const cellWidth = (cell: Cell): number => String(cell ?? '').replace(/[^ -~]/g, '  ').length
 
-function reportColumns(periods: PeriodReview[]): Column[] {
+function reportedCountColumns(periods: PeriodReview[]): Column[] {
   const count = (index: number, row: Group) => groupFigures(periods[index]!, row).reported
   return [
     ...periods.map((each, index): Column => [
@@ -40,7 +41,7 @@ function reportColumns(periods: PeriodReview[]): Column[] {
   ]
 }
 
-function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
+function workloadColumns(work: readonly Workload[], isPast: boolean): Column[] {
   const counts = [
     ['reported', t.reported, t.reported],
     ['closed', t.closed, t.closed],
@@ -49,7 +50,7 @@ function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
   ] as const
   return counts.flatMap(([count, currentLabel, pastLabel]) =>
     work.map((period, index): Column => [
-      periodHeading(isPast || index ? pastLabel : currentLabel, index),
+      periodHeading(isPast || index > 0 ? pastLabel : currentLabel, index),
       row =>
         workloadInScope(period, row.scope)
           ?.filter(each => row === DISTRICT || each.group === row.group)
@@ -73,7 +74,7 @@ export function reviewTable(
   work: readonly Workload[],
   isPast: boolean,
 ): { headings: string[]; rows: Cell[][] } {
-  const columns = [...reportColumns(periods), ...workColumns(work, isPast), ...rateColumns(periods)]
+  const columns = [...reportedCountColumns(periods), ...workloadColumns(work, isPast), ...rateColumns(periods)]
   const groups = ['community', 'department', 'category'].flatMap(scope => {
     const reviewed = periods.flatMap(each => each.groups).filter(each => each.scope === scope)
     const codes = [...reviewed, ...work.flatMap(each => workloadInScope(each, scope) ?? [])].map(each => each.group)

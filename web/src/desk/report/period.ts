@@ -1,4 +1,4 @@
-/** The periods of a review. Days are `2026-01-31` and have no zone; `until` is the day after the last. */
+/** The periods of a review. Days are `2026-01-31` and have no zone. */
 import { toLocalDay, daysBetween, addDays } from '../../time/calendar'
 
 export const UNITS = ['week', 'month', 'quarter', 'days'] as const
@@ -6,6 +6,7 @@ export type Unit = (typeof UNITS)[number]
 
 export interface DateRange {
   since: string
+  /** Exclusive: the day after the last. */
   until: string
 }
 export interface Period extends DateRange {
@@ -13,9 +14,9 @@ export interface Period extends DateRange {
 }
 
 export const MAX_DAYS = 366
-const WEEK_DAYS = 7
-const YEAR_WEEKS = 52
-const YEAR_MONTHS = 12
+const DAYS_PER_WEEK = 7
+const WEEKS_PER_YEAR = 52
+const MONTHS_PER_YEAR = 12
 const MONTHS_PER_UNIT = { month: 1, quarter: 3 }
 
 const countDays = ({ since, until }: DateRange): number => daysBetween(since, until)
@@ -26,14 +27,17 @@ function addMonths(day: string, months: number): string {
   return toLocalDay(date.setUTCMonth(date.getUTCMonth() + months))
 }
 
-/** Weeks begin on Monday. */
+/** Return the week, month or quarter that contains a day. Weeks begin on Monday. */
 export function periodContaining(unit: Exclude<Unit, 'days'>, day: string): Period {
   const date = new Date(day)
   if (unit === 'week') {
-    const since = addDays(day, -((date.getUTCDay() + 6) % WEEK_DAYS))
-    return { unit, since, until: addDays(since, WEEK_DAYS) }
+    const daysSinceMonday = (date.getUTCDay() + 6) % DAYS_PER_WEEK
+    const since = addDays(day, -daysSinceMonday)
+    return { unit, since, until: addDays(since, DAYS_PER_WEEK) }
   }
-  const since = addMonths(addDays(day, 1 - date.getUTCDate()), -(date.getUTCMonth() % MONTHS_PER_UNIT[unit]))
+  const firstOfMonth = addDays(day, 1 - date.getUTCDate())
+  const monthsIntoPeriod = date.getUTCMonth() % MONTHS_PER_UNIT[unit]
+  const since = addMonths(firstOfMonth, -monthsIntoPeriod)
   return { unit, since, until: addMonths(since, MONTHS_PER_UNIT[unit]) }
 }
 
@@ -47,10 +51,10 @@ export function adjacentPeriod(period: Period, direction: -1 | 1): Period {
   }
 }
 
-/** A week goes back by 52 weeks, so that the weekdays line up. */
+/** Return the same period a year earlier. A week goes back by 52 weeks, so that the weekdays line up. */
 function yearEarlier({ unit, since, until }: Period): DateRange {
-  if (unit === 'week') return periodContaining(unit, addDays(since, -YEAR_WEEKS * WEEK_DAYS))
-  const first = addMonths(since, -YEAR_MONTHS)
+  if (unit === 'week') return periodContaining(unit, addDays(since, -WEEKS_PER_YEAR * DAYS_PER_WEEK))
+  const first = addMonths(since, -MONTHS_PER_YEAR)
   return {
     since: first,
     until: unit === 'days' ? addDays(first, countDays({ since, until })) : periodContaining(unit, first).until,

@@ -16,12 +16,12 @@ export interface Reviews {
 }
 
 /** Hide the previous answer while another range loads, so that no number appears under the wrong heading. */
-function onlyForRange<Value extends DateRange>(reading: Reading<Value>, days: () => DateRange): Reading<Value> {
+function onlyForRange<Value extends DateRange>(query: Reading<Value>, days: () => DateRange): Reading<Value> {
   const answer = computed(() => {
-    const loaded = reading.answer.value
+    const loaded = query.answer.value
     return loaded?.since === days().since && loaded.until === days().until ? loaded : null
   })
-  return { ...reading, answer }
+  return { ...query, answer }
 }
 
 export const readReview = (days: () => DateRange) =>

@@ -6,7 +6,8 @@ import { isOffered } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-/** Shows how to reach a community's service centre, which can find reports that the hotline may not search. */
+// Shows how to reach a community's service centre, which can find reports that the hotline may not search.
+
 void readNames()
 const community = ref('')
 </script>

@@ -12,7 +12,8 @@ import CentreContacts from './CentreContacts.vue'
 import { useLastSearch } from './lastSearch'
 import { t } from './words'
 
-/** Finds a report when its caller asks about progress. */
+// Finds a report when its caller asks about progress.
+
 const search = useLastSearch()
 const questions = ref<InstanceType<typeof QuestionResults>>()
 const historical = ref<InstanceType<typeof HistoricalResults>>()

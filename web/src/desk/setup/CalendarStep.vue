@@ -5,7 +5,8 @@ import { loadReference, years } from '../reference/data'
 import WorkingHours from '../reference/WorkingHours.vue'
 import { t } from './words'
 
-/** The working hours, and whether the holidays of this year and the next are known. */
+// The working hours, and whether the holidays of this year and the next are known.
+
 const isUnsaved = defineModel<boolean>('unsaved', { required: true })
 const loading = useAction({ concurrent: true })
 const load = () => loading.run(() => loadReference())

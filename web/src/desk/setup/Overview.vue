@@ -12,8 +12,8 @@ import { t } from './words'
 const props = defineProps<{ setup: Setup; next: Step | null }>()
 const emit = defineEmits<{ open: [step: Step] }>()
 
-const cases = read(() => url('/cases', { limit: 1 }), { isPrivate: true })
-const overview = computed(() => overviewTexts(props.setup, !!cases.answer.value?.items.length))
+const anyCaseQuery = read(() => url('/cases', { limit: 1 }), { isPrivate: true })
+const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.answer.value?.items.length))
 </script>
 
 <template>

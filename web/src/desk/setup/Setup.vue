@@ -17,7 +17,8 @@ import { nextOpenStep, checklistProgress, type Step } from './steps'
 import Vacancies from './Vacancies.vue'
 import { t } from './words'
 
-/** 开通: the checklist that takes a new installation to its first report. */
+// 开通: the checklist that takes a new installation to its first report.
+
 const FORMS: Partial<Record<Step, Component>> = {
   district: defineAsyncComponent(() => import('../district/DistrictForm.vue')),
   places: defineAsyncComponent(() => import('../reference/FileImport.vue')),
@@ -33,20 +34,20 @@ const LINKS: Partial<Record<Step, { href: string; label: () => string }>> = {
 }
 
 const { chosen, choose } = useChoice()
-const setup = read(() => '/setup', { isPrivate: true })
-const district = read(() => '/district')
-const operations = readOperations()
+const setupQuery = read(() => '/setup', { isPrivate: true })
+const districtQuery = read(() => '/district')
+const operationsQuery = readOperations()
 const isUnsaved = ref(false)
 watch(chosen, () => (isUnsaved.value = false))
-const refresh = () => Promise.all([setup.refresh(), district.refresh()])
+const refresh = () => Promise.all([setupQuery.refresh(), districtQuery.refresh()])
 
 const setupState = computed(
   () =>
-    setup.answer.value &&
-    district.answer.value && {
-      setup: setup.answer.value,
-      district: nameOf(district.answer.value),
-      backedUpAt: operations.answer.value?.backed_up_at ?? null,
+    setupQuery.answer.value &&
+    districtQuery.answer.value && {
+      setup: setupQuery.answer.value,
+      district: nameOf(districtQuery.answer.value),
+      backedUpAt: operationsQuery.answer.value?.backed_up_at ?? null,
     },
 )
 const progress = computed(() => (setupState.value ? checklistProgress(setupState.value) : []))
@@ -78,7 +79,7 @@ function openStep(step: string) {
         <progress :value="doneCount" :max="progress.length" :aria-label="t.title" />
       </div>
       <Rows v-if="setupState" :rows="rows" :chosen="chosen" @choose="openStep" />
-      <Listing v-else :reading="setup.answer.value ? district : setup" :empty="false" nothing="" />
+      <Listing v-else :reading="setupQuery.answer.value ? districtQuery : setupQuery" :empty="false" nothing="" />
     </template>
 
     <template v-if="setupState">

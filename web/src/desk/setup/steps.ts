@@ -17,24 +17,26 @@ export const STEPS = [
 export type Step = (typeof STEPS)[number]
 export type Tickable = Setup['ticked'][number]
 
-/** `district` is the district's name, empty until it has one. */
+/** What the checklist is computed from. `district` is the district's name, empty until it has one. */
 export interface SetupState {
   setup: Setup
   district: string
   backedUpAt: string | null
 }
 
-/** A step is done if the operator has ticked it off, or if that `isDetected` from the data. */
+/** The state of one checklist step. */
 export interface Progress {
   step: Step
+  /** The data shows that the step is done. */
   isDetected: boolean
+  /** Detected, or ticked off by the operator. */
   isDone: boolean
   summary: string
   /** The step that has to be done first. */
   blockedBy: Step | null
 }
 
-const NEED_PLACES: readonly Step[] = ['residents', 'staff', 'outlines']
+const STEPS_NEEDING_PLACES: readonly Step[] = ['residents', 'staff', 'outlines']
 
 export const isTickable = (step: Step): step is Tickable => step in t.ticks
 
@@ -67,9 +69,10 @@ function detectProgress(
 }
 
 function missingPrerequisite(step: Step, { district, setup }: SetupState): Step | null {
-  if (step !== 'places' && !NEED_PLACES.includes(step)) return null
-  if (!district) return 'district'
-  return step !== 'places' && !setup.grids ? 'places' : null
+  const needsPlaces = STEPS_NEEDING_PLACES.includes(step)
+  const needsDistrict = needsPlaces || step === 'places'
+  if (needsDistrict && !district) return 'district'
+  return needsPlaces && !setup.grids ? 'places' : null
 }
 
 export const checklistProgress = (state: SetupState): Progress[] =>

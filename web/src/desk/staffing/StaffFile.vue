@@ -23,7 +23,7 @@ import { t } from './words'
 const emit = defineEmits<{ saved: [] }>()
 
 const file = shallowRef<File>()
-const result = shallowRef<ListedStaff>()
+const staffList = shallowRef<ListedStaff>()
 const postsToEnd = ref<string[]>([])
 const isImported = ref(false)
 const wasPrinted = ref(false)
@@ -32,20 +32,21 @@ const uploading = useAction()
 const loading = useAction()
 
 const countOutcome = (outcome: ListedPerson['outcome']) =>
-  result.value?.people.filter(each => each.outcome === outcome).length ?? 0
+  staffList.value?.people.filter(each => each.outcome === outcome).length ?? 0
 const newCount = computed(() => countOutcome('new'))
 const extendedCount = computed(() => countOutcome('extended'))
 const knownCount = computed(() => countOutcome('known'))
+/** Labels for the people whose several rows in the file go into one account. */
 const mergedNames = computed(() =>
-  (result.value?.people ?? [])
+  (staffList.value?.people ?? [])
     .filter(each => each.rows.length > 1 && each.outcome !== 'known')
     .map(each => t.inRows(each.display_name, each.rows)),
 )
 const changeCount = computed(() => (isImported.value ? 0 : newCount.value + extendedCount.value))
 const endedPostCount = computed(
-  () => result.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length,
+  () => staffList.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length,
 )
-const mailedCount = computed(() => result.value?.people.filter(each => each.mailed).length)
+const mailedCount = computed(() => staffList.value?.people.filter(each => each.mailed).length)
 const accountsWithoutSlip = computed(() =>
   (staff.value ?? []).filter(
     each => needsFirstPassword(each) && !unprintedSlips.value.some(slip => slip.account_id === each.account_id),
@@ -54,7 +55,7 @@ const accountsWithoutSlip = computed(() =>
 const needsSlip = (person: ListedPerson): boolean =>
   accountsWithoutSlip.value.some(each => each.account_id === person.account_id)
 const knownWithoutSlipCount = computed(
-  () => result.value?.people.filter(each => each.outcome !== 'new' && needsSlip(each)).length,
+  () => staffList.value?.people.filter(each => each.outcome !== 'new' && needsSlip(each)).length,
 )
 const mailedWithoutSlipCount = computed(() => accountsWithoutSlip.value.filter(wasMailed).length)
 const accountsToInvite = computed(() =>
@@ -63,17 +64,17 @@ const accountsToInvite = computed(() =>
 
 async function onFileSelected(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  result.value = undefined
+  staffList.value = undefined
   postsToEnd.value = []
   uploading.error = ''
   if (file.value) await uploading.run(previewFile)
 }
 
-/** Without this, choosing the same file again after correcting it would fire no `change` event. */
+/** Reset the file input, so that choosing the same file again fires `change`. */
 function clearFile(event: Event) {
   ;(event.target as HTMLInputElement).value = ''
   file.value = undefined
-  result.value = undefined
+  staffList.value = undefined
 }
 
 function upload({ dryRun }: { dryRun: boolean }): Promise<ListedStaff> {
@@ -89,21 +90,21 @@ let isOutcomeUnknown = false
 
 async function previewFile() {
   const [response] = await Promise.all([upload({ dryRun: true }), loadPlaces({ reload: true }), loading.run(loadStaff)])
-  result.value = response
+  staffList.value = response
   isImported.value = isOutcomeUnknown = false
 }
 
 async function importFile() {
   const response = await upload({ dryRun: false })
   if (isOutcomeUnknown) await loadStaff()
-  result.value = isOutcomeUnknown ? restoreOutcomes(response, result.value!) : response
-  const created = result.value.people.filter(
+  staffList.value = isOutcomeUnknown ? restoreOutcomes(response, staffList.value!) : response
+  const peopleToInvite = staffList.value.people.filter(
     each => each.outcome === 'new' && !each.mailed && (!isOutcomeUnknown || needsSlip(each)),
   )
   postsToEnd.value = []
   isImported.value = true
   isOutcomeUnknown = false
-  await issueSlips(created.map(each => each.account_id!))
+  await issueSlips(peopleToInvite.map(each => each.account_id!))
   emit('saved')
 }
 
@@ -145,19 +146,19 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
         />
       </FormField>
       <ErrorMessage :error="uploading.error" />
-      <p v-if="uploading.busy && !result" role="status">{{ t.checking }}</p>
-      <template v-if="result">
+      <p v-if="uploading.busy && !staffList" role="status">{{ t.checking }}</p>
+      <template v-if="staffList">
         <p v-if="isImported" role="status">
           {{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }}
           {{ mailedCount ? t.mailed(mailedCount) : '' }}
         </p>
         <p v-else role="status">{{ t.preview(newCount, extendedCount, knownCount) }}</p>
         <p v-if="knownWithoutSlipCount">{{ t.knownWaiting(knownWithoutSlipCount) }}</p>
-        <p v-if="result.faults.length" class="fault">{{ t.faultsBelow(result.faults.length) }}</p>
+        <p v-if="staffList.faults.length" class="fault">{{ t.faultsBelow(staffList.faults.length) }}</p>
         <p v-if="mergedNames.length && !isImported" class="fault" role="status">{{ t.namesakes(mergedNames) }}</p>
         <UnlistedPosts
           v-model="postsToEnd"
-          :people="result.people"
+          :people="staffList.people"
           :is-imported="isImported"
           :disabled="uploading.busy"
         />
@@ -210,7 +211,7 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
         </template>
       </template>
     </section>
-    <StaffPreview v-if="result" :list="result" />
+    <StaffPreview v-if="staffList" :list="staffList" />
   </article>
 </template>
 

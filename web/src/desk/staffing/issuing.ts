@@ -13,7 +13,7 @@ export const TIMEOUT_S = 40
 export const issuing = useAction()
 export const progressText = ref('')
 
-/** Make slips for these accounts, which voids their earlier ones. */
+/** Make printable invitation slips for these accounts, which voids their earlier ones. */
 export async function issueSlips(ids: string[]): Promise<void> {
   const owner = callerId()
   await issuing.run(async () => {

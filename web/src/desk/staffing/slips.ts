@@ -6,12 +6,12 @@ const BATCH_SIZE = 50
 export const formatPost = (appointment: Appointment): string =>
   [formatRoles(appointment.roles), workplaceName(appointment)].filter(Boolean).join(' · ')
 
-/** Excludes password resets, whose slips are issued on the account's own page. */
+/** Whether an invited person has never signed in. Slips for password resets come from the account's own page. */
 export const needsFirstPassword = ({ state, signed_in }: StaffAccount): boolean => state === 'invited' && !signed_in
 
 export const wasMailed = ({ mail }: StaffAccount): boolean => mail === 'waiting' || mail === 'accepted'
 
-/** A retried import reports people from the unanswered first attempt as `known`. Take their outcomes from the preview. */
+/** Restore the previewed outcomes after a retry, which reports people from the first attempt as `known`. */
 export function restoreOutcomes(result: ListedStaff, preview: ListedStaff): ListedStaff {
   const planned = new Map(preview.people.map(person => [person.rows[0], person]))
   const people = result.people.map(person => {

@@ -13,15 +13,16 @@ import Frame from '../Frame.vue'
 import HistoricalResults from './HistoricalResults.vue'
 import SheetImport from './SheetImport.vue'
 
-/** Lets an operator import a previous system's closed cases, and undo a faulty import. */
-const imports = read(() => '/history/imports')
+// Lets an operator import a previous system's closed cases, and undo a faulty import.
+
+const importsQuery = read(() => '/history/imports')
 const search = ref('')
 const removing = useAction()
 const removeImport = ({ import_id: id, cases }: HistoryImport) =>
   removing.run(async () => {
     if (!confirm(t.removeSure(cases))) return
     await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), {})
-    await imports.refresh()
+    await importsQuery.refresh()
   })
 </script>
 
@@ -32,11 +33,11 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
         <h2>{{ t.history }}</h2>
         <p class="soft">{{ t.historyHow }}</p>
       </header>
-      <SheetImport kind="history" @imported="imports.refresh" />
-      <section v-if="imports.answer.value?.items.length" class="wide">
+      <SheetImport kind="history" @imported="importsQuery.refresh" />
+      <section v-if="importsQuery.answer.value?.items.length" class="wide">
         <h3>{{ t.imports }}</h3>
         <ul>
-          <li v-for="batch in imports.answer.value.items" :key="batch.import_id">
+          <li v-for="batch in importsQuery.answer.value.items" :key="batch.import_id">
             {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
             <span v-if="batch.removed_at" class="soft">{{ t.removed(formatFullDateTime(batch.removed_at)) }}</span>
             <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">

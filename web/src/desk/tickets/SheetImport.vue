@@ -24,9 +24,10 @@ const importing = useAction()
 const placeOptions = computed(() =>
   offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(findPlace(each.parent)) })),
 )
+/** Rows that the server found no grid for. Those that the user has not placed either are `rowsWithoutGrid`. */
 const unplacedRows = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
 const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
-/** A city may mask every phone, so these rows share one line. */
+/** The numbers of rows with an invalid phone. They are shown on one line, since a city may mask every phone. */
 const invalidPhoneRows = computed(() =>
   report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row),
 )
@@ -38,10 +39,8 @@ const importableCount = computed(() => {
   const changed = Math.min(known, rescheduled + updated + dangers.filter(each => each.known).length)
   return (isImported.value ? 0 : newCount + changed) + placedCount.value
 })
-const lacksPhones = computed(
-  () =>
-    report.value?.columns.phone === '' && (unplacedRows.value.length > 0 || (!isImported.value && !!report.value.new)),
-)
+const hasRowsToCreate = () => unplacedRows.value.length > 0 || (!isImported.value && !!report.value?.new)
+const lacksPhones = computed(() => report.value?.columns.phone === '' && hasRowsToCreate())
 const summary = computed(() => {
   const { rows, new: newCount = 0, known = 0, faulty = 0, left } = report.value!
   if (isImported.value || left) return t.imported(rows, newCount, known, faulty)

@@ -18,13 +18,14 @@ import Frame from '../Frame.vue'
 import { downloadResultsForDay } from './importer'
 import SheetImport from './SheetImport.vue'
 
-/** Tickets from the city's 12345 platform: import them, export results, and list those still open. */
-const openTickets = read(() => '/city-tickets', { isPrivate: true })
-const sortedTickets = computed(() =>
-  [...(openTickets.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
+// Tickets from the city's 12345 platform: import them, export results, and list those still open.
+
+const openTicketsQuery = read(() => '/city-tickets', { isPrivate: true })
+const ticketsDangerFirst = computed(() =>
+  [...(openTicketsQuery.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
 )
 const describeState = ({ state, lead, danger }: TicketCase): string =>
-  [danger && words.danger, words.states[state], lead && named(openTickets.answer.value?.names, lead)]
+  [danger && words.danger, words.states[state], lead && named(openTicketsQuery.answer.value?.names, lead)]
     .filter(Boolean)
     .join(' · ')
 const formatDeadline = (dueAt: string) => (isPast(dueAt) ? t.wasDue : t.dueBy)(formatDateTime(dueAt))
@@ -37,7 +38,7 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
       <header>
         <h2>{{ t.title }}</h2>
       </header>
-      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTickets.refresh" />
+      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTicketsQuery.refresh" />
       <details v-if="hasRole('hotline')" class="open fold">
         <summary>{{ t.withoutFile }}</summary>
         <AppForm
@@ -61,9 +62,9 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
       </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>
-        <Listing :reading="openTickets" :empty="!openTickets.answer.value?.items.length" :nothing="t.noneWaiting">
+        <Listing :reading="openTicketsQuery" :empty="!openTicketsQuery.answer.value?.items.length" :nothing="t.noneWaiting">
           <ul>
-            <li v-for="ticket in sortedTickets" :key="ticket.case_id">
+            <li v-for="ticket in ticketsDangerFirst" :key="ticket.case_id">
               <a :href="`/cases/${ticket.case_id}`">{{ inOneLanguage(ticket.excerpt ?? '') || ticket.number }}</a>
               <span :class="{ late: isPast(ticket.due_at) }">{{ ticket.due_at && formatDeadline(ticket.due_at) }}</span>
               <span class="soft">{{ [ticket.ticket, ticket.urgency].filter(Boolean).join(' · ') }}</span>

@@ -56,7 +56,7 @@ export function useSheetImport(kind: ImportKind) {
   let importId = ''
   const unplacedRows = () => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? []
 
-  function upload(dryRun: boolean, start = 0): Promise<SheetReport> {
+  function upload({ dryRun, start = 0 }: { dryRun: boolean; start?: number | undefined }): Promise<SheetReport> {
     const common = { columns: mapping.columns, dry_run: dryRun }
     const options = { timeoutS: UPLOAD_TIMEOUT_S }
     return kind === 'tickets'
@@ -69,7 +69,7 @@ export function useSheetImport(kind: ImportKind) {
   }
 
   async function check(): Promise<void> {
-    report.value = await upload(true)
+    report.value = await upload({ dryRun: true })
     isImported.value = false
   }
 
@@ -99,13 +99,13 @@ export function useSheetImport(kind: ImportKind) {
     await check()
   }
 
-  /** A long file takes several requests; each response says how many rows are left. */
+  /** Import every row. A long file takes several requests; each response says how many rows are left. */
   async function importAll(): Promise<void> {
     // A resumed import keeps the dangers and warnings of the rows already imported.
     let total = report.value?.left ? report.value : undefined
     unfinished.values.name = file.value!.name
     do {
-      const part = await upload(false, total?.next_start)
+      const part = await upload({ dryRun: false, start: total?.next_start })
       total = mergeReports(total, part)
       report.value = total
     } while (total.left)

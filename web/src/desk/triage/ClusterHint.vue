@@ -7,7 +7,8 @@ import { findLargestCluster } from './clusters'
 import { useTriage } from './state'
 import { t } from './words'
 
-/** Points out many reports that may have one cause, such as a burst main. */
+// Points out many reports that may have one cause, such as a burst main.
+
 const { queue, selection } = useTriage()
 const cluster = computed(() => findLargestCluster(queue.reports, now()))
 

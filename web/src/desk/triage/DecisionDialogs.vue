@@ -20,6 +20,7 @@ import { t } from './words'
 
 export type DialogName = 'category' | 'lead' | 'refusal' | 'question' | 'mainCase' | 'split'
 
+/** The dialogs that `DecisionBar` opens. The model names the open one. */
 defineProps<{ view: CaseView | undefined }>()
 const dialog = defineModel<DialogName | null>({ required: true })
 const emit = defineEmits<{ classify: [category: string] }>()
@@ -27,7 +28,7 @@ const { queue, decisions, merge } = useTriage()
 
 const departments = read(() => '/reference/departments').answer
 const firstTarget = computed(() => decisions.targets[0])
-const categories = computed(() => categoryPickerItems(departments.value?.items ?? []))
+const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))
 
 const close = () => (dialog.value = null)
@@ -68,7 +69,7 @@ function finishSplit() {
 <template>
   <Sheet v-bind="sheetProps('category')" :title="t.choose">
     <Finder
-      :items="categories"
+      :items="categoryItems"
       :label="t.category"
       :likely="query => likelyCategories(query, selectableCategories)"
       @chosen="classify($event.key)"

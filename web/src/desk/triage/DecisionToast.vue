@@ -5,6 +5,8 @@ import { useKeys } from '../../ui/keys'
 import { useTriage } from './state'
 import { t } from './words'
 
+// Confirms the last triage decision, and offers to undo it until it is sent.
+
 const { queue, decisions } = useTriage()
 useKeys([{ keys: ['z'], name: () => t.undo, does: decisions.undoLast }])
 </script>

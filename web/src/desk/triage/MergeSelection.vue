@@ -17,16 +17,16 @@ for (const category of props.reports.map(suggestedCategory))
   if (category) categoryCounts.set(category, (categoryCounts.get(category) ?? 0) + 1)
 const sameCategoryCount = (report: TriageItem): number => categoryCounts.get(suggestedCategory(report)) ?? 0
 const largestCount = Math.max(0, ...categoryCounts.values())
-const main = shallowRef(
-  suggestMainCase(props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount))!,
-)
+/** The reports of the most common category, or all of them if no two share one. */
+const mainCandidates = props.reports.filter(each => largestCount < 2 || sameCategoryCount(each) === largestCount)
+const main = shallowRef(suggestMainCase(mainCandidates)!)
 const checkedIds = ref(props.reports.map(each => each.case_id))
 function isOutlier(report: TriageItem): boolean {
   const category = suggestedCategory(report)
   const mainCategory = suggestedCategory(main.value)
   return !!category && !!mainCategory && category !== mainCategory
 }
-/** Reports of another category come first, the rarest on top. */
+/** All reports but the main one. Those of another category come first, the rarest on top. */
 const others = computed(() =>
   props.reports
     .filter(each => each.case_id !== main.value.case_id)

@@ -4,11 +4,12 @@ import { read } from '../../api/answers'
 import { channelAdvice, isReachable } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 
-/** Warns a dispatcher who has no notification channel. Loaded once, since case updates do not affect it. */
+// Warns a dispatcher who has no notification channel. Loaded once, since case updates do not affect it.
+
 const ONCE = { canWait: true, skipRefreshAll: true }
 const contacts = read(() => '/me/contacts', ONCE).answer
 const settings = read(() => '/me/notifications', ONCE).answer
-const advice = computed(() => contacts.value && channelAdvice(false, contacts.value))
+const advice = computed(() => contacts.value && channelAdvice(/* isResident */ false, contacts.value))
 </script>
 
 <template>

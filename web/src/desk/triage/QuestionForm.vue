@@ -7,6 +7,7 @@ import TextField from '../../forms/TextField.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { t } from './words'
 
+/** Takes the dispatcher's question to the reporter. */
 const props = defineProps<{ caseId: string }>()
 const emit = defineEmits<{ ask: [question: string] }>()
 

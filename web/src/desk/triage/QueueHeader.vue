@@ -15,12 +15,13 @@ const AutomaticStatus = defineAsyncComponent(() => import('../automatic/Automati
 const Filters = defineAsyncComponent(() => import('../cases/Filters.vue'))
 const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))
 
+/** The triage queue's count, search field and filters. */
 const props = defineProps<{ total: number | undefined }>()
 const { filters, queue, selection } = useTriage()
 
 const heading = computed(() => {
   if (!queue.page) return queue.error ? words.unreachable : words.loading
-  if (props.total) return t.waiting(props.total, false)
+  if (props.total) return t.waiting(props.total, /* isMore */ false)
   const formatCount = queue.isFiltered ? t.matching : t.waiting
   return formatCount(queue.reports.length, !!queue.page.next_cursor)
 })

@@ -8,6 +8,7 @@ import { named, words } from '../../words/words'
 import type { CaseDetails } from './details'
 import { t } from './words'
 
+/** A report's text, place and attachments. `details` is undefined until it has loaded. */
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; details: CaseDetails | undefined }>()
 
 const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))

@@ -19,6 +19,7 @@ import { t } from './words'
 
 const EarlierCases = defineAsyncComponent(() => import('../../case/EarlierCases.vue'))
 
+/** The report that is open in triage, with its context and the decision buttons. */
 const { report } = defineProps<{ report: TriageItem }>()
 const { queue, selection, decisions, merge } = useTriage()
 
@@ -47,7 +48,7 @@ watchEffect(
 
 const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 
-/** A confidential report first needs its version for the department, unless it is urgent. */
+/** Classify the open or selected reports. A confidential one is first redacted for the department, unless urgent. */
 function classify(code: string) {
   const category = categories.value.find(item => item.code === code)
   const { lead, targets } = decisions
@@ -58,8 +59,9 @@ function classify(code: string) {
 
   const needsRedaction = (report.confidential || code === WRONGDOING) && !view.value?.redaction
   const isUrgent = report.danger || category?.urgency === 'U'
-  if (!needsRedaction || isUrgent || selection.ids.size || queue.isCurrentGone) send(targets)
-  else void confidentiality.value?.openRedaction(version => send([{ ...targets[0]!, version }]))
+  const mustRedactFirst = needsRedaction && !isUrgent && !selection.ids.size && !queue.isCurrentGone
+  if (mustRedactFirst) void confidentiality.value?.openRedaction(version => send([{ ...targets[0]!, version }]))
+  else send(targets)
 }
 </script>
 

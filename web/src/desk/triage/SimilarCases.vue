@@ -9,7 +9,8 @@ import { caseDetails, thumbnailUrl } from './details'
 import { useTriage } from './state'
 import { t } from './words'
 
-/** Open cases that may be duplicates. The highlighted one is the target of a merge. */
+// Open cases that may be duplicates. The highlighted one is the target of a merge.
+
 const { merge, selection } = useTriage()
 const cards = computed(() =>
   merge.similarCases.map(item => {

@@ -10,6 +10,7 @@ import OpenQuestion from './OpenQuestion.vue'
 import type { Task } from './rows'
 import { t } from './words'
 
+/** An item of the triage queue other than a new report, such as a follow-up visit or an open question. */
 const { task } = defineProps<{ task: Task }>()
 const emit = defineEmits<{ done: [] }>()
 void readNames()
