@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { district, readDistrict } from './district'
 
-/** The district's numbers, each of which dials with one tap. */
+// The district's numbers, each of which dials with one tap.
+
 if (!district.value) readDistrict().catch(() => {})
 </script>
 

@@ -12,7 +12,7 @@ let pendingRequest: Promise<DistrictView> | undefined
 export function readDistrict(): Promise<DistrictView> {
   pendingRequest ??= api
     .get('/district')
-    .then(found => (district.value = found))
+    .then(profile => (district.value = profile))
     .finally(() => (pendingRequest = undefined))
   return pendingRequest
 }

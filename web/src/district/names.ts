@@ -12,12 +12,12 @@ export const UNCLASSIFIED = '-'
 export const communities = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
 
-let isLoaded = false
+let isRequested = false
 
 /** Load the communities and departments, once unless forced. */
 export async function readNames(force = false): Promise<void> {
-  if (isLoaded && !force) return
-  isLoaded = true
+  if (isRequested && !force) return
+  isRequested = true
   try {
     const [communityList, departmentList] = await Promise.all([
       api.get(url('/reference/places', { tier: 'community', ended: true })),
@@ -26,7 +26,7 @@ export async function readNames(force = false): Promise<void> {
     communities.value = communityList.items
     departments.value = departmentList.items
   } catch {
-    isLoaded = false
+    isRequested = false
   }
 }
 
@@ -38,8 +38,10 @@ const itemsByCode = computed(
 )
 
 /** Return the name of a category, a place or a department; its code while nothing else is known. */
-export const nameOfCode = (code: string | null | undefined): string =>
-  code === UNCLASSIFIED ? t.noCategory : code ? nameOf(itemsByCode.value.get(code)) || code : ''
+export const nameOfCode = (code: string | null | undefined): string => {
+  if (code === UNCLASSIFIED) return t.noCategory
+  return code ? nameOf(itemsByCode.value.get(code)) || code : ''
+}
 
 /** The street offices that communities belong to, by name. */
 export const streets = computed(() => [

@@ -7,12 +7,12 @@ const fixedSentences = shallowRef<string[]>()
 
 /** If a text is one of the server's bilingual sentences, or its start, return the reader's half. */
 export function inOneLanguage(text: string, sentences = fixedSentences.value): string {
-  const end = text.indexOf('。 ') + 1
-  if (!end) return text
+  const chineseLength = text.indexOf('。 ') + 1
+  if (!chineseLength) return text
   if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (fixedSentences.value = SENTENCES))
-  const whole = sentences?.find(each => each.startsWith(text))
-  if (!whole) return text
-  return inChinese() ? whole.slice(0, end) : whole.slice(end + 1)
+  const sentence = sentences?.find(each => each.startsWith(text))
+  if (!sentence) return text
+  return inChinese() ? sentence.slice(0, chineseLength) : sentence.slice(chineseLength + 1)
 }
 
 /** Return what a case is called in lists and headings: its words, else its category. A report may have neither. */

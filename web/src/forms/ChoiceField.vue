@@ -2,8 +2,8 @@
 import { toOptionList, type FieldProps, type Options } from './field'
 import FormField from './FormField.vue'
 
-/** A few options as a row of buttons, or as a `list`. If the model is an array, several can be chosen. */
 defineOptions({ inheritAttrs: false })
+/** A few options as a row of buttons, or as a `list`. If the model is an array, several can be chosen. */
 const { options, list, ...field } = defineProps<FieldProps & { options: Options<unknown>; list?: boolean }>()
 const selected = defineModel<Value>({ required: true })
 </script>

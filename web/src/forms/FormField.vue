@@ -24,7 +24,8 @@ const control = computed(() => ({
   'aria-describedby': error.value ? `${generatedId}-error` : props.hint ? `${generatedId}-hint` : undefined,
 }))
 
-function check(): string {
+/** Return the first error among this field's controls, leaving out those of nested fields; empty if there is none. */
+function findInputError(): string {
   const controls = [...(element.value?.querySelectorAll<HTMLInputElement>('input, textarea, select') ?? [])]
   return (
     controls
@@ -40,8 +41,8 @@ function clearError(): void {
 
 watchEffect(onCleanup => {
   const name = fieldName.value
-  form?.fields.set(name, check)
-  onCleanup(() => form?.fields.get(name) === check && form.fields.delete(name))
+  form?.fields.set(name, findInputError)
+  onCleanup(() => form?.fields.get(name) === findInputError && form.fields.delete(name))
 })
 </script>
 

@@ -2,8 +2,8 @@
 import { toOptionList, type FieldProps, type Options } from './field'
 import FormField from './FormField.vue'
 
-/** A drop-down list. `<option>`s in the slot come before the `options`. */
 defineOptions({ inheritAttrs: false })
+/** A drop-down list. `<option>`s in the slot come before the `options`. */
 const { options, ...field } = defineProps<FieldProps & { options?: Options<unknown> | undefined }>()
 const selected = defineModel<Value>({ required: true })
 </script>

@@ -3,8 +3,8 @@ import { ref } from 'vue'
 import type { FieldProps } from './field'
 import FormField from './FormField.vue'
 
-/** An input of any textual `type`, including numbers and dates. With `rows`, it is a text area. */
 defineOptions({ inheritAttrs: false })
+/** An input of any textual `type`, including numbers and dates. With `rows`, it is a text area. */
 const props = defineProps<FieldProps>()
 const value = defineModel<Value>({ required: true })
 const input = ref<HTMLElement>()

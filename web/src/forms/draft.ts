@@ -43,9 +43,12 @@ export class Draft<Values extends object, FileField extends string = string> {
   isLoaded: boolean
   /** The idempotency key of the submission, shared by all tabs that show this draft. */
   key = uuid()
+  /** For each request that the form has sent, how often its key was replaced. */
   attempts: Record<string, number> = {}
 
+  /** The storage name; empty if the draft is not stored. */
   private readonly name: string
+  /** A field counts as edited when it differs from its value here. */
   private baseline: Values
   private lastSaved: string | undefined
   private isDisposed = false

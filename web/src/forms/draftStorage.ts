@@ -30,7 +30,8 @@ function saveInTab(key: string, text: string): void {
 
 /** Save or delete a draft. A reload cancels pending IndexedDB writes, so sessionStorage holds it until it is written. */
 export async function saveDraft(name: string, draft?: StoredDraft): Promise<void> {
-  const [key, text] = [`draft ${name}`, JSON.stringify(draft ?? null)]
+  const key = `draft ${name}`
+  const text = JSON.stringify(draft ?? null)
   saveInTab(key, text)
   await saveLocal(key, JSON.parse(text) ?? undefined)
   if (sessionStorage.getItem(key) === text) sessionStorage.removeItem(key)

@@ -12,7 +12,9 @@ function deriveKey(base: string, label: string): string {
 }
 
 interface SentRequest {
+  /** The fingerprint of the body. */
   content: string
+  /** The version of the record that the first attempt was based on. */
   version: number | undefined
   isAccepted: boolean
 }
@@ -46,10 +48,12 @@ export class FormRequests {
 
   /** Throws: Problem, Unreachable. */
   async post(path: string, body?: object, options: RequestOptions = {}): Promise<unknown> {
+    // One press may post to a path several times, so the id includes a count.
     const id = `${path} ${this.pathsOfThisPress.filter(earlier => earlier === path).length}`
     this.pathsOfThisPress.push(path)
     const content = fingerprint(body)
-    if (this.sent.get(id)?.isAccepted && this.sent.get(id)?.content !== content) this.replaceKey(id)
+    const isEditedSinceAccepted = this.sent.get(id)?.isAccepted && this.sent.get(id)?.content !== content
+    if (isEditedSinceAccepted) this.replaceKey(id)
 
     const earlier = this.sent.get(id)
     const request = { content, version: (earlier ?? options).version, isAccepted: false }

@@ -4,8 +4,8 @@ import { HOUR_MS } from '../time/clock'
 const LEASE_MS = 12 * HOUR_MS
 let ownNumber: number | undefined
 
-const isHeld = (tab: number): boolean => Date.now() - Number(localStorage.getItem(`tab ${tab}`)) < LEASE_MS
-const hold = (): void => localStorage.setItem(`tab ${ownNumber}`, String(Date.now()))
+const isLeased = (tab: number): boolean => Date.now() - Number(localStorage.getItem(`tab ${tab}`)) < LEASE_MS
+const renewLease = (): void => localStorage.setItem(`tab ${ownNumber}`, String(Date.now()))
 
 /** Return this tab's earlier number, or the next free one: a duplicated tab inherits a number that is in use. */
 function chooseTabNumber(): number {
@@ -14,7 +14,7 @@ function chooseTabNumber(): number {
   // eslint-disable-next-line compat/compat -- read only where it exists
   const isSameTab = load?.type === 'reload' || ('wasDiscarded' in document && document.wasDiscarded)
   if (sessionStorage.tab && isSameTab) return tab
-  while (isHeld(tab)) tab++
+  while (isLeased(tab)) tab++
   return tab
 }
 
@@ -24,8 +24,8 @@ export function inThisTab(title: string): string {
     ownNumber = chooseTabNumber()
     sessionStorage.tab = String(ownNumber)
     addEventListener('pagehide', () => localStorage.removeItem(`tab ${ownNumber}`))
-    addEventListener('pageshow', hold)
+    addEventListener('pageshow', renewLease)
   }
-  hold()
+  renewLease()
   return ownNumber ? `${title}tab ${ownNumber}` : title
 }

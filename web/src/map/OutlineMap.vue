@@ -19,28 +19,28 @@ const props = defineProps<{ outlines: NamedOutline[]; label: string }>()
 const MAX_ZOOM = 19
 const CHARACTER_PX = 14
 
-const frame = ref<HTMLElement>()
+const mapElement = ref<HTMLElement>()
 let map: L.Map | undefined
 let tiles: Tiles | undefined
 
 onMounted(async () => {
   tiles = await readTiles().catch(() => undefined)
-  if (frame.value) map = createMap(frame.value, tiles)
+  if (mapElement.value) map = createMap(mapElement.value, tiles)
 })
 watch(
   () => props.outlines,
   () => {
-    if (!map || !frame.value) return
+    if (!map || !mapElement.value) return
     const centre = map.getCenter()
     const zoom = map.getZoom()
     map.remove()
-    map = createMap(frame.value, tiles).setView(centre, zoom, { animate: false })
+    map = createMap(mapElement.value, tiles).setView(centre, zoom, { animate: false })
   },
 )
 onUnmounted(() => map?.remove())
 
 function createMap(element: HTMLElement, source: Tiles | undefined): L.Map {
-  const at = (position: Pair) => L.latLng([...(source?.onMap(position) ?? position)].reverse() as Pair)
+  const toLatLng = (position: Pair) => L.latLng([...(source?.onMap(position) ?? position)].reverse() as Pair)
   const leaflet = L.map(element, { maxZoom: MAX_ZOOM, zoomSnap: 0.25, zoomControl: false, attributionControl: false })
   L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
   L.control.scale({ imperial: false }).addTo(leaflet)
@@ -50,7 +50,7 @@ function createMap(element: HTMLElement, source: Tiles | undefined): L.Map {
   const areas = L.featureGroup(
     [...props.outlines].reverse().map(({ name, kind, polygons }) =>
       L.polygon(
-        polygons.map(rings => rings.map(ring => ring.map(at))),
+        polygons.map(rings => rings.map(ring => ring.map(toLatLng))),
         { className: kind },
       ).bindTooltip(textElement(name), { sticky: true }),
     ),
@@ -59,16 +59,16 @@ function createMap(element: HTMLElement, source: Tiles | undefined): L.Map {
   if (source) addTiles(leaflet, source.tiles, MAX_ZOOM)
   areas.addTo(leaflet)
 
-  const spots = props.outlines.map(each => ({ ...each, spot: at(middleOf(each.polygons).at) }))
+  const spots = props.outlines.map(each => ({ ...each, spot: toLatLng(middleOf(each.polygons).at) }))
   const names = L.layerGroup().addTo(leaflet)
   function showNames() {
     names.clearLayers()
-    const taken: L.Bounds[] = []
+    const occupiedBoxes: L.Bounds[] = []
     for (const { name, kind, spot } of spots) {
-      const half = L.point((name.length * CHARACTER_PX) / 2, CHARACTER_PX / 2 + 1)
-      const box = L.bounds(leaflet.project(spot).subtract(half), leaflet.project(spot).add(half))
-      if (taken.some(other => other.intersects(box))) continue
-      taken.push(box)
+      const halfSize = L.point((name.length * CHARACTER_PX) / 2, CHARACTER_PX / 2 + 1)
+      const box = L.bounds(leaflet.project(spot).subtract(halfSize), leaflet.project(spot).add(halfSize))
+      if (occupiedBoxes.some(other => other.intersects(box))) continue
+      occupiedBoxes.push(box)
       const icon = L.divIcon({ html: textElement(name), className: `name ${kind}`, iconSize: [0, 0] })
       L.marker(spot, { icon, interactive: false, keyboard: false }).addTo(names)
     }
@@ -82,7 +82,7 @@ const textElement = (textContent: string) => Object.assign(document.createElemen
 </script>
 
 <template>
-  <div ref="frame" class="map" role="group" :aria-label="label" />
+  <div ref="mapElement" class="map" role="group" :aria-label="label" />
 </template>
 
 <style scoped>

@@ -10,7 +10,7 @@ import { isWithin } from './shapes'
 import { pairOf, pointOf, readSource, type MapSource, type Mark } from './source'
 import { addTiles } from './tiles'
 
-/** Circles around facilities, and the buildings outside of them. */
+/** Circles with a radius of `metres` `around` facilities. `tooFar` has the codes of the buildings outside them. */
 interface Reach {
   metres: number
   around: Point[]
@@ -38,12 +38,12 @@ const MARK_PX = 40
 /** The approximate size of a label, used to skip overlapping ones. */
 const LABEL_DEGREES = { wide: 0.0014, high: 0.0002 }
 /** What a map shows of a district that has neither outlines nor positions. */
-const CHINA: L.LatLngTuple[] = [
+const CHINA_BOUNDS: L.LatLngTuple[] = [
   [18, 73],
   [54, 136],
 ]
 
-const frame = ref<HTMLElement>()
+const mapElement = ref<HTMLElement>()
 const error = ref('')
 let map: L.Map | undefined
 let centreOn: ((point: Point) => void) | undefined
@@ -54,7 +54,7 @@ onMounted(async () => {
   try {
     const source = await readSource()
     if (!source.tiles.tiles && !source.outlines.features.length) error.value = words.noMap
-    else if (frame.value) map = createMap(frame.value, source)
+    else if (mapElement.value) map = createMap(mapElement.value, source)
   } catch {
     error.value = words.noMapNow
   }
@@ -77,14 +77,15 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
   L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
   leaflet.attributionControl?.setPrefix(false).addAttribution(escapeHtml(tiles.credit))
 
-  const outlined = L.geoJSON(outlines as GeoJsonObject, {
+  // The class `meant` highlights an area.
+  const outlineLayer = L.geoJSON(outlines as GeoJsonObject, {
     coordsToLatLng: ([longitude, latitude]) => toLatLng(pointOf([longitude!, latitude!])),
     interactive: false,
     style: feature => ({
       className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}`,
     }),
   })
-  const selectedOutline = outlined
+  const selectedOutline = outlineLayer
     .getLayers()
     .find(each => String((each as L.Path).options.className).endsWith('meant')) as L.Polygon | undefined
   leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < MIN_LABEL_ZOOM))
@@ -96,13 +97,14 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
       maxZoom: STREET_ZOOM,
       padding: [MARK_PX, MARK_PX],
     })
-  else leaflet.fitBounds(outlines.features.length ? (selectedOutline ?? outlined).getBounds() : boundsOfPlaces())
+  else leaflet.fitBounds(outlines.features.length ? (selectedOutline ?? outlineLayer).getBounds() : boundsOfPlaces())
 
   addTiles(leaflet, tiles, MAX_ZOOM)
-  outlined.addTo(leaflet)
+  outlineLayer.addTo(leaflet)
   for (const each of props.reach?.around ?? [])
     L.circle(toLatLng(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
-  const labelled: L.LatLng[] = []
+  const labelledSpots: L.LatLng[] = []
+  // Tiers are in reverse alphabetical order, so buildings are the last to get a label.
   for (const place of currentPlaces().sort((one, other) => other.tier.localeCompare(one.tier))) {
     if (place.longitude_deg == null || place.latitude_deg == null) continue
     const spot = toLatLng(place as Point)
@@ -114,13 +116,12 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
       className: `spot ${place.tier}`,
       interactive: false,
     })
-    if (
-      !labelled.some(
-        other =>
-          Math.abs(other.lat - spot.lat) < LABEL_DEGREES.high && Math.abs(other.lng - spot.lng) < LABEL_DEGREES.wide,
-      )
-    ) {
-      labelled.push(spot)
+    const overlapsLabel = labelledSpots.some(
+      other =>
+        Math.abs(other.lat - spot.lat) < LABEL_DEGREES.high && Math.abs(other.lng - spot.lng) < LABEL_DEGREES.wide,
+    )
+    if (!overlapsLabel) {
+      labelledSpots.push(spot)
       marker.bindTooltip(escapeHtml(nameOf(place)), {
         permanent: true,
         direction: isBuilding ? 'right' : 'center',
@@ -136,7 +137,7 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
       interactive: false,
       keyboard: false,
     }).addTo(leaflet)
-  const marked = L.layerGroup().addTo(leaflet)
+  const markLayer = L.layerGroup().addTo(leaflet)
   redrawMarks = drawMarks
   leaflet.on('zoomend', drawMarks)
   drawMarks()
@@ -144,7 +145,7 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
 
   /** Overlapping marks are clustered. Clicking a cluster zooms in. */
   function drawMarks() {
-    marked.clearLayers()
+    markLayer.clearLayers()
     const groups: Mark[][] = []
     const pixel = (each: Mark) => leaflet.project(toLatLng(each.point))
     for (const each of props.marks ?? []) {
@@ -162,22 +163,22 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
       L.marker(toLatLng(group[0]!.point), { icon, title: group.map(each => each.label).join('\n') })
         .on('click', choose)
         .on('keypress', ({ originalEvent }) => /^(Enter| )$/.test(originalEvent.key) && choose())
-        .addTo(marked)
+        .addTo(markLayer)
     }
   }
 
   function boundsOfPlaces() {
     const spots = currentPlaces().filter(each => each.longitude_deg != null)
-    return L.latLngBounds(spots.length ? spots.map(each => toLatLng(each as Point)) : CHINA)
+    return L.latLngBounds(spots.length ? spots.map(each => toLatLng(each as Point)) : CHINA_BOUNDS)
   }
 
   function emitCentre() {
     const { lng, lat } = leaflet.getCenter()
     const here = stored([lng, lat])
-    const within = outlines.features.find(
+    const gridOutline = outlines.features.find(
       ({ properties, geometry }) => properties.tier === 'grid' && isWithin(here, geometry.coordinates),
     )
-    emit('moved', pointOf(here), within?.properties.code ?? null)
+    emit('moved', pointOf(here), gridOutline?.properties.code ?? null)
   }
 }
 
@@ -188,7 +189,7 @@ const escapeHtml = (text: string) => text.replace(/[&<>]/g, each => `&#${each.ch
 <template>
   <p v-if="error" class="soft" role="status">{{ error }}</p>
   <div v-else class="frame">
-    <div ref="frame" class="map far" role="group" :aria-label="chooses ? words.mapHow : words.onMap" />
+    <div ref="mapElement" class="map far" role="group" :aria-label="chooses ? words.mapHow : words.onMap" />
     <i v-if="chooses" class="pin" aria-hidden="true" />
   </div>
 </template>

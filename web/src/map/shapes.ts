@@ -2,6 +2,7 @@ import type { Outline, Outlines } from '../api/types'
 
 /** Longitude and latitude, or x and y on a drawing. */
 type Pair = [number, number]
+/** An outer ring, followed by its holes. */
 type Polygon = Pair[][]
 
 /** An outline on a drawing of a district. */
@@ -22,6 +23,7 @@ export interface Drawing {
 }
 
 export const WIDTH = 1000
+/** The positions tried for a label, as fractions of a shape's width and height. */
 const CANDIDATE_FRACTIONS = [
   0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9,
 ]
@@ -29,7 +31,7 @@ const CANDIDATE_FRACTIONS = [
 const isCommunity = ({ properties }: Outline) => properties.tier === 'community'
 const edgesOf = (ring: Pair[]) => ring.slice(1).map((to, n) => [ring[n]!, to] as const)
 
-/** Return where a line from left to right crosses the edges of a polygon, its holes included. */
+/** Return the x values, ascending, at which the horizontal line at `y` crosses a polygon's edges, holes included. */
 const crossings = (polygon: Polygon, y: number): number[] =>
   polygon
     .flatMap(edgesOf)
@@ -48,7 +50,7 @@ function boundingBox(polygons: Polygon[]) {
   return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
 }
 
-/** Return the middle of the widest part at half the height, which is within any shape. */
+/** Return a point inside a shape: the middle of its widest span at half its height. `room` is that span's width. */
 export function middleOf(polygons: Polygon[]): { at: Pair; room: number } {
   const { top, bottom } = boundingBox(polygons)
   const y = (top + bottom) / 2
@@ -68,15 +70,15 @@ export interface Label {
 }
 
 /** Choose a label position that avoids other labels and, where possible, the counts and the shape's edge. */
-export function placeForName({ polygons }: Shape, half: Pair, numbers: Pair[], labels: Label[]): Pair {
+export function placeForName({ polygons }: Shape, half: Pair, countPositions: Pair[], labels: Label[]): Pair {
   const { left, right, top, bottom } = boundingBox(polygons)
   const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
   const [halfWidth, halfHeight] = half
-  const near = numbers.filter(
+  const nearbyCounts = countPositions.filter(
     ([x, y]) => x > left - halfWidth && x < right + halfWidth && y > top - halfHeight && y < bottom + halfHeight,
   )
-  const coveredNumbers = ([x, y]: Pair) =>
-    near.filter(other => Math.abs(other[0] - x) < halfWidth + halfHeight && Math.abs(other[1] - y) < 2 * halfHeight)
+  const coveredCounts = ([x, y]: Pair) =>
+    nearbyCounts.filter(other => Math.abs(other[0] - x) < halfWidth + halfHeight && Math.abs(other[1] - y) < 2 * halfHeight)
       .length
   const collides = ([x, y]: Pair) =>
     labels.some(
@@ -94,24 +96,24 @@ export function placeForName({ polygons }: Shape, half: Pair, numbers: Pair[], l
   const free = candidates.filter(point => !collides(point) && isWithin(point, polygons))
   const costs = (free.length ? free : candidates).map(point => ({
     point,
-    cost: 2 * coveredNumbers(point) + cornersOutside(point) + distanceFromMiddle(point),
+    cost: 2 * coveredCounts(point) + cornersOutside(point) + distanceFromMiddle(point),
   }))
   return costs.reduce((one, other) => (other.cost < one.cost ? other : one)).point
 }
 
-/** Draw a district: over so short a way the Earth is flat. */
+/** Project a district's outlines to SVG paths. At this scale the Earth can be treated as flat. */
 export function drawn({ features }: Outlines): Drawing {
   const { left, right, top, bottom } = boundingBox(features.flatMap(({ geometry }) => geometry.coordinates))
-  const across = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
-  const scale = WIDTH / ((right - left) * across)
+  const longitudeScale = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
+  const scale = WIDTH / ((right - left) * longitudeScale)
   const height = (bottom - top) * scale
-  const place = ([longitude, latitude]: Pair): Pair => [
-    (longitude - left) * across * scale,
+  const project = ([longitude, latitude]: Pair): Pair => [
+    (longitude - left) * longitudeScale * scale,
     (bottom - latitude) * scale,
   ]
 
   const shapeOf = (feature: Outline): Shape => {
-    const polygons = feature.geometry.coordinates.map(polygon => polygon.map(ring => ring.map(place)))
+    const polygons = feature.geometry.coordinates.map(polygon => polygon.map(ring => ring.map(project)))
     const path = polygons
       .flat()
       .map(ring => `M${ring.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`)

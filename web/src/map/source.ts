@@ -5,10 +5,12 @@ import type { MapView, Outlines, Point } from '../api/types'
 type Pair = [number, number]
 type Convert = (position: Pair) => Pair
 
-/** The tiles of the map service, and how positions in WGS-84, which is what the system stores, lie on them. */
+/** The map service's settings, with conversions for positions, which the system stores in WGS-84. */
 export interface Tiles {
   tiles: MapView
+  /** From WGS-84 to the tiles' coordinates. */
   onMap: Convert
+  /** From the tiles' coordinates to WGS-84. */
   stored: Convert
 }
 /** The outlines and tile settings that a map needs. */

@@ -31,9 +31,9 @@ async function addFiles(event: Event) {
         errors.value.push(words.tooManyFiles(MAX_FILES, files.length - index))
         break
       }
-      const shot = await prepareUpload(file)
-      if (typeof shot === 'string') errors.value.push(shot)
-      else shots.value = [...shots.value, shot]
+      const fileOrError = await prepareUpload(file)
+      if (typeof fileOrError === 'string') errors.value.push(fileOrError)
+      else shots.value = [...shots.value, fileOrError]
       // The model updates only when the parent renders.
       await nextTick()
     }

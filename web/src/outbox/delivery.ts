@@ -27,7 +27,7 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
     const version = { path: await resolvePath(entry), body: entry.sent! }
     // Offline, the request cannot have arrived.
     if (navigator.onLine)
-      await store.updateEntry(key, kept => ({ unanswered: appendVersion(kept.unanswered, version) }))
+      await store.updateEntry(key, stored => ({ unanswered: appendVersion(stored.unanswered, version) }))
     await store.markArrived(toArrivedEntry(entry, await send(entry, version)))
   } catch (error) {
     if (!isFinal(error)) throw error
@@ -48,6 +48,7 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
 const send = ({ key, requestKey }: Entry, { path, body }: Version): Promise<Receipt> =>
   call(path, { key: requestKey ?? key, body })
 
+/** Add a version of a request at the end of a list, removing an identical earlier one. */
 const appendVersion = (versions: Version[] = [], version: Version): Version[] => [
   ...versions.filter(each => JSON.stringify(each) !== JSON.stringify(version)),
   version,
@@ -126,9 +127,9 @@ async function guessPlace(key: string): Promise<boolean> {
   const place = body && !body.grid && (await placeGuesser?.(body))
   if (!place) return false
   // Its owner may have chosen a place meanwhile.
-  await store.updateEntry(key, kept =>
-    kept.sent && !kept.body.grid
-      ? { body: { ...kept.body, ...place }, requestKey: uuid(), sent: null, unanswered: [] }
+  await store.updateEntry(key, stored =>
+    stored.sent && !stored.body.grid
+      ? { body: { ...stored.body, ...place }, requestKey: uuid(), sent: null, unanswered: [] }
       : {},
   )
   return true
@@ -145,21 +146,21 @@ async function sendFilesAgain(key: string): Promise<void> {
 /** Upload an entry's files and freeze its request body, so that every retry and tab sends the same one. */
 async function prepare(key: string): Promise<Entry | undefined> {
   let entry = await store.find(key)
-  for (const { key: file, mediaId } of entry?.attachments ?? []) {
-    const attachment = entry!.attachments.find(each => each.key === file)
+  for (const { key: fileKey, mediaId } of entry?.attachments ?? []) {
+    const attachment = entry!.attachments.find(each => each.key === fileKey)
     if (mediaId || !attachment || entry!.state !== 'waiting') continue
-    const sent = await upload(attachment)
+    const uploadedId = await upload(attachment)
     entry = await store.updateEntry(key, ({ attachments }) => ({
-      attachments: attachments.map(each => (each.key === file ? { ...each, mediaId: sent } : each)),
+      attachments: attachments.map(each => (each.key === fileKey ? { ...each, mediaId: uploadedId } : each)),
     }))
     if (!entry) return undefined
   }
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
-  return store.updateEntry(key, kept => (isReady(kept) ? { sent: kept.sent ?? buildBody(kept) } : {}))
+  return store.updateEntry(key, stored => (isReady(stored) ? { sent: stored.sent ?? buildBody(stored) } : {}))
 }
 
-/** The user may have paused the entry or changed its files during the upload. */
+/** Return whether an entry can be sent. The user may have paused it or changed its files during the upload. */
 const isReady = ({ state, attachments }: Entry): boolean =>
   state === 'waiting' && attachments.every(each => each.mediaId)
 
@@ -177,6 +178,7 @@ function buildBody({ body, times, attachments }: Entry): Record<string, unknown>
   return sent
 }
 
+/** Fill in the path's case id. A follow-up takes it from the entry that it comes `after`. */
 async function resolvePath({ path, after, caseId }: Entry): Promise<string> {
   const id = after ? (await store.find(after))?.caseId : caseId
   return path.replace('{case_id}', id ?? '')

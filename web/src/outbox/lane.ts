@@ -14,6 +14,7 @@ const TAKEOVER_AFTER_S = 60
 interface Queue {
   /** Return the entry to send next. */
   next: (skipped: Entry[]) => Promise<Entry | undefined>
+  /** Called after an entry has been processed. */
   changed: () => Promise<void>
 }
 
@@ -40,12 +41,13 @@ export class Lane {
     })
   }
 
+  /** Send all waiting entries, once the current run has ended. */
   send(): Promise<void> {
     clearTimeout(this.timer)
     const send = (): Promise<void> => this.sendAll()
-    return (this.currentRun = this.currentRun.then(
-      () => navigator.locks?.request(`outbox ${this.name}`, send).catch(send) ?? send(),
-    ))
+    const sendWithLock = () => navigator.locks?.request(`outbox ${this.name}`, send).catch(send) ?? send()
+    this.currentRun = this.currentRun.then(sendWithLock)
+    return this.currentRun
   }
 
   private async sendAll(): Promise<void> {

@@ -12,6 +12,7 @@ import { Lane, type Progress } from './lane'
 /** The current account's outbox entries, newest first. */
 export const entries = shallowRef<Entry[]>([])
 export const waiting = computed(() => entries.value.filter(({ state }) => state === 'waiting'))
+/** Entries that the server refused, and those paused for editing. Only the former have a `problem`. */
 export const refused = computed(() => entries.value.filter(({ state }) => state === 'refused'))
 
 const HISTORY_DAYS = 30
@@ -58,20 +59,20 @@ export const pendingCaseUrl = <Step extends 'diary' | 'evidence'>(step: Step) =>
 
 /** Slow uploads have their own lane, so that they do not block other requests. */
 const isFileUpload = ({ kind }: Entry): boolean => kind === 'evidence'
-const files = new Lane('files', { next: failed => next(isFileUpload, failed), changed })
-const requests = new Lane('requests', {
-  next: failed => next(entry => !isFileUpload(entry), failed),
+const fileLane = new Lane('files', { next: failed => nextToSend(isFileUpload, failed), changed: refreshAllTabs })
+const requestLane = new Lane('requests', {
+  next: failed => nextToSend(entry => !isFileUpload(entry), failed),
   async changed() {
-    await changed()
+    await refreshAllTabs()
     // A file may have waited for its report.
-    void files.send()
+    void fileLane.send()
   },
 })
 
 /** `signed-out`: what waits is sent once its owner has signed in again. */
 export const connection = computed((): Progress | 'signed-out' => {
   if (signedOut.value) return 'signed-out'
-  const both = [requests.progress.value, files.progress.value]
+  const both = [requestLane.progress.value, fileLane.progress.value]
   return both.find(each => each === 'unreachable') ?? both.find(each => each === 'sending') ?? 'idle'
 })
 
@@ -91,13 +92,15 @@ let lastEnqueue: Promise<unknown> = Promise.resolve()
 /** Store a request durably and start sending it. */
 export function enqueue<T extends Target<'post'>>(submission: Submission<T>): Promise<void>
 export function enqueue(submission: Request): Promise<void> {
-  const [key, form] = [submission.draft?.key() ?? uuid(), submission.draft?.form() ?? null]
+  const key = submission.draft?.key() ?? uuid()
+  const form = submission.draft?.form() ?? null
   // Serialised, so that the second tap of a double tap finds the first one's entry.
   const stored = lastEnqueue.then(() => storeSubmission(submission, key, form))
   lastEnqueue = stored.catch(() => {})
   return stored
 }
 
+/** Save a request with its files and follow-ups. It replaces the entry that it corrects; a duplicate is dropped. */
 async function storeSubmission(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
   const earlier = form
@@ -105,38 +108,40 @@ async function storeSubmission(submission: Request, key: string, form: FormSnaps
     : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab may have submitted the same draft already.
-  if (!earlier || corrected || !hasSameValues(earlier.form, form)) {
+  const isKeyTaken = !!earlier && !corrected
+  const isDuplicate = isKeyTaken && hasSameValues(earlier.form, form)
+  if (!isDuplicate) {
     const entry = {
-      ...createEntry(submission, owner, earlier && !corrected ? uuid() : key, form),
+      ...createEntry(submission, owner, isKeyTaken ? uuid() : key, form),
       ...(corrected && correctionFields(corrected)),
       times: submissionTimes(submission, corrected),
     }
-    const [parts, files] = attachFiles(entry, submission.shots ?? {}, corrected)
-    const next = (submission.next ?? []).map((each, index) => ({
+    const [entryAndVideos, files] = attachFiles(entry, submission.shots ?? {}, corrected)
+    const followUps = (submission.next ?? []).map((each, index) => ({
       ...createEntry(each, entry.owner, uuid(), null),
       after: entry.key,
       times: submissionTimes(each, corrected),
       keptAt: entry.keptAt + 1 + index,
     }))
     const replaced = corrected ? (await dependentEntries(corrected)).filter(each => !isFileUpload(each)) : []
-    await store.saveEntries([...parts, ...next], files, form?.name, replaced)
+    await store.saveEntries([...entryAndVideos, ...followUps], files, form?.name, replaced)
   }
   submission.draft?.clear()
-  await changed()
+  await refreshAllTabs()
   void flushOutbox()
 }
 
-/** A refused entry needs a new key. A paused one keeps its key, since an earlier version may have arrived. */
+/** What a correction inherits. A refused entry gets a new request key; a paused one may have arrived, so keeps it. */
 const correctionFields = ({ key, requestKey = key, keptAt, problem, unanswered = [] }: Entry): Partial<Entry> => ({
   keptAt,
   requestKey: problem ? uuid() : requestKey,
   unanswered,
 })
 
-/** Editing a waiting entry does not move its times forward. */
+/** Return a request's times. Editing a waiting entry does not move them forward. */
 function submissionTimes({ times = {} }: Request, corrected: Entry | undefined): Record<string, number> {
-  const first = corrected && !corrected.problem ? corrected.keptAt : Infinity
-  return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, first)]))
+  const latestAllowed = corrected && !corrected.problem ? corrected.keptAt : Infinity
+  return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, latestAllowed)]))
 }
 
 const dependentEntries = async ({ key }: Entry): Promise<Entry[]> =>
@@ -145,6 +150,7 @@ const dependentEntries = async ({ key }: Entry): Promise<Entry[]> =>
 const hasSameValues = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
   JSON.stringify(one?.said) === JSON.stringify(other?.said)
 
+/** Set an entry's attachments. Return the entry with any separate video entries, and the file contents to store. */
 function attachFiles(
   entry: Entry,
   shots: Record<string, MediaFile[]>,
@@ -172,16 +178,16 @@ function attachFiles(
 
 /** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
 export async function pauseEntry({ key }: Entry): Promise<boolean> {
-  const held = await store.updateEntry(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
-  await changed()
-  return held?.state === 'refused'
+  const updated = await store.updateEntry(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
+  await refreshAllTabs()
+  return updated?.state === 'refused'
 }
 
 /** Resume sending a paused entry unchanged. */
 export async function resumeEntry({ key, form }: Entry): Promise<void> {
   await store.updateEntry(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
   if (form?.name.endsWith(key)) await store.saveEntries([], [], form.name)
-  await changed()
+  await refreshAllTabs()
   void flushOutbox()
 }
 
@@ -201,7 +207,7 @@ const fileKeys = ({ shots }: FormSnapshot): string =>
 /** Delete an entry and its follow-up requests. */
 export async function discard(entry: Entry): Promise<void> {
   await store.discard([entry, ...(await dependentEntries(entry))])
-  await changed()
+  await refreshAllTabs()
 }
 
 const isVideo = (shot: MediaFile): boolean => shot.type.startsWith('video/')
@@ -239,7 +245,7 @@ function createEntry(submission: Request, account: string, key: string, form: Fo
   }
 }
 
-/** Return the form for a correction. */
+/** Return the snapshot from which an entry can later be reopened for a correction. */
 function correctionForm(form: FormSnapshot, key: string): FormSnapshot {
   // A correction has a draft of its own: the form may hold the next report or entry by then.
   const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
@@ -247,34 +253,34 @@ function correctionForm(form: FormSnapshot, key: string): FormSnapshot {
   return { ...form, shots: { ...form.shots }, name, address }
 }
 
-const createVideoEntry = (first: Entry, shot: MediaFile): Entry => ({
+const createVideoEntry = (parent: Entry, shot: MediaFile): Entry => ({
   ...createEntry(
-    { kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} },
-    first.owner,
+    { kind: 'evidence', path: pendingCaseUrl('evidence'), title: parent.title, body: {} },
+    parent.owner,
     uuid(),
     null,
   ),
-  after: first.key,
-  caseId: first.caseId,
+  after: parent.key,
+  caseId: parent.caseId,
   attachments: [toAttachment('evidence', shot)],
-  keptAt: first.keptAt + 1,
+  keptAt: parent.keptAt + 1,
 })
 
 /** Send all waiting entries. */
 export async function flushOutbox(): Promise<void> {
   if (!owner) return
-  await requests.send()
-  void files.send()
+  await requestLane.send()
+  void fileLane.send()
 }
 
 /** Return the oldest entry that is ready. Entries for the same resource as a failed one wait behind it. */
-async function next(belongsToLane: (entry: Entry) => boolean, failed: Entry[]): Promise<Entry | undefined> {
+async function nextToSend(belongsToLane: (entry: Entry) => boolean, failed: Entry[]): Promise<Entry | undefined> {
   const stored = await store.allEntries()
   const arrived = new Set(stored.filter(({ state }) => state === 'arrived').map(({ key }) => key))
-  const held = new Set(failed.map(resourceId))
+  const blockedResources = new Set(failed.map(resourceId))
   return stored
     .filter(entry => entry.owner === owner && entry.state === 'waiting' && belongsToLane(entry))
-    .filter(entry => (entry.after === null || arrived.has(entry.after)) && !held.has(resourceId(entry)))
+    .filter(entry => (entry.after === null || arrived.has(entry.after)) && !blockedResources.has(resourceId(entry)))
     .sort((a, b) => a.keptAt - b.keptAt)[0]
 }
 
@@ -283,7 +289,7 @@ const resourceId = ({ path, key }: Entry): string => /[0-9a-f-]{36}/.exec(path)?
 
 const otherTabs = 'BroadcastChannel' in self ? new BroadcastChannel('outbox') : null
 
-async function changed(): Promise<void> {
+async function refreshAllTabs(): Promise<void> {
   await refresh()
   otherTabs?.postMessage(null)
 }
@@ -296,9 +302,9 @@ async function refresh(): Promise<void> {
 /** Delete old delivered entries and orphaned files. */
 async function prune(): Promise<void> {
   const awaited = new Set(waiting.value.map(({ after }) => after))
-  const old = Date.now() - HISTORY_DAYS * DAY_MS
+  const cutoff = Date.now() - HISTORY_DAYS * DAY_MS
   const expired = entries.value.filter(
-    ({ key, state, keptAt }) => state === 'arrived' && keptAt < old && !awaited.has(key),
+    ({ key, state, keptAt }) => state === 'arrived' && keptAt < cutoff && !awaited.has(key),
   )
   if (expired.length) await store.discard(expired)
   await store.deleteOrphanedFiles()

@@ -18,7 +18,8 @@ export async function uploadResumable(key: string, file: Blob): Promise<string> 
   })
   if (!created.ok) throw await readProblem(created)
   const { upload_id: id, media, offset_bytes } = (await created.json()) as UploadState
-  let [mediaId, offset] = [media?.media_id ?? null, offset_bytes]
+  let mediaId = media?.media_id ?? null
+  let offset = offset_bytes
   while (!mediaId) {
     const chunk = file.slice(offset, offset + CHUNK_BYTES, 'application/offset+octet-stream')
     const answer = await send(url('/uploads/{upload_id}', { upload_id: id }), {

@@ -10,20 +10,21 @@ import { hasDesk, id, wide } from '../router/router'
 import Listing from '../ui/Listing.vue'
 import PageFrame from './PageFrame.vue'
 
-/** A case's own page, which can be linked to and printed. */
+// A case's own page, which can be linked to and printed.
+
 const caseId = id.value
 const isAtDesk = hasDesk.value && wide.matches
-const reading = read(() => url('/cases/{case_id}', { case_id: caseId }))
-const view = reading.answer
-const title = computed(() => (view.value ? firstSentence(caseTitle(view.value.text, view.value.category)) : ''))
+const caseQuery = read(() => url('/cases/{case_id}', { case_id: caseId }))
+const caseView = caseQuery.answer
+const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value.category)) : ''))
 /** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 </script>
 
 <template>
   <PageFrame :desk="isAtDesk" :title="title" :back="hasDesk ? '/' : '/records'">
-    <Listing :reading="reading" :empty="false" nothing="">
-      <Case v-if="view" :view="view" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
+    <Listing :reading="caseQuery" :empty="false" nothing="">
+      <Case v-if="caseView" :view="caseView" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
     </Listing>
   </PageFrame>
 </template>

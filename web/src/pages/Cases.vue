@@ -12,11 +12,12 @@ import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
 import { words } from '../words/words'
 
-/** The staff's list of cases on a phone, with a search and a filter by stage. */
+// The staff's list of cases on a phone, with a search and a filter by stage.
+
 const stage = ref('')
 const search = ref('')
-const cases = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
-/** The phone has tabs of its own for these. */
+const casesQuery = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
+/** The desk pages to link to, except cases and orders, for which the phone has its own tabs. */
 const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
 </script>
 
@@ -28,8 +29,8 @@ const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', '
     <h1>{{ words.cases }}</h1>
     <SearchField v-model="search" :label="words.casesFind" />
     <ChoiceField v-model="stage" class="stages" :label="words.cases" hide-label :options="words.stages" />
-    <Listing :reading="cases" :empty="!cases.answer.value?.items.length" :nothing="words.noCases">
-      <CaseRows :page="cases.answer.value" grids />
+    <Listing :reading="casesQuery" :empty="!casesQuery.answer.value?.items.length" :nothing="words.noCases">
+      <CaseRows :page="casesQuery.answer.value" grids />
     </Listing>
   </Frame>
 </template>

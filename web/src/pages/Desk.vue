@@ -5,10 +5,11 @@ import { splitTabs } from '../desk/frame/tabs'
 import { navigate, lazyPage, path } from '../router/router'
 import { hasRole } from '../session/session'
 
-/** Shows the desk page for the URL. Other URLs redirect to an unfinished setup, or to the first tab with work. */
+// Shows the desk page for the URL. Other URLs redirect to an unfinished setup, or to the first tab with work.
+
 const address = path.value.replace(/\/$/, '')
-const load = findDeskPage(address)
-const page = load && lazyPage(load)
+const loadPage = findDeskPage(address)
+const page = loadPage && lazyPage(loadPage)
 const Home = lazyPage(() => import('./Home.vue'))
 const tabs = splitTabs(availableDesks()).tabs
 const TIMEOUT_S = 2

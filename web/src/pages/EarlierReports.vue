@@ -11,7 +11,8 @@ import { t } from '../signin/guest/words'
 import PhoneSignIn from '../signin/PhoneSignIn.vue'
 import { words } from '../words/words'
 
-/** Opens the reports that a phone number made before it was registered. */
+// Opens the reports that a phone number made before it was registered.
+
 const form = useForm({ draft: false, keepValues: true, initial: {} })
 const phoneFields = ref<InstanceType<typeof PhoneSignIn>>()
 const isCodeSent = ref(false)

@@ -4,7 +4,8 @@ import MyCommunity from '../phone/home/MyCommunity.vue'
 import { lazyPage } from '../router/router'
 import { account, hasRole } from '../session/session'
 
-// Most who open the first page are residents.
+// The first page for each role. Most users are residents, so only their page is loaded eagerly.
+
 const Report = lazyPage(() => import('../phone/Report.vue'))
 const GridDangers = defineAsyncComponent(() => import('../phone/round/GridDangers.vue'))
 const Orders = lazyPage(() => import('../phone/Orders.vue'))

@@ -13,7 +13,8 @@ import { signInByLookupCode } from '../signin/guest/session'
 import { t } from '../signin/guest/words'
 import { formatDate } from '../time/format'
 
-/** Opens a guest's reports by lookup code. A private link has the code in its fragment, which no server sees. */
+// Opens a guest's reports by lookup code. A private link has the code in its fragment, which no server sees.
+
 const linkedCode = location.hash.slice(1)
 history.replaceState(null, '', location.pathname)
 const form = useForm({ draft: false, keepValues: true, initial: { code: linkedCode } })

@@ -17,13 +17,14 @@ import { inChinese, words } from '../words/words'
 const isAtDesk = hasDesk.value && wide.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
-const messages = readList(url('/messages', { everything: true }))
-watch(messages.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
+const messagesQuery = readList(url('/messages', { everything: true }))
+watch(messagesQuery.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 const announcements = hasRole('resident') ? read(() => '/announcements').answer : null
 
+/** Return the text, or closing note, of the announcement that a message is about. `case_id` holds its id. */
 function announcementText({ case_id, template }: MessageView): string | null | undefined {
-  const found = announcements?.value?.items.find(each => each.announcement_id === case_id)
-  return template.endsWith('over') ? found?.ending : found?.text
+  const announcement = announcements?.value?.items.find(each => each.announcement_id === case_id)
+  return template.endsWith('over') ? announcement?.ending : announcement?.text
 }
 
 /** Mark a message as read and open what it is about. */
@@ -38,9 +39,9 @@ async function openMessage(message: MessageView) {
   if (message.vote_id && hasRole('resident')) return navigate(`/votes/${message.vote_id}`)
   if (message.template === 'week.figures') return navigate('/cockpit/review')
   if (message.template.startsWith('watch.')) return navigate('/watches')
-  if (!message.number) return void markingRead?.then(messages.refresh)
-  const isOwnWork = message.template.startsWith('order.') && (hasRole('clerk') || hasRole('committee'))
-  if (!hasRole('department') && !isOwnWork) return navigate(`/cases/${message.case_id}`)
+  if (!message.number) return void markingRead?.then(messagesQuery.refresh)
+  const isCommunityOrder = message.template.startsWith('order.') && (hasRole('clerk') || hasRole('committee'))
+  if (!hasRole('department') && !isCommunityOrder) return navigate(`/cases/${message.case_id}`)
   const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
   navigate(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
 }
@@ -49,10 +50,10 @@ async function openMessage(message: MessageView) {
 <template>
   <Frame>
     <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
-    <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
+    <Listing :reading="messagesQuery" :empty="!messagesQuery.answer.value?.items.length" :nothing="words.noMessages">
       <ul>
         <li
-          v-for="message in messages.answer.value?.items"
+          v-for="message in messagesQuery.answer.value?.items"
           :key="message.message_id"
           :data-unread="!message.read || undefined"
           :data-danger="message.danger || undefined"

@@ -8,17 +8,18 @@ import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import PageFrame from './PageFrame.vue'
 
-/** An order's own page, which shows its case to the department. */
+// An order's own page, which shows its case to the department.
+
 const orderId = id.value
 const isAtDesk = hasDesk.value && wide.matches
-const reading = read(() => url('/department/orders/{order_id}', { order_id: orderId }))
-const order = reading.answer
+const orderQuery = read(() => url('/department/orders/{order_id}', { order_id: orderId }))
+const order = orderQuery.answer
 const { chosen, choose } = useChoice()
 </script>
 
 <template>
   <PageFrame :desk="isAtDesk" :title="words.orders" back="/">
-    <Listing :reading="reading" :empty="false" nothing="">
+    <Listing :reading="orderQuery" :empty="false" nothing="">
       <Case
         v-if="order"
         :view="order.case"

@@ -8,17 +8,17 @@ import CheckRows from './CheckRows.vue'
 import Frame from './Frame.vue'
 import { prefetchCases } from './prefetch'
 
-const cases = readList(url('/desks/checks', { order: 'due' }))
-watch(cases.answer, page => {
-  if (page && !cases.problem.value) void prefetchCases(page.items)
+const casesQuery = readList(url('/desks/checks', { order: 'due' }))
+watch(casesQuery.answer, page => {
+  if (page && !casesQuery.problem.value) void prefetchCases(page.items)
 })
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.checks }}</h1>
-    <Listing :reading="cases" :empty="!cases.answer.value?.items.length" :nothing="words.nothingToCheck">
-      <CheckRows :page="cases.answer.value" />
+    <Listing :reading="casesQuery" :empty="!casesQuery.answer.value?.items.length" :nothing="words.nothingToCheck">
+      <CheckRows :page="casesQuery.answer.value" />
     </Listing>
   </Frame>
 </template>

@@ -19,26 +19,28 @@ import LastCompletion from './orders/LastCompletion.vue'
 import OutboxEntries from './OutboxEntries.vue'
 import { prefetchOrders } from './prefetch'
 
-/** A department's open orders. A search also finds finished ones. */
+// A department's open orders. A search also finds finished ones.
+
 const DepartmentTools = defineAsyncComponent(() => import('../case/steering/DepartmentTools.vue'))
 const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
 const search = ref('')
-const offeredOrFound = readList(() =>
+/** The orders that await signing or, during a search, its results. */
+const offeredOrSearchQuery = readList(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
 )
-const signedOrders = readList(url('/department/orders', { state: 'signed', order: 'due' }))
+const signedQuery = readList(url('/department/orders', { state: 'signed', order: 'due' }))
 // If these lists are truncated, the user's own orders are loaded separately.
-const myOrders = shallowRef<typeof signedOrders>()
+const myOrdersQuery = shallowRef<typeof signedQuery>()
 const scope = effectScope()
 watch(
-  () => offeredOrFound.hasMore() || signedOrders.hasMore(),
+  () => offeredOrSearchQuery.hasMore() || signedQuery.hasMore(),
   () =>
-    (myOrders.value = scope.run(() =>
+    (myOrdersQuery.value = scope.run(() =>
       prefetchWhenLoaded(readList(url('/department/orders', { mine: true, order: 'due' }), 100)),
     )),
   { once: true },
 )
-const lists = computed(() => (search.value ? [offeredOrFound] : [myOrders.value, offeredOrFound, signedOrders]))
+const lists = computed(() => (search.value ? [offeredOrSearchQuery] : [myOrdersQuery.value, offeredOrSearchQuery, signedQuery]))
 const pages = computed(() => lists.value.map(list => list?.answer.value))
 const refresh = () => Promise.all(lists.value.map(async list => list?.refresh()))
 const orders = computed(() => {
@@ -55,11 +57,11 @@ const groups = computed(() => {
   ].filter(each => each.orders.length)
 })
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
-prefetchWhenLoaded(signedOrders)
-prefetchWhenLoaded(offeredOrFound)
+prefetchWhenLoaded(signedQuery)
+prefetchWhenLoaded(offeredOrSearchQuery)
 
 /** Prefetch a list's orders for offline use whenever it loads. */
-function prefetchWhenLoaded(list: typeof signedOrders): typeof signedOrders {
+function prefetchWhenLoaded(list: typeof signedQuery): typeof signedQuery {
   watch(list.answer, page => {
     if (page && !search.value && !list.problem.value) void prefetchOrders(page.items)
   })
@@ -67,10 +69,11 @@ function prefetchWhenLoaded(list: typeof signedOrders): typeof signedOrders {
 }
 
 type Order = OrderPage['items'][number]
-/** Such an order is shown among the outbox entries instead. */
+/** Whether an order's completion waits in the outbox. The order is then shown among the outbox entries instead. */
 const hasQueuedCompletion = ({ order_id: id }: Order) =>
   entries.value.some(({ kind, state, path }) => kind === 'complete' && state === 'waiting' && path.includes(id))
 const deadlineMs = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
+/** Dangers first, then the earliest deadline. */
 const byUrgency = (one: Order, other: Order) =>
   Number(!!other.danger) - Number(!!one.danger) || deadlineMs(one) - deadlineMs(other)
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
@@ -99,7 +102,7 @@ const formatState = (order: Order) =>
     <SearchField v-model="search" :label="words.casesFind" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
     <Listing
-      :reading="offeredOrFound"
+      :reading="offeredOrSearchQuery"
       :empty="!orders.length"
       :nothing="search ? words.nothingFound : words.nothingToDo"
     >

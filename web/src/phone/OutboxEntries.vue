@@ -13,10 +13,10 @@ import { words } from '../words/words'
 defineProps<{ entries: Entry[] }>()
 
 const isSending = (entry: Entry) => connection.value === 'sending' && entry.state === 'waiting'
-const isHeld = ({ state, problem }: Entry) => state === 'refused' && !problem
+const isPaused = ({ state, problem }: Entry) => state === 'refused' && !problem
 function formatState(entry: Entry): string {
   if (isSending(entry)) return words.sending
-  return isHeld(entry) ? words.held : words.entryStates[entry.state]
+  return isPaused(entry) ? words.held : words.entryStates[entry.state]
 }
 /** An entry without text already has its kind as its title. */
 const formatDetails = ({ kind, title, keptAt }: Entry) =>
@@ -64,7 +64,7 @@ async function editEntry(entry: Entry) {
             >
               {{ entry.problem ? words.correct : words.change }}
             </button>
-            <button v-if="isHeld(entry)" type="button" class="button" @click="resumeEntry(entry)">
+            <button v-if="isPaused(entry)" type="button" class="button" @click="resumeEntry(entry)">
               {{ words.sendUnchanged }}
             </button>
             <button type="button" class="button" @click="confirmDiscard(entry)">{{ words.discard }}</button>

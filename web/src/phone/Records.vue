@@ -13,39 +13,41 @@ import CaseRows from './CaseRows.vue'
 import Frame from './Frame.vue'
 import OutboxEntries from './OutboxEntries.vue'
 
+// The user's own cases and unsent entries, with advice if one of them is a danger.
+
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
 const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../signin/guest/GuestInfo.vue'))
+const GuestInfo = defineAsyncComponent(() => import('../signin/guest/GuestInfo.vue'))
 const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
 const UnconfirmedPhone = defineAsyncComponent(() => import('../signin/window/UnconfirmedPhone.vue'))
 const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
-const cases = readList(url('/cases', { mine: true }))
-const latestCase = computed(() => cases.answer.value?.items[0])
+const casesQuery = readList(url('/cases', { mine: true }))
+const latestCase = computed(() => casesQuery.answer.value?.items[0])
+/** How long a new report may take to appear in the server's list. */
 const LISTED_WITHIN_MS = 60_000
 /** Outbox entries that the server's list does not show yet. It never shows anonymous reports. */
 const localEntries = computed(() => {
   const isEmpty = !latestCase.value
-  return entries.value.filter(
-    ({ state, caseId, kind, body, keptAt, isRepeat }) =>
-      state !== 'arrived' ||
-      !!body.anonymous ||
-      (kind === 'report' && !!caseId && (isEmpty || isRepeat) && cases.at.value < keptAt + LISTED_WITHIN_MS),
-  )
+  return entries.value.filter(({ state, caseId, kind, body, keptAt, isRepeat }) => {
+    if (state !== 'arrived' || body.anonymous) return true
+    const mayBeUnlisted = kind === 'report' && !!caseId && (isEmpty || isRepeat)
+    return mayBeUnlisted && casesQuery.at.value < keptAt + LISTED_WITHIN_MS
+  })
 })
-/** An anonymous report's state is unknown, so its danger is shown for a day. */
+/** Whether the latest report is a danger. An anonymous report's state is unknown, so its danger counts for a day. */
 const hasDanger = computed(
   () =>
     (latestCase.value?.mine && isLiveDanger(latestCase.value)) ||
     localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
 )
-/** This gets its own wording, so that it is not mistaken for a response to the latest report. */
-const hasEarlierDanger = computed(() => cases.answer.value?.items.some(needsAdvice))
+/** Whether any listed case needs safety advice. It is worded so as not to seem a response to the latest report. */
+const hasEarlierDanger = computed(() => casesQuery.answer.value?.items.some(needsAdvice))
 const unsentReports = computed(() =>
   localEntries.value.filter(({ kind, state }) => kind === 'report' && state !== 'arrived'),
 )
-/** The server cannot detect a danger in a report that has not reached it. */
+/** Warn if an unsent report is a danger or is stuck: the server cannot detect a danger that has not reached it. */
 const needsUnsentWarning = computed(() =>
   unsentReports.value.some(
     ({ state, body }) => body.danger || state === 'refused' || connection.value === 'unreachable',
@@ -82,13 +84,13 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
     <OutboxEntries :entries="localEntries" />
     <Offices v-if="entryOverGuestLimit" :place="String(entryOverGuestLimit.body.grid ?? '')" />
     <Listing
-      :reading="cases"
-      :empty="!cases.answer.value?.items.length && !localEntries.length"
+      :reading="casesQuery"
+      :empty="!casesQuery.answer.value?.items.length && !localEntries.length"
       :nothing="words.nothingYet"
     >
-      <CaseRows :page="cases.answer.value" own />
+      <CaseRows :page="casesQuery.answer.value" own />
     </Listing>
-    <GuestStanding v-if="account?.guest" :has-reported="!!latestCase" />
+    <GuestInfo v-if="account?.guest" :has-reported="!!latestCase" />
     <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
     <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">

@@ -34,8 +34,10 @@ import CategoryLine from './CategoryLine.vue'
 import Frame from './Frame.vue'
 import { ERRAND_CATEGORY } from './home/errand'
 
-/** Kinds of category whose problems can be photographed. */
-const VISIBLE_KINDS = ['E', 'C']
+// The form in which residents, guests and grid workers report a problem.
+
+/** Kinds of category whose problems can be photographed: events and components. */
+const PHOTOGRAPHABLE_KINDS = ['E', 'C']
 
 const DangerWarning = preloadComponent(() => import('../danger/DangerWarning.vue'))
 const ComplaintField = preloadComponent(() => import('../case/complaint/ComplaintField.vue'))
@@ -55,9 +57,12 @@ interface ReportValues extends HomeDraft {
   accused: ReportCase['accused_role']
   confidential: boolean
   anonymous: boolean
+  /** The report is made for somebody else, whose number is `theirPhone`. */
   forOther: boolean
   theirPhone: string
+  /** The grid worker solved the problem on the spot. */
   settled: boolean
+  /** The resident agrees that it is settled. */
   confirmed: boolean
   /** The place that was prefilled by a doorway's QR code. */
   scanned?: { grid: string; address: string }
@@ -87,11 +92,11 @@ const form = useForm({
 const { values, files } = form
 const update = (changes: Partial<ReportValues>) => Object.assign(values, changes)
 update(consumePrefill())
-// The last step must open even if the network is gone by then.
+// The contact step must open even if the network is gone by then.
 if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest/ContactStep.vue')]).catch(() => {})
 
 const recorder = ref<{ pickFile(): void; attachLabel: string }>()
-const isLastStepOpen = ref(false)
+const isContactStepOpen = ref(false)
 const textNamesDanger = ref(false)
 const isDanger = computed(() => values.danger || textNamesDanger.value)
 const hasPhoto = computed(() => files.evidence.length > 0)
@@ -108,7 +113,7 @@ const needsBeforeAndAfter = computed(() => isSettled.value && !!category.value?.
 /** The server refuses a grid worker's report of a visible problem without a photo, unless it is urgent. */
 const needsPhoto = computed(() => {
   const isUrgent = values.danger || category.value?.urgency === 'U'
-  return hasRole('grid_worker') && VISIBLE_KINDS.includes(category.value?.kind ?? '') && !isSettled.value && !isUrgent
+  return hasRole('grid_worker') && PHOTOGRAPHABLE_KINDS.includes(category.value?.kind ?? '') && !isSettled.value && !isUrgent
 })
 
 const isSecret = computed(() => values.confidential || values.anonymous)
@@ -123,6 +128,7 @@ const placesInText = ref<readonly Home[]>([])
 /** A resident's report without a place goes to the grid where they live. */
 const defaultsToHome = computed(() => !ownGrids().length && !!account.value?.community && !values.forOther)
 const hasPlace = computed(() => !!(defaultsToHome.value || ownGrids().length || values.grid || resolvePoint(values)))
+/** Whether the resident's home may be prefilled as the place. A correction, which has an `id`, keeps its own. */
 const mayFillHome = computed(() => defaultsToHome.value && hasRole('resident') && !id.value && !isSecret.value)
 const mayKeepDoorway = computed(() => values.grid === values.scanned?.grid && !isSecret.value)
 const placeHint = computed(() => {
@@ -157,7 +163,7 @@ function contentError(): string {
   return needsPhoto.value && !hasPhoto.value ? words.needsPicture : ''
 }
 
-/** A photo may carry its own position, and an emergency is sent without a place: the outbox guesses its grid. */
+/** Return the errors by field. A photo may carry the place, and for an emergency the outbox guesses it. */
 function validate(): Record<string, string> | null {
   if (contentError()) return { text: contentError() }
   return hasPlace.value || isDanger.value || hasPhoto.value ? null : { place: words.needsPlace }
@@ -167,11 +173,12 @@ watch(validate, errors => {
   if (Object.values(form.fieldErrors).some(Boolean)) form.fieldErrors = errors ?? {}
 })
 
+/** Send the report. A signed-out visitor gets the contact step first; returning false keeps the draft. */
 function submit() {
   const errors = validate()
   if (errors) throw new FieldErrors(errors)
   if (account.value) return send()
-  isLastStepOpen.value = true
+  isContactStepOpen.value = true
   return false
 }
 
@@ -329,7 +336,7 @@ usePageClass('has-sticky-buttons')
         :maxlength="CodeRequestLimits.phone.maxlength"
       />
     </AppForm>
-    <Sheet v-if="!account" v-model="isLastStepOpen" :title="words.lastStep">
+    <Sheet v-if="!account" v-model="isContactStepOpen" :title="words.lastStep">
       <ContactStep :anonymous="values.anonymous" :send="send" />
     </Sheet>
   </Frame>

@@ -13,6 +13,8 @@ import ReportPane from './ReportPane.vue'
 import { provideTriage } from './state'
 import { t } from './words'
 
+// The dispatcher's page: the queue of reports and tasks, beside the one that is open.
+
 const TaskPane = defineAsyncComponent(() => import('./TaskPane.vue'))
 
 const { queue, decisions } = provideTriage()
@@ -20,15 +22,15 @@ onMounted(resumeDecisions)
 
 const frame = ref<InstanceType<typeof Frame>>()
 /** The number of reports to classify, including those beyond the loaded page. */
-const total = computed(() => {
+const reportCount = computed(() => {
   if (!queue.page || queue.isFiltered) return undefined
   if (!queue.page.next_cursor) return queue.reports.length
   const serverCount = frame.value?.counts?.items.find(({ desk }) => desk === 'triage')?.waiting
   return serverCount && queue.reports.length + Math.max(0, serverCount - queue.page.items.length)
 })
-const task = computed(() => (queue.currentReport ? undefined : queue.currentRow?.tasks[0]))
+const currentTask = computed(() => (queue.currentReport ? undefined : queue.currentRow?.tasks[0]))
 const activeCaseIds = computed(() =>
-  task.value ? [task.value.caseId] : decisions.targets.map(report => report.case_id),
+  currentTask.value ? [currentTask.value.caseId] : decisions.targets.map(report => report.case_id),
 )
 
 const isAlarmShown = ref(false)
@@ -41,19 +43,20 @@ watchEffect(() => {
 function finishTask() {
   const finishedKey = queue.currentRow?.key
   queue.move(1)
+  // The last row has no next one to move to.
   if (queue.currentRow?.key === finishedKey) queue.open(queue.nextReportId())
   refreshAll()
 }
 
 function openCasePage() {
-  const caseId = task.value?.caseId ?? queue.currentReport?.case_id
+  const caseId = currentTask.value?.caseId ?? queue.currentReport?.case_id
   if (caseId) navigate(`/cases/${caseId}`)
 }
 useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
 </script>
 
 <template>
-  <Frame ref="frame" :title="t.title" :waiting="total">
+  <Frame ref="frame" :title="t.title" :waiting="reportCount">
     <div class="triage">
       <DangerAlarm
         class="alarm"
@@ -62,7 +65,7 @@ useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
         @asks="isAlarmShown = $event"
       />
       <section class="list" :aria-label="t.title">
-        <QueueHeader :total="total" />
+        <QueueHeader :total="reportCount" />
         <QueueList :keeps-page-scroll="isAlarmShown" />
         <p class="wrap">
           <a class="button plain" href="/desk/automatic">{{ t.automatic }}</a>
@@ -72,7 +75,7 @@ useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
 
       <section class="detail" :aria-label="queue.currentReport?.number">
         <ReportPane v-if="queue.currentReport" :report="queue.currentReport" />
-        <TaskPane v-else-if="task" :key="queue.currentRow!.key" :task="task" @done="finishTask" />
+        <TaskPane v-else-if="currentTask" :key="queue.currentRow!.key" :task="currentTask" @done="finishTask" />
         <div v-else-if="queue.page && queue.isFiltered" class="done">
           <h2>{{ t.noneMatches }}</h2>
         </div>

@@ -33,7 +33,8 @@ export function useDecisions(queue: Queue, selectedIds: Set<string>) {
     const current = queue.currentReport
     if (!current || !reports.length) return
     const ids = reports.map(report => report.case_id)
-    const nextId = queue.isCurrentGone || ids.includes(current.case_id) ? queue.nextReportId(ids) : current.case_id
+    const leavesCurrent = queue.isCurrentGone || ids.includes(current.case_id)
+    const nextId = leavesCurrent ? queue.nextReportId(ids) : current.case_id
     if (queue.isCurrentGone && !selectedIds.size) notify(t.gone(current.number))
     else {
       enqueueDecisions(reports.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
@@ -56,7 +57,8 @@ export function useDecisions(queue: Queue, selectedIds: Set<string>) {
     for (const [id, { decision, problem }] of refusals) {
       const report = queue.page.items.find(item => item.case_id === id)
       if (!report) notify(t.wasFaster(decision.number, errorMessage(problem)))
-      if (!report || (problem.code === 'danger_would_be_lost' && !report.danger)) refusals.delete(id)
+      const isDangerDismissed = report && problem.code === 'danger_would_be_lost' && !report.danger
+      if (!report || isDangerDismissed) refusals.delete(id)
     }
   }
 

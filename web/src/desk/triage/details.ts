@@ -12,6 +12,7 @@ export const caseDetails = shallowReactive(new Map<string, CaseDetails>())
 
 const requestedVersions = new Map<string, number>()
 
+/** With a `picture` of null, the case's files are not requested; if it is absent, they are. */
 type CaseReference = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null }
 
 /** Load cases and their pictures before they are opened, once for each version. */

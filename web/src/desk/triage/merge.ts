@@ -37,6 +37,7 @@ export function useMerge(queue: Queue, decisions: Decisions) {
     if (isBulk && queue.reports.some(report => report.case_id === main.case_id)) queue.open(main.case_id)
   }
 
+  /** Merge the targets into `main`, or ask for confirmation first. */
   function into(main: MainCase, mainStatus?: Pick<CaseSummary, 'danger' | 'step'>, targets = decisions.targets): void {
     const others = targets.filter(report => report.case_id !== main.case_id)
     const leftOut = unmergeableDangers(mainStatus, others)

@@ -12,36 +12,38 @@ import { useTasks } from './tasks'
 /** A short first page fills the screen quickly. */
 const FIRST_PAGE_SIZE = 25
 const PAGE_SIZE = 100
+/** With fewer undecided reports than this, more are loaded. */
 const REFILL_THRESHOLD = 40
 const PREFETCH_COUNT = 6
 
 /** Load the reports to classify, without those just decided on this device. */
 function useReports(filters: Ref<TableFilters>) {
-  const query = computed(() => {
+  const searchParameters = computed(() => {
     const { q, category, street, community, grid, since, until } = filters.value
     return toParameters({ q, category, street, community, grid, since, until })
   })
-  /** Undefined without filters. */
-  const queryKey = computed(() => (Object.keys(query.value).length ? JSON.stringify(query.value) : undefined))
-  const queryKeyByPage = new WeakMap<TriagePage, string>()
+  /** Identifies the current filters; undefined if there are none. */
+  const searchKey = computed(() => (Object.keys(searchParameters.value).length ? JSON.stringify(searchParameters.value) : undefined))
+  const searchKeyByPage = new WeakMap<TriagePage, string>()
   // A report whose decision failed may lie beyond the short page.
   let limit = refusals.size ? PAGE_SIZE : FIRST_PAGE_SIZE
-  const reading = readAddress(() => queryKey.value ?? url('/desks/triage', { order: 'due' }), {
+  const reportsQuery = readAddress(() => searchKey.value ?? url('/desks/triage', { order: 'due' }), {
     // Search words may name somebody, so filtered results are not stored.
-    isPrivate: () => !!queryKey.value,
+    isPrivate: () => !!searchKey.value,
     async ask(key) {
-      if (!queryKey.value) return api.get(url('/desks/triage', { order: 'due', limit }))
-      const result = await api.post('/desks/triage/search', { ...query.value, order: 'due', limit: PAGE_SIZE })
-      queryKeyByPage.set(result, key)
+      if (!searchKey.value) return api.get(url('/desks/triage', { order: 'due', limit }))
+      const result = await api.post('/desks/triage/search', { ...searchParameters.value, order: 'due', limit: PAGE_SIZE })
+      searchKeyByPage.set(result, key)
       return result
     },
   })
+  // Only the first request is short.
   limit = PAGE_SIZE
 
   /** Null while new filters are loading, so that no shortcut acts on the old results. */
   const page = computed(() => {
-    const result = reading.answer.value
-    return result && queryKeyByPage.get(result) === queryKey.value ? result : null
+    const result = reportsQuery.answer.value
+    return result && searchKeyByPage.get(result) === searchKey.value ? result : null
   })
   const undecided = computed(() => {
     const pendingIds = new Set([...pendingDecisions.values()].map(({ caseId }) => caseId))
@@ -51,29 +53,29 @@ function useReports(filters: Ref<TableFilters>) {
   })
 
   let refillTimer: ReturnType<typeof setTimeout> | undefined
-  watch([undecided, reading.answer], () => {
-    if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reading.answer.value?.next_cursor) return
+  watch([undecided, reportsQuery.answer], () => {
+    if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reportsQuery.answer.value?.next_cursor) return
     refillTimer = setTimeout(
-      () => void reading.refresh().finally(() => (refillTimer = undefined)),
+      () => void reportsQuery.refresh().finally(() => (refillTimer = undefined)),
       REST_OF_LIST_DELAY_MS,
     )
   })
   onScopeDispose(() => clearTimeout(refillTimer))
-  return { reading, page, undecided, queryKey }
+  return { reportsQuery, page, undecided, searchKey }
 }
 
 export type Queue = ReturnType<typeof useQueue>
 
 /** The dispatcher's queue, and which of its rows is open. */
 export function useQueue(filters: Ref<TableFilters>) {
-  const { reading, page, undecided, queryKey } = useReports(filters)
+  const { reportsQuery, page, undecided, searchKey } = useReports(filters)
   const tasks = useTasks()
   const rows = computed(() => {
     // A filter hides the tasks, except those that may concern a danger.
-    const visibleTasks = tasks.value.filter(task => !queryKey.value || task.isDanger || task.kind === 'unheard')
+    const visibleTasks = tasks.value.filter(task => !searchKey.value || task.isDanger || task.kind === 'unheard')
     return buildRows(undecided.value, visibleTasks, id => refusals.has(id))
   })
-  /** It stays open when a colleague handles it, so that a key press never hits a different case. */
+  /** The open row. It stays open when a colleague handles it, so that a key press never hits a different case. */
   const currentRow = shallowRef<QueueRow>()
   /** The open row's last known position. */
   let currentIndex = 0
@@ -97,24 +99,24 @@ export function useQueue(filters: Ref<TableFilters>) {
     open(rows.value[Math.min(Math.max(0, index), rows.value.length - 1)]?.key)
   }
 
-  /** Prefer a report whose decision failed, then one that no colleague has open. */
+  /** Choose the report to open next. Prefer one whose decision failed, then one that no colleague has open. */
   function nextReportId(excludedIds: string[] = []): string | undefined {
     const reports = upcomingReports().filter(report => !excludedIds.includes(report.case_id))
     const next = reports.find(report => refusals.has(report.case_id)) ?? reports.find(report => !report.held_by)
     return (next ?? reports[0])?.case_id
   }
 
-  watch(queryKey, () => open(undefined), { flush: 'sync' })
+  watch(searchKey, () => open(undefined), { flush: 'sync' })
   watch(rows, () => {
     if (!isCurrentGone.value) open(currentRow.value?.key ?? nextReportId())
   })
 
   return proxyRefs({
     page,
-    loadedAt: reading.at,
-    error: reading.problem,
-    names: computed(() => reading.answer.value?.names ?? {}),
-    isFiltered: computed(() => !!queryKey.value),
+    loadedAt: reportsQuery.at,
+    error: reportsQuery.problem,
+    names: computed(() => reportsQuery.answer.value?.names ?? {}),
+    isFiltered: computed(() => !!searchKey.value),
     rows,
     reports: computed(() => rows.value.flatMap(row => row.report ?? [])),
     currentRow,

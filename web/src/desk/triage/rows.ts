@@ -3,8 +3,8 @@ import type { TriageItem } from '../../api/types'
 /** The kinds of rows in the queue, most urgent first. A recording may describe a danger, so it precedes other work. */
 const PRIORITY = [
   'danger',
-  'failed',
-  'unheard',
+  'failed', // The server refused a decision on the report.
+  'unheard', // Nobody has listened to the recording.
   'redaction',
   'supervised',
   'erasure',
@@ -12,7 +12,7 @@ const PRIORITY = [
   'report',
   'check',
   'visit',
-  'timeClaim',
+  'timeClaim', // A claimed time of completion awaits a ruling.
   'question',
 ] as const
 

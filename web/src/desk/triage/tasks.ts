@@ -16,6 +16,7 @@ const MAX_OVERDUE_ROWS = 2
 
 const joinDetails = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ')
 
+/** Turn cases into tasks. A case in the list of return visits may need its check first. */
 function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
   return (page?.items ?? []).map(item => ({
     kind: kind === 'visit' && item.state !== 'checked' ? 'check' : kind,

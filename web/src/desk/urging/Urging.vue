@@ -17,26 +17,28 @@ import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from
 import UrgedCase from './UrgedCase.vue'
 import { t } from './words'
 
-/** 催办督办: overdue orders and supervised cases. Inspectors start on the supervised ones. */
+// 催办督办: overdue orders and supervised cases. Inspectors start on the supervised ones.
+
 const view = ref<keyof typeof t.views>(hasRole('dispatcher') ? 'behind' : 'supervised')
 const FILTERS = {
   behind: OVERDUE,
   offered: { state: 'offered', order: 'due' },
   supervised: { supervised: true },
 } as const
-const viewOrders = readList(() => url('/orders', FILTERS[view.value]), 50)
-const unsignedOrders = readList(() => url('/orders', UNSIGNED), 50)
-const phones = read(() => '/duty-phones').answer
+const viewOrdersQuery = readList(() => url('/orders', FILTERS[view.value]), 50)
+const unsignedOrdersQuery = readList(() => url('/orders', UNSIGNED), 50)
+const dutyPhones = read(() => '/duty-phones').answer
 const centreCases = read(() => '/centre-supervisions').answer
-const activeLists = computed(() => (view.value === 'behind' ? [unsignedOrders, viewOrders] : [viewOrders]))
+const activeLists = computed(() => (view.value === 'behind' ? [unsignedOrdersQuery, viewOrdersQuery] : [viewOrdersQuery]))
+/** Lets the queue page through the active lists as if they were one. */
 const combinedList = {
-  ...viewOrders,
+  ...viewOrdersQuery,
   hasMore: () => activeLists.value.some(({ hasMore }) => hasMore()),
   more: () => activeLists.value.filter(list => list.hasMore()).forEach(list => list.more()),
 }
 
 const isLateToSign = (order: OrderView) =>
-  unsignedOrders.answer.value?.items.some(each => each.order_id === order.order_id)
+  unsignedOrdersQuery.answer.value?.items.some(each => each.order_id === order.order_id)
 
 function statusLabel({ state, parts = [] }: OrderView): string {
   if (parts.some(each => each.urged_at)) return t.urged
@@ -49,6 +51,7 @@ function dueAt(order: OrderView): string | null | undefined {
   return order.state === 'completed' ? null : endOfDay(order.supervision.due_on)
 }
 
+/** Describe an order's deadline, and say whether it is for supervision, signing or completion where that is unclear. */
 function deadlineLabel(order: OrderView) {
   const due = describeDue(dueAt(order))
   if (due && view.value === 'supervised' && order.supervision) return { ...due, text: t.ofSupervision(due.text) }
@@ -78,7 +81,7 @@ const orderRows = computed<QueueRow[]>(() => {
   return orders.map(order => ({
     key: order.case_id,
     title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
-    note: dutyContact(order, names, phones.value?.phones),
+    note: dutyContact(order, names, dutyPhones.value?.phones),
     due: deadlineLabel(order),
     isDanger: order.danger,
     status: [view.value !== 'supervised' && order.supervision && t.views.supervised, statusLabel(order)]

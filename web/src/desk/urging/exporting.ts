@@ -18,7 +18,7 @@ function listSupervisedCases({ items, names }: OrderPage, atCentre: CentreSuperv
     ...each,
     unit: '',
     state: t.atCentre,
-    progress: each.entries.filter(({ due_on: day }) => !day).pop()?.text,
+    progress: each.entries.filter(entry => !entry.due_on).pop()?.text,
   }))
   const orderRows = items.flatMap(({ supervision, ...order }) =>
     supervision && !atCentre.some(each => each.case_id === order.case_id)

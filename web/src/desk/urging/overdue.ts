@@ -2,8 +2,10 @@ import type { OrderPage, OrderView } from '../../api/types'
 import { dutyUnitCode } from '../../case/steering/marks'
 import { named } from '../../words/words'
 
+/** One department's share of an order. */
 type Part = NonNullable<OrderView['parts']>[number]
 
+// Filters for `/orders`: not signed in time, and not completed in time. `order` is the sort order.
 export const UNSIGNED = { waiting: 'signature', order: 'due' } as const
 export const OVERDUE = { overdue: true, order: 'due' } as const
 

@@ -9,9 +9,10 @@ import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { t } from './words'
 
-/** 核查: the cases whose result a grid worker has to verify on site. */
-const cases = readList(url('/desks/checks', { order: 'due' }), 50)
-const rows = computed(() => toQueueRows(cases.answer.value))
+// 核查: the cases whose result a grid worker has to verify on site.
+
+const casesQuery = readList(url('/desks/checks', { order: 'due' }), 50)
+const rows = computed(() => toQueueRows(casesQuery.answer.value))
 const queue = useQueue(
   () => rows.value,
   [
@@ -24,12 +25,12 @@ const { selectedKey, notice, step } = queue
 function onDone() {
   notice.value = t.checks.done
   queue.advance()
-  void cases.refresh()
+  void casesQuery.refresh()
 }
 </script>
 
 <template>
-  <Queue :title="t.checks.title" :rows="rows" :queue="queue" :reading="cases" :nothing="t.checks.nothing">
+  <Queue :title="t.checks.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.checks.nothing">
     <CasePane v-if="selectedKey" :id="selectedKey" :key="selectedKey">
       <template #now="{ view }">
         <Actions

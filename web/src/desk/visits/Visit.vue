@@ -24,7 +24,7 @@ const view = computed(() => casePane.value?.view)
 const reporter = ref<PersonRevealed | null>(null)
 const form = useForm({ draft: false, initial: { channel: 'phone' as RecordSatisfied['channel'] }, keepValues: true })
 const { values } = form
-const step = ref('')
+const openStep = ref('')
 const revealing = useAction()
 
 const allowedSteps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
@@ -34,7 +34,7 @@ const reveal = () =>
     reporter.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
   })
 
-async function record<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
+async function recordOutcome<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
   await form.post<T>(path, body, { version: view.value!.version })
   emit('done', notice)
 }
@@ -46,27 +46,27 @@ function recordSatisfied(score: number) {
   const label = t.scores[score - 1]!
   if (score <= MAX_DOUBTFUL_SCORE && !confirm(t.lowScoreSure(label))) return
   const path = url('/cases/{case_id}/visits/satisfied', { case_id: props.id })
-  void form.submit(() => record(path, { resolved: true, score, channel: values.channel }, t.closed(label)))
+  void form.submit(() => recordOutcome(path, { resolved: true, score, channel: values.channel }, t.closed(label)))
 }
 
 function recordNoAnswer() {
   const path = url('/cases/{case_id}/visits/attempts', { case_id: props.id })
   const notice = t.noted((view.value!.attempts ?? 0) + 1)
-  void form.submit(() => record(path, { channel: values.channel, at: form.submittedAt() }, notice))
+  void form.submit(() => recordOutcome(path, { channel: values.channel, at: form.submittedAt() }, notice))
 }
 
 const recordUnreachable = () =>
-  form.submit(() => record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable))
+  form.submit(() => recordOutcome(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable))
 
-/** Ignores the second half of a double click, which would close the next case. */
+/** Record the score, but ignore the second half of a double click, which would close the next case. */
 function onScoreClick(event: MouseEvent, score: number) {
   if (event.detail <= 1) recordSatisfied(score)
 }
 
-/** Shortcuts record the outcome of a call, so they work only once the number has been caseView. */
+/** Shortcuts record the outcome of a call, so they work only once the number has been revealed. */
 function press(key: string) {
   if (!reporter.value || !view.value) return
-  if (key === 'n') step.value = 'record_dissatisfied'
+  if (key === 'n') openStep.value = 'record_dissatisfied'
   else if (key === '0') recordNoAnswer()
   else recordSatisfied(Number(key))
 }
@@ -86,14 +86,14 @@ defineExpose({ reveal, press })
           <p v-else>{{ t.noPhone }}</p>
         </div>
         <div v-else-if="allowedSteps.has('record_attempt')" class="wrap">
-          <button type="button" class="button" :class="{ main: !step }" :disabled="revealing.busy" @click="reveal">
+          <button type="button" class="button" :class="{ main: !openStep }" :disabled="revealing.busy" @click="reveal">
             {{ t.call }}
             <KeyCap of="t" />
           </button>
           <p class="soft">{{ t.callHow }}</p>
         </div>
         <ErrorMessage :error="form.error || revealing.error" />
-        <template v-if="allowedSteps.has('record_satisfied') && !step">
+        <template v-if="allowedSteps.has('record_satisfied') && !openStep">
           <ChoiceField v-model="values.channel" :label="t.channel" :options="t.channels" hide-label />
           <div class="heard wrap" role="group" :aria-label="t.solved">
             <strong>{{ t.solved }}</strong>
@@ -110,7 +110,7 @@ defineExpose({ reveal, press })
             </button>
           </div>
           <div class="heard wrap">
-            <button type="button" class="button" :disabled="form.busy" @click="step = 'record_dissatisfied'">
+            <button type="button" class="button" :disabled="form.busy" @click="openStep = 'record_dissatisfied'">
               {{ t.notSolved }}
               <KeyCap of="n" />
             </button>
@@ -134,12 +134,12 @@ defineExpose({ reveal, press })
     <template #now="{ view: caseView }">
       <DeskSteps
         v-if="caseView.state !== 'checked'"
-        v-model="step"
+        v-model="openStep"
         :view="caseView"
         :order="undefined"
         @done="refreshAll"
       />
-      <Actions v-else-if="step" v-model="step" :view="caseView" @done="emit('done', t.reopened)" />
+      <Actions v-else-if="openStep" v-model="openStep" :view="caseView" @done="emit('done', t.reopened)" />
     </template>
   </CasePane>
 </template>

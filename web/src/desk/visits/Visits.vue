@@ -12,18 +12,19 @@ import { t } from './words'
 
 const Filters = defineAsyncComponent(() => import('../queue/Filters.vue'))
 
-/** 回访: the queue of results to check and reporters to call, for clerks and inspectors. */
+// 回访: the queue of results to check and reporters to call, for clerks and inspectors.
+
 const ownCommunity = account.value?.community
-const FILTER = {
+const DEFAULT_FILTER = {
   follow_up: 'true',
   order: 'due',
   ...(ownCommunity && { community: ownCommunity }),
 } satisfies Filter<'/cases'>
-const VIEWS = { all: { name: t.views.all, parameters: FILTER } }
-const filter = ref<Record<string, string>>(FILTER)
-const cases = readList(() => filteredUrl('/cases', filter.value), 50)
+const VIEWS = { all: { name: t.views.all, parameters: DEFAULT_FILTER } }
+const filter = ref<Record<string, string>>(DEFAULT_FILTER)
+const casesQuery = readList(() => filteredUrl('/cases', filter.value), 50)
 const rows = computed(() =>
-  toQueueRows(cases.answer.value, ({ state, attempts = 0 }) => {
+  toQueueRows(casesQuery.answer.value, ({ state, attempts = 0 }) => {
     if (attempts) return t.tried(attempts)
     return state === 'checked' ? '' : words.states[state]!
   }),
@@ -45,12 +46,12 @@ queue.resetOnChange(() => filter.value)
 function onDone(message: string) {
   notice.value = message
   queue.advance()
-  void cases.refresh()
+  void casesQuery.refresh()
 }
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="cases" :nothing="t.nothing">
+  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.nothing">
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="grid" /></template>
     <Visit v-if="selectedKey" :id="selectedKey" ref="visit" :key="selectedKey" @done="onDone" />
   </Queue>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { t as round } from '../../care/round/words'
-import { t as care } from '../../care/words'
+import { t as roundWords } from '../../care/round/words'
+import { t as careWords } from '../../care/words'
 import Letterhead from '../../district/Letterhead.vue'
 import { t } from './words'
 
-/** Blank paper versions of the on-screen forms, one per page. */
+// Blank paper versions of the on-screen forms, one per page.
+
 const tickBoxes = (choices: object): string =>
   Object.values(choices)
     .map(each => `□ ${each}`)
@@ -16,41 +17,41 @@ const forms = computed(() => [
     title: t.visit,
     lines: [
       t.address,
-      tickBoxes(round.metHow),
-      round.heard,
-      `${round.speaker}　${tickBoxes([round.confidential])}`,
-      round.promise,
-      round.promiseBy,
+      tickBoxes(roundWords.metHow),
+      roundWords.heard,
+      `${roundWords.speaker}　${tickBoxes([roundWords.confidential])}`,
+      roundWords.promise,
+      roundWords.promiseBy,
     ],
   },
   {
-    title: round.authorisation,
-    note: round.authorise('＿＿＿＿', '＿＿＿＿'),
+    title: roundWords.authorisation,
+    note: roundWords.authorise('＿＿＿＿', '＿＿＿＿'),
     lines: [
       t.address,
-      round.matter,
-      round.scope,
-      round.until,
-      round.originals,
-      round.copies,
-      tickBoxes([round.returned]),
+      roundWords.matter,
+      roundWords.scope,
+      roundWords.until,
+      roundWords.originals,
+      roundWords.copies,
+      tickBoxes([roundWords.returned]),
     ],
   },
   {
-    title: care.agree,
-    note: `${t.byPhone} ${care.rescue}`,
+    title: careWords.agree,
+    note: `${t.byPhone} ${careWords.rescue}`,
     lines: [
-      care.elder,
-      ...care.neighbours,
-      `${care.days}　${tickBoxes(care.weekdays)}`,
-      care.hour,
-      care.sign,
-      care.kin,
+      careWords.elder,
+      ...careWords.neighbours,
+      `${careWords.days}　${tickBoxes(careWords.weekdays)}`,
+      careWords.hour,
+      careWords.sign,
+      careWords.kin,
     ],
   },
   {
-    title: care.volunteers,
-    lines: [t.address, care.teams, tickBoxes([care.join, care.quit, care.signUp]), ...care.columns],
+    title: careWords.volunteers,
+    lines: [t.address, careWords.teams, tickBoxes([careWords.join, careWords.quit, careWords.signUp]), ...careWords.columns],
   },
 ])
 </script>

@@ -7,7 +7,8 @@ import PrintOut from '../../print/PrintOut.vue'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import { t } from './words'
 
-/** Links for entering paper forms, and a button that prints blank ones. */
+// Links for entering paper forms, and a button that prints blank ones.
+
 const BlankForms = shallowRef<Component>()
 
 async function loadBlankForms() {

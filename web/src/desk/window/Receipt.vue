@@ -12,8 +12,8 @@ import { t } from './words'
 
 /** Prints the visitor's receipt (受理回执). It omits names, and the details of a confidential matter. */
 defineProps<{ receipt: MatterReceipt }>()
-const code = account.value?.community
-const offices = code ? read(() => url('/offices/{code}', { code }), { skipRefreshAll: true }).answer : null
+const communityCode = account.value?.community
+const offices = communityCode ? read(() => url('/offices/{code}', { code: communityCode }), { skipRefreshAll: true }).answer : null
 </script>
 
 <template>

@@ -38,14 +38,15 @@ const QuestionResults = defineAsyncComponent(() => import('../calls/QuestionResu
 const SuggestedAnswers = defineAsyncComponent(() => import('./SuggestedAnswers.vue'))
 const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 
-/** The service window (一口受理): one form for every visit or call. The caller's phone number is never stored. */
+// The service counter (一口受理): one form for every visit or call. The caller's phone number is never stored.
+
 const isClerk = hasRole('clerk')
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter() })
 const { values } = form
 const homes = isClerk ? read(() => '/round/homes', { skipRefreshAll: true, stored: redactHomes }).answer : null
-const codeDelivery = read(() => '/sessions/code-delivery', { canWait: true })
+const codeDeliveryQuery = read(() => '/sessions/code-delivery', { canWait: true })
 const phoneOwner = ref<PhoneOwner>(null)
-const questions = ref<InstanceType<typeof QuestionResults>>()
+const questionResults = ref<InstanceType<typeof QuestionResults>>()
 const sendButton = ref<HTMLButtonElement>()
 
 const channelOptions = computed(() =>
@@ -60,16 +61,17 @@ const submitLabel = computed(() => (isReport.value ? callWords.save : t.save))
 const isAnonymous = computed(() => isCase.value && values.anonymous)
 const home = computed(() => homes?.value?.items.find(({ code }) => code === values.household))
 const showsPhoneField = computed(() => !values.household && !isAnonymous.value)
-const resident = computed(() => (phoneOwner.value && phoneOwner.value !== 'several' ? phoneOwner.value : null))
+const registeredOwner = computed(() => (phoneOwner.value && phoneOwner.value !== 'several' ? phoneOwner.value : null))
 const describePhoneOwner = computed(() =>
-  codeDelivery.answer.value?.by_phone === false ? callWords.onRecordWithoutCodes : callWords.onRecord,
+  codeDeliveryQuery.answer.value?.by_phone === false ? callWords.onRecordWithoutCodes : callWords.onRecord,
 )
-const isResident = computed(() => showsPhoneField.value && !!resident.value && !caller.value.isOther)
+/** Whether the caller is the resident to whom the phone number is registered. */
+const isOwnerCalling = computed(() => showsPhoneField.value && !!registeredOwner.value && !caller.value.isOther)
 const mentionedPlaces = shallowRef<readonly PlaceView[]>([])
 const mentionedGrids = computed(() => [...new Set(mentionedPlaces.value.map(gridOf))])
 const callersGrid = computed(() => {
   if (isAnonymous.value) return null
-  const residentsGrid = isResident.value ? resident.value!.grid : null
+  const residentsGrid = isOwnerCalling.value ? registeredOwner.value!.grid : null
   return home.value?.grid ?? residentsGrid ?? null
 })
 /** The caller's home grid, used unless a place is selected or the text mentions another grid. */
@@ -77,6 +79,7 @@ const fallbackGrid = computed(() => {
   const isElsewhere = mentionedPlaces.value.length > 0 && !mentionedGrids.value.includes(callersGrid.value)
   return resolveGrid(values.place) || isElsewhere ? null : callersGrid.value
 })
+/** The matter's grid: that of the selected place, else the caller's, else the only one that the text mentions. */
 const grid = computed(
   () =>
     resolveGrid(values.place) ??
@@ -97,7 +100,8 @@ function chooseHome(code: string | null) {
   const { place, household } = values
   const chosen = homes?.value?.items.find(each => each.code === code)
   values.household = code
-  if (place.grid && place.home?.code !== household) return
+  const hasOtherPlace = place.grid && place.home?.code !== household
+  if (hasOtherPlace) return
   const homePlace = chosen?.building
     ? { grid: chosen.building, home: { code: chosen.code, name_zh: chosen.name_zh, name_en: chosen.name_en } }
     : {}
@@ -140,7 +144,7 @@ async function getCallerId(): Promise<string | null> {
   return phone.trim() ? findOrCreateCaller(isOther ? null : phoneOwner.value, phone, name.trim(), form.post) : null
 }
 
-/** A fast clerk may submit before `PlaceFromWords` has searched the text. */
+/** Find the places in the text. A fast clerk may submit before `PlaceSuggestions` has done so. */
 async function findMentionedPlaces() {
   const { findPlacesInText } = await import('../../place/placesInText')
   const { text, place } = values
@@ -151,7 +155,8 @@ function findInputError(): string {
   const { household, person, kind } = values
   const lacksPerson = household ? !person : HOUSEHOLD_KINDS.includes(kind)
   if (lacksPerson) return t.needsWho
-  if (showsPhoneField.value && caller.value.name.trim() && !caller.value.phone.trim()) return t.nameWithoutPhone
+  const hasNameOnly = showsPhoneField.value && caller.value.name.trim() && !caller.value.phone.trim()
+  if (hasNameOnly) return t.nameWithoutPhone
   return isCase.value && !grid.value ? t.needsPlace : ''
 }
 
@@ -232,18 +237,18 @@ async function submit() {
             @change="onPhoneChange"
           >
             <p id="phone-how" class="soft" role="status">
-              {{ resident ? describePhoneOwner(resident.name) : callWords.phoneHow }}
+              {{ registeredOwner ? describePhoneOwner(registeredOwner.name) : callWords.phoneHow }}
             </p>
           </TextField>
           <div>
             <CheckboxField
-              v-if="resident"
+              v-if="registeredOwner"
               v-model="caller.isOther"
               :label="callWords.isOther"
               :hint="callWords.isOtherHow"
             />
             <TextField
-              v-if="!isResident"
+              v-if="!isOwnerCalling"
               id="name"
               v-model="caller.name"
               name="name"
@@ -348,10 +353,10 @@ async function submit() {
             <CallResults
               :key="lookedUpPhone"
               :search="lookedUpPhone"
-              :empty-text="questions?.hasResults ? '' : callWords.noneEarlier"
+              :empty-text="questionResults?.hasResults ? '' : callWords.noneEarlier"
             />
           </section>
-          <QuestionResults ref="questions" :search="lookedUpPhone" />
+          <QuestionResults ref="questionResults" :search="lookedUpPhone" />
           <p class="soft">
             {{ isClerk ? callWords.askHotline : callWords.askCentre }}
             <DistrictPhones v-if="isClerk" />

@@ -7,14 +7,17 @@ import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 
+/** A matter is whatever one visitor or caller brings to the service counter. Not every matter becomes a case. */
 export const emptyMatter = () => ({
   channel: (hasRole('clerk') ? 'counter' : 'hotline') as ReportCase['channel'],
   household: null as string | null,
   person: null as string | null,
   kind: 'report',
   text: '',
+  /** It was dealt with on the spot. */
   settled: false,
   answer: '',
+  /** Add the answer to the district's collection of answers. */
   shared: false,
   danger: false,
   complaint: false,
@@ -22,10 +25,12 @@ export const emptyMatter = () => ({
   confidential: false,
   anonymous: false,
   place: emptyPlace(),
+  /** At most one code is used; the picker needs a list. */
   category: [] as string[],
 })
 export type Matter = ReturnType<typeof emptyMatter>
 
+/** What is printed on the visitor's receipt. */
 export interface MatterReceipt {
   case?: CaseReceipt | undefined
   at: string
@@ -36,8 +41,9 @@ export interface MatterReceipt {
   isSecret: boolean
 }
 
-/** Other kinds may have no category; the dispatch centre then assigns one. */
+/** The fixed category of some kinds of matter. Others may have none; the dispatch centre then assigns one. */
 const CATEGORY_BY_KIND: Record<string, string> = { question: '0706', complaint: '1106' }
+const HELP_IN_DAYS = 3
 /** The kinds of matter that require a registered household. */
 export const HOUSEHOLD_KINDS = ['errand', 'help']
 
@@ -68,7 +74,7 @@ export async function submitMatter(
     receipt.where = [nameOf(findPlace(grid)), body.address].filter(Boolean).join(' ')
     receipt.isSecret = !!body.confidential
   } else if (kind === 'help' && !settled)
-    await form.post('/volunteers/tasks', { place: household, about: text, on: localDay(3) })
+    await form.post('/volunteers/tasks', { place: household, about: text, on: localDay(HELP_IN_DAYS) })
   if (settled && household) await form.post('/diary', { household, person_id: person, heard: text })
   if (answer) {
     const place = { ...(grid && { grid }), ...(matter.place.address && { address: matter.place.address }) }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { t } from './words'
 
-/** A contact with opening hours and a number to tap. */
+/** A contact with opening hours and a number to tap. `of` is the caption above its name. */
 defineProps<{ of: string; name: string; office: { number: string; hours?: string; location?: string } }>()
 </script>
 

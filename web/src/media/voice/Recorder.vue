@@ -32,6 +32,7 @@ let startedAt = 0
 watch(state, () => (startedAt = performance.now()))
 
 function onPointerDown({ target, pointerId, button }: PointerEvent) {
+  // Only the primary button, number 0, records.
   if (button) return
   if (state.value !== 'idle') return stop()
   ;(target as Element).setPointerCapture(pointerId)
@@ -39,15 +40,15 @@ function onPointerDown({ target, pointerId, button }: PointerEvent) {
   void start()
 }
 
-/** After a short tap, or a release to answer the permission prompt, recording continues until the next tap. */
+/** Stop after a long press. After a tap, or a release for the permission prompt, record until the next tap. */
 function onPointerUp() {
   if (isHeld.value && performance.now() - startedAt > TAP_MS) stop()
   isHeld.value = false
 }
 
-/** A keyboard or a screen reader clicks without a pointer. */
-function onClick({ detail }: MouseEvent) {
-  if (detail) return
+/** Toggle recording for a keyboard or a screen reader, which clicks without a pointer. */
+function onClick({ detail: pointerClicks }: MouseEvent) {
+  if (pointerClicks) return
   if (state.value === 'idle') void start()
   else stop()
 }
@@ -91,8 +92,8 @@ watch(
   sounds,
   async all => {
     for (const { key, type, bytes } of all) {
-      const found = objectUrls.has(key) ? null : (bytes ?? (await bytesOf(key))?.bytes)
-      if (found) objectUrls.set(key, URL.createObjectURL(new Blob([found], { type })))
+      const newBytes = objectUrls.has(key) ? null : (bytes ?? (await bytesOf(key))?.bytes)
+      if (newBytes) objectUrls.set(key, URL.createObjectURL(new Blob([newBytes], { type })))
     }
   },
   { immediate: true },

@@ -4,15 +4,15 @@ import { type MediaFile } from '../../storage/store'
 import { filesInProgress } from '../progress'
 import { t } from './words'
 
-const LONGEST_S = 60
-const SHORTEST_MS = 700
+const MAX_RECORDING_S = 60
+const MIN_RECORDING_MS = 700
 /** A minute is 240 KB. */
 const BITS_PER_S = 32_000
 /** Mirrors the server's checks in `gateway/media/inspection.py` and `sound.py`. */
 const ACCEPTED_SIGNATURES = /^(.{4}ftyp|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]|RIFF.{4}WAVE|OggS|#!AMR|fLaC|.E\xdf\xa3)/s
-const LARGEST_FILE = 60 * 1024 * 1024
-const LONGEST_FILE_S = 301
-const TIMEOUT_MS = 3000
+const MAX_FILE_BYTES = 60 * 1024 * 1024
+const MAX_FILE_S = 301
+const METADATA_TIMEOUT_MS = 3000
 
 /** A browser records only over TLS, or on the machine itself. */
 export const canRecord = (): boolean => !!navigator.mediaDevices?.getUserMedia && 'MediaRecorder' in window
@@ -32,7 +32,7 @@ export async function prepareSound(file: File): Promise<MediaFile | string> {
   try {
     const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer()))
     if (!ACCEPTED_SIGNATURES.test(head)) return t.noSound(file.name)
-    if (file.size > LARGEST_FILE || (await readDurationS(file)) > LONGEST_FILE_S) return t.tooLong(file.name)
+    if (file.size > MAX_FILE_BYTES || (await readDurationS(file)) > MAX_FILE_S) return t.tooLong(file.name)
     return await toMediaFile(file)
   } finally {
     filesInProgress.value--
@@ -44,7 +44,7 @@ async function readDurationS(file: File): Promise<number> {
   const sound = new Audio(URL.createObjectURL(file))
   await new Promise(resolve => {
     sound.onloadedmetadata = sound.onerror = resolve
-    setTimeout(resolve, TIMEOUT_MS)
+    setTimeout(resolve, METADATA_TIMEOUT_MS)
   })
   URL.revokeObjectURL(sound.src)
   return Number.isFinite(sound.duration) ? sound.duration : 0
@@ -62,7 +62,7 @@ export interface Microphone {
 /** Record up to a minute at a time. While recording, the microphone is open and forms cannot be sent. */
 export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphone {
   const state: Microphone['state'] = ref('idle')
-  const secondsLeft = ref(LONGEST_S)
+  const secondsLeft = ref(MAX_RECORDING_S)
   const error = ref('')
   let recorder: MediaRecorder | undefined
   let isDisposed = false
@@ -71,7 +71,7 @@ export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphon
     if (state.value !== 'idle') return
     state.value = 'opening'
     error.value = ''
-    secondsLeft.value = LONGEST_S
+    secondsLeft.value = MAX_RECORDING_S
     let stream: MediaStream | undefined
     try {
       // A complaint about noise needs the noise.
@@ -93,13 +93,13 @@ export function useMicrophone(onRecorded: (sound: MediaFile) => void): Microphon
     state.value = 'recording'
     const startedAt = performance.now()
     const countdown = setInterval(() => {
-      secondsLeft.value = Math.max(0, Math.ceil(LONGEST_S - (performance.now() - startedAt) / 1000))
+      secondsLeft.value = Math.max(0, Math.ceil(MAX_RECORDING_S - (performance.now() - startedAt) / 1000))
     }, 200)
     filesInProgress.value++
     try {
       await new Promise(resolve => (running.onstop = resolve))
       const sound = new Blob(chunks, { type: chunks[0]?.type ?? '' })
-      if (!sound.size || performance.now() - startedAt < SHORTEST_MS) error.value = t.tooShort
+      if (!sound.size || performance.now() - startedAt < MIN_RECORDING_MS) error.value = t.tooShort
       else onRecorded(await toMediaFile(sound))
     } finally {
       clearInterval(countdown)

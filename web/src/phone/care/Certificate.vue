@@ -13,7 +13,8 @@ import { formatFullDate } from '../../time/format'
 import { localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
 
-/** A volunteer's printable certificate. It contains a full name, so it is not cached. */
+// A volunteer's printable certificate. It contains a full name, so it is not cached.
+
 const certificate = shallowRef<Certificate>()
 const loading = useAction()
 const personId = id.value === 'mine' ? null : id.value

@@ -13,21 +13,23 @@ import { localized, words } from '../../words/words'
 import ActiveAnnouncements from '../ActiveAnnouncements.vue'
 import Frame from '../Frame.vue'
 
-/** The public page that a doorway's QR code opens. */
+// The public page that a doorway's QR code opens.
+
 const code = id.value
-const reading = read(() => url('/cards/{code}', { code }))
-const card = reading.answer
+const cardQuery = read(() => url('/cards/{code}', { code }))
+const card = cardQuery.answer
 // An unregistered visitor most likely lives at the first doorway they scan.
 watch(card, () => {
   if (card.value && !neighbourhood.value) chooseNeighbourhood(card.value.building)
 })
 sessionStorage.doorway = location.pathname
+/** Open the report form at this doorway. The copy in `scanned` lets the form tell it from a place that was typed. */
 const reportAt = (scanned: { grid: string; address: string }) => navigateWithPrefill('/report', { ...scanned, scanned })
 </script>
 
 <template>
   <Frame>
-    <Listing :reading="reading" :empty="false" nothing="">
+    <Listing :reading="cardQuery" :empty="false" nothing="">
       <div v-if="card" class="stack">
         <h1>{{ localized(card.doorway) }}</h1>
         <ActiveAnnouncements :place="card.building" />

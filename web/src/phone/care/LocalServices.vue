@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { Listing as Entry, Point } from '../../api/types'
+import type { Listing as DirectoryEntry, Point } from '../../api/types'
 import { listingDetails } from '../../care/listings'
 import { t } from '../../care/words'
 import OnMap from '../../map/OnMap.vue'
@@ -10,19 +10,20 @@ import { navigateWithPrefill } from '../../place/prefill'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
-/** The public directory of local services (便民服务), nearest first. The phone's position is never sent. */
+// The public directory of local services (便民服务), nearest first. The phone's position is never sent.
+
 const HOUSEHOLD_SERVICES_CATEGORY = '1106'
-const reading = read(() => '/directory')
+const directoryQuery = read(() => '/directory')
 const selectedKind = ref('shop')
 const position = ref<Point | null>(null)
 void currentPosition({ roughly: true }).then(point => (position.value = point))
 
 const kindLabels = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
-const listingKind = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
-const distanceTo = ({ facility }: Entry) =>
+const listingKind = ({ facility, provider }: DirectoryEntry) => facility?.kind ?? (provider ? 'provider' : 'premises')
+const distanceTo = ({ facility }: DirectoryEntry) =>
   position.value && facility ? Math.hypot(...offsetInMetres(position.value, facility.point)) : 0
 const listings = computed(() =>
-  (reading.answer.value?.items ?? [])
+  (directoryQuery.answer.value?.items ?? [])
     .filter(each => listingKind(each) === selectedKind.value)
     .sort((one, other) => distanceTo(one) - distanceTo(other)),
 )
@@ -39,7 +40,7 @@ const listings = computed(() =>
         </label>
       </div>
       <p v-if="selectedKind === 'provider'" class="soft">{{ t.providersHow }}</p>
-      <Listing :reading="reading" :empty="!listings.length" :nothing="t.nothingListed">
+      <Listing :reading="directoryQuery" :empty="!listings.length" :nothing="t.nothingListed">
         <ul class="stack">
           <li v-for="listing in listings" :key="listing.listing_id" class="card">
             <div>

@@ -14,8 +14,11 @@ import { readHomes } from '../../place/offlineLedger'
 import { navigate } from '../../router/router'
 import Frame from '../Frame.vue'
 
-/** Sets up a neighbour watch (守望结对): who is watched, by which two neighbours, and when. */
+// Sets up a neighbour watch (守望结对): who is watched, by which two neighbours, and when.
+
+/** From 6:00 to 21:00, inclusive. */
 const HOURS = Array.from({ length: 16 }, (_, index) => index + 6)
+/** The person who is watched, then the two neighbours. */
 const people = [0, 1, 2].map(() => ({ household: null as string | null, id: null as string | null }))
 const form = useForm({
   draft: 'watch',

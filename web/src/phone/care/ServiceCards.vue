@@ -13,11 +13,12 @@ import SearchField from '../../ui/SearchField.vue'
 import { localized, words } from '../../words/words'
 import Frame from '../Frame.vue'
 
-/** Service cards (服务卡) with a QR code for each doorway, to print and cut out. */
-const reading = read(() => '/round/cards')
+// Service cards (服务卡) with a QR code for each doorway, to print and cut out.
+
+const cardsQuery = read(() => '/round/cards')
 const search = ref('')
 const cards = computed(() =>
-  (reading.answer.value?.items ?? []).filter(
+  (cardsQuery.answer.value?.items ?? []).filter(
     ({ doorway }) => !search.value || matchesAddress(localized(doorway), search.value),
   ),
 )
@@ -32,7 +33,7 @@ const cards = computed(() =>
       <PrintButton class="main">{{ t.print }}</PrintButton>
       <p v-if="!canPrint" class="soft">{{ t.printInBrowser }}</p>
     </header>
-    <Listing :reading="reading" :empty="!cards.length" :nothing="search ? words.nothingFound : t.noCards">
+    <Listing :reading="cardsQuery" :empty="!cards.length" :nothing="search ? words.nothingFound : t.noCards">
       <ul>
         <li v-for="card in cards" :key="card.code" class="card">
           <a class="label" :href="`/card/${card.code}`">{{ localized(card.doorway) }}</a>

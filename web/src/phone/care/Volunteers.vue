@@ -14,10 +14,11 @@ import Frame from '../Frame.vue'
 import TaskCard from './TaskCard.vue'
 import TeamCard from './TeamCard.vue'
 
-/** Volunteering (志愿服务). Residents request help, join teams and sign up; staff can do so on their behalf. */
+// Volunteering (志愿服务). Residents request help, join teams and sign up; staff can do so on their behalf.
+
 const isCareStaff = hasRole('grid_worker') || hasRole('clerk')
-const reading = read(() => '/volunteers')
-const overview = reading.answer
+const overviewQuery = read(() => '/volunteers')
+const overview = overviewQuery.answer
 const helpForm = useForm({ draft: 'help', initial: { about: '', on: localDay(1) } })
 const teamForm = useForm({ draft: 'new-team', initial: { name: '' } })
 const household = ref<string | null>(null)
@@ -29,14 +30,14 @@ async function requestHelp() {
   const place = household.value ?? account.value?.grid ?? null
   await helpForm.post('/volunteers/tasks', { ...helpForm.values, ...(isCareStaff && { place }) })
   confirmation.value = t.asked
-  void reading.refresh()
+  void overviewQuery.refresh()
 }
 
 async function createTeam() {
   confirmation.value = ''
   await teamForm.post('/volunteers/teams', teamForm.values)
   confirmation.value = t.founded
-  void reading.refresh()
+  void overviewQuery.refresh()
 }
 </script>
 
@@ -62,7 +63,7 @@ async function createTeam() {
       </details>
       <p v-if="confirmation" role="status">{{ confirmation }}</p>
       <h2>{{ t.tasks }}</h2>
-      <Listing :reading="reading" :empty="!overview?.tasks.length" :nothing="t.noTasks">
+      <Listing :reading="overviewQuery" :empty="!overview?.tasks.length" :nothing="t.noTasks">
         <ul v-if="overview?.tasks.length" class="stack">
           <TaskCard
             v-for="task in overview.tasks"
@@ -70,7 +71,7 @@ async function createTeam() {
             :task="task"
             :teams="overview.teams"
             :person="person"
-            @changed="reading.refresh"
+            @changed="overviewQuery.refresh"
           />
         </ul>
       </Listing>
@@ -82,7 +83,7 @@ async function createTeam() {
             :key="team.team_id"
             :team="team"
             :person="person"
-            @changed="reading.refresh"
+            @changed="overviewQuery.refresh"
           />
         </ul>
       </template>

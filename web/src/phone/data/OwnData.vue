@@ -10,8 +10,9 @@ import Frame from '../Frame.vue'
 import DataRequests from './DataRequests.vue'
 import { t } from './words'
 
-/** The user's personal data and who has viewed it. Never cached, since the phone may be shared. */
-const data = ref<OwnData>()
+// The user's personal data and who has viewed it. Never cached, since the phone may be shared.
+
+const ownData = ref<OwnData>()
 const loading = useAction({ concurrent: true })
 const downloadState = ref<'' | 'saving' | 'saved'>('')
 
@@ -19,7 +20,7 @@ const UNKNOWN_BIRTHDAY = '0001-01-01'
 const FIELDS = ['name', 'birthday', 'id_number', 'phone', 'address', 'died_on'] as const
 const personalDetails = computed(() =>
   FIELDS.flatMap(field => {
-    const value = data.value?.record.person?.[field]
+    const value = ownData.value?.record.person?.[field]
     if (!value || value === UNKNOWN_BIRTHDAY) return []
     const isDate = field === 'birthday' || field === 'died_on'
     return [{ field, value: isDate ? formatFullDate(value) : value }]
@@ -27,17 +28,17 @@ const personalDetails = computed(() =>
 )
 const places = computed(() =>
   (['homes', 'property'] as const)
-    .map(kind => ({ kind, items: data.value?.record[kind] ?? [] }))
+    .map(kind => ({ kind, items: ownData.value?.record[kind] ?? [] }))
     .filter(({ items }) => items.length),
 )
-const answers = computed(() => data.value?.statements.filter(({ kind }) => kind.endsWith('answer')) ?? [])
+const answers = computed(() => ownData.value?.statements.filter(({ kind }) => kind.endsWith('answer')) ?? [])
 
 const formatPeriod = ({ since, until }: { since: string; until: string | null }) =>
   until ? t.between(formatFullDate(since), formatFullDate(until)) : t.since(formatFullDate(since))
 const formatFieldNames = (fields: string[]) =>
   fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
-const loadData = () => loading.run(async () => (data.value = await api.get('/me/data')))
+const loadData = () => loading.run(async () => (ownData.value = await api.get('/me/data')))
 
 const downloadAll = () =>
   loading.run(
@@ -55,18 +56,18 @@ void loadData()
 <template>
   <Frame back="/me">
     <h1>{{ words.ownData }}</h1>
-    <p v-if="!data && !loading.error" class="soft" role="status">{{ words.loading }}</p>
+    <p v-if="!ownData && !loading.error" class="soft" role="status">{{ words.loading }}</p>
     <div v-if="loading.error" class="refused" role="alert">
       <p>{{ loading.error }}</p>
-      <button v-if="!data" type="button" class="button" @click="loadData">{{ words.tryAgain }}</button>
+      <button v-if="!ownData" type="button" class="button" @click="loadData">{{ words.tryAgain }}</button>
     </div>
-    <template v-if="data">
+    <template v-if="ownData">
       <p>{{ t.how }}</p>
       <section>
         <h2>{{ t.seen }}</h2>
         <p class="soft">{{ t.seenHow }}</p>
-        <ul v-if="data.record.seen_by?.length">
-          <li v-for="access in data.record.seen_by" :key="access.at">
+        <ul v-if="ownData.record.seen_by?.length">
+          <li v-for="access in ownData.record.seen_by" :key="access.at">
             <p>
               <b v-if="access.name">{{ access.name }}</b>
               {{ formatFieldNames(access.fields) }}
@@ -95,22 +96,22 @@ void loadData()
           </li>
         </ul>
       </section>
-      <section v-if="data.record.notes?.length">
+      <section v-if="ownData.record.notes?.length">
         <h2>{{ t.fields.home_notes }}</h2>
         <p class="soft">{{ t.notesHow }}</p>
         <ul>
-          <li v-for="(note, index) in data.record.notes" :key="index">
+          <li v-for="(note, index) in ownData.record.notes" :key="index">
             <p>{{ note.text }}</p>
             <p class="soft">{{ formatDateTime(note.at) }}</p>
           </li>
         </ul>
       </section>
-      <DataRequests :requests="data.record.requests ?? []" @sent="loadData" />
+      <DataRequests :requests="ownData.record.requests ?? []" @sent="loadData" />
       <section>
         <h2>{{ t.votes }}</h2>
         <p class="soft">{{ t.votesHow }}</p>
-        <ul v-if="data.votes.length">
-          <li v-for="vote in data.votes" :key="vote.entitlement_id">
+        <ul v-if="ownData.votes.length">
+          <li v-for="vote in ownData.votes" :key="vote.entitlement_id">
             <a :href="`/votes/${vote.vote_id}`">{{ vote.title }}</a>
             <p class="soft">{{ vote.used ? t.used : t.unused }}</p>
           </li>
@@ -134,14 +135,14 @@ void loadData()
         <h2>{{ t.more }}</h2>
         <ul>
           <li>
-            <a href="/records">{{ t.reports(data.reports.length) }}</a>
+            <a href="/records">{{ t.reports(ownData.reports.length) }}</a>
           </li>
-          <li v-if="data.statements.length > answers.length">
-            <a href="/decide">{{ t.statements(data.statements.length - answers.length) }}</a>
+          <li v-if="ownData.statements.length > answers.length">
+            <a href="/decide">{{ t.statements(ownData.statements.length - answers.length) }}</a>
           </li>
-          <li v-if="data.questions?.length">{{ t.questions(data.questions.length) }}</li>
+          <li v-if="ownData.questions?.length">{{ t.questions(ownData.questions.length) }}</li>
           <li>
-            <a href="/messages">{{ t.messages(data.messages.length) }}</a>
+            <a href="/messages">{{ t.messages(ownData.messages.length) }}</a>
           </li>
         </ul>
       </section>

@@ -7,7 +7,8 @@ import { formatDateTime } from '../../time/format'
 import LinkCard from '../../ui/LinkCard.vue'
 import AssemblyObjection from './AssemblyObjection.vue'
 
-/** Lists the community's assemblies, with an objection form under each published result. */
+// Lists the community's assemblies, with an objection form under each published result.
+
 const assemblies = readList(url('/assemblies', { community: account.value?.community })).answer
 </script>
 

@@ -17,25 +17,26 @@ import OutboxEntries from '../OutboxEntries.vue'
 import Assemblies from './Assemblies.vue'
 import { formatDeadline, isOpen, useMyVotes } from './myVotes'
 
-/** Lists the community's votes, hearings, topics and assemblies. */
-const { votes, waiting } = useMyVotes()
+// Lists the community's votes, hearings, topics and assemblies.
+
+const { votes: votesQuery, waiting: pendingVotes } = useMyVotes()
 const community = account.value?.community
-const hearings = readList(url('/hearings', { community }))
-const topics = readList(community ? url('/topics/raised', { community }) : '/topics')
+const hearingsQuery = readList(url('/hearings', { community }))
+const topicsQuery = readList(community ? url('/topics/raised', { community }) : '/topics')
 
 const UNPUBLISHED_STATES = ['draft', 'studied', 'rule_bound', 'roll_requested']
 const visibleVotes = computed(
-  () => votes.answer.value?.items.filter(({ state }) => !UNPUBLISHED_STATES.includes(state)) ?? [],
+  () => votesQuery.answer.value?.items.filter(({ state }) => !UNPUBLISHED_STATES.includes(state)) ?? [],
 )
 const unsentTopics = computed(() => entries.value.filter(({ kind, state }) => kind === 'topic' && state !== 'arrived'))
 const isEmpty = computed(() =>
-  [visibleVotes.value, unsentTopics.value, hearings.answer.value?.items, topics.answer.value?.items].every(
+  [visibleVotes.value, unsentTopics.value, hearingsQuery.answer.value?.items, topicsQuery.answer.value?.items].every(
     list => !list?.length,
   ),
 )
 watch(
   () => unsentTopics.value.length,
-  () => void topics.refresh(),
+  () => void topicsQuery.refresh(),
 )
 
 function formatSchedule(vote: VoteSummary): string {
@@ -48,7 +49,7 @@ function formatSchedule(vote: VoteSummary): string {
   <Frame>
     <h1>{{ words.decide }}</h1>
     <a class="button" href="/courtyard/all">{{ courtyardWords.title }}</a>
-    <Listing :reading="votes" :empty="isEmpty" :nothing="topicWords.nothing">
+    <Listing :reading="votesQuery" :empty="isEmpty" :nothing="topicWords.nothing">
       <section v-if="visibleVotes.length">
         <h2>{{ t.votes }}</h2>
         <ul class="card-list">
@@ -58,16 +59,16 @@ function formatSchedule(vote: VoteSummary): string {
             :href="`/votes/${vote.vote_id}`"
             :title="vote.title"
             :note="formatSchedule(vote)"
-            :state="waiting.includes(vote) ? t.voteNow : (t.states[vote.state] ?? vote.state)"
-            :waits="waiting.includes(vote)"
+            :state="pendingVotes.includes(vote) ? t.voteNow : (t.states[vote.state] ?? vote.state)"
+            :waits="pendingVotes.includes(vote)"
           />
         </ul>
       </section>
-      <section v-if="hearings.answer.value?.items.length">
+      <section v-if="hearingsQuery.answer.value?.items.length">
         <h2>{{ topicWords.hearings }}</h2>
         <ul class="card-list">
           <LinkCard
-            v-for="hearing in hearings.answer.value.items"
+            v-for="hearing in hearingsQuery.answer.value.items"
             :key="hearing.hearing_id"
             :href="`/hearings/${hearing.hearing_id}`"
             :title="hearing.title"
@@ -77,12 +78,12 @@ function formatSchedule(vote: VoteSummary): string {
           />
         </ul>
       </section>
-      <section v-if="topics.answer.value?.items.length || unsentTopics.length">
+      <section v-if="topicsQuery.answer.value?.items.length || unsentTopics.length">
         <h2>{{ topicWords.topics }}</h2>
         <OutboxEntries :entries="unsentTopics" />
         <ul class="card-list">
           <LinkCard
-            v-for="topic in topics.answer.value?.items"
+            v-for="topic in topicsQuery.answer.value?.items"
             :key="topic.topic_id"
             :href="`/topics/${topic.topic_id}`"
             :title="topic.title"

@@ -11,19 +11,19 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 const props = defineProps<{ vote: VoteView; own: OwnMandate[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
-const mandates = read(() => path)
+const mandatesQuery = read(() => path)
 const sending = useAction()
 
 async function revoke(giver: string) {
   if (!confirm(t.reallyRetract)) return
   await sending.run(() => api.post(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver }))
-  void mandates.refresh()
+  void mandatesQuery.refresh()
   emit('changed')
 }
 </script>
 
 <template>
-  <section v-if="mandates.answer.value?.items.length" class="card">
+  <section v-if="mandatesQuery.answer.value?.items.length" class="card">
     <h2>{{ t.mandates }}</h2>
     <template v-for="{ giver, giver_name, holder_name } in own" :key="giver">
       <p>
@@ -37,7 +37,7 @@ async function revoke(giver: string) {
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>
-        <li v-for="({ giver, holder }, index) in mandates.answer.value.items" :key="index">
+        <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">
           {{ t.mandate(giver, holder) }}
         </li>
       </ul>

@@ -13,8 +13,8 @@ import { formatDateTime } from '../../time/format'
 /** Files an objection (异议) to the roll or the result, and lists the user's objections with their answers. */
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/objections', props.vote)
-const objections = read(() => path)
-const myObjections = computed(() => objections.answer.value?.items.filter(({ mine }) => mine) ?? [])
+const objectionsQuery = read(() => path)
+const myObjections = computed(() => objectionsQuery.answer.value?.items.filter(({ mine }) => mine) ?? [])
 const form = useForm({ draft: `objection ${props.vote.vote_id}`, initial: { text: '' } })
 
 const objectionTarget = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
@@ -23,7 +23,7 @@ const mayObject = computed(() => {
   return state === 'published' || (['roll_published', 'roll_frozen', 'noticed'].includes(state) && !!until)
 })
 
-const submit = () => form.post(path, { text: form.values.text.trim() }).finally(() => void objections.refresh())
+const submit = () => form.post(path, { text: form.values.text.trim() }).finally(() => void objectionsQuery.refresh())
 </script>
 
 <template>

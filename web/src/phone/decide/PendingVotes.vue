@@ -2,7 +2,8 @@
 import { t } from '../../decisions/vote/words'
 import { formatDeadline, useMyVotes } from './myVotes'
 
-/** Lists the votes that await the user's ballot, on the home page. */
+// Lists the votes that await the user's ballot, on the home page.
+
 const { waiting } = useMyVotes()
 </script>
 

@@ -10,15 +10,15 @@ const props = defineProps<{ ballot: StoredBallot; published: boolean; contested?
 defineEmits<{ agree: [] }>()
 /** A voter who agreed with a co-owner has no ballot of their own to check. */
 const isCheckable = computed(() => props.published && props.ballot.state !== 'agreed')
-const status = ref<ReceiptStatus | null>(null)
+const checkResult = ref<ReceiptStatus | null>(null)
 const checking = useAction()
 
 async function verify() {
   try {
     const { verifyReceipt } = await import('../../decisions/vote/check')
-    status.value = await verifyReceipt(props.ballot.vote, props.ballot.receipt)
+    checkResult.value = await verifyReceipt(props.ballot.vote, props.ballot.receipt)
   } catch {
-    status.value = 'unknown'
+    checkResult.value = 'unknown'
   }
 }
 </script>
@@ -29,7 +29,7 @@ async function verify() {
     <p v-if="!isCheckable">{{ t.meanings[ballot.state] }}</p>
     <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ t.agree }}</button>
     <button
-      v-if="isCheckable && !status"
+      v-if="isCheckable && !checkResult"
       type="button"
       class="button main"
       :disabled="checking.busy"
@@ -37,10 +37,10 @@ async function verify() {
     >
       {{ checking.busy ? t.checking : t.check }}
     </button>
-    <div v-if="status" role="status" :class="['answer', status]">
-      <p>{{ status === 'missing' && ballot.state === 'unsure' ? t.missingUnsure : t.answers[status] }}</p>
+    <div v-if="checkResult" role="status" :class="['answer', checkResult]">
+      <p>{{ checkResult === 'missing' && ballot.state === 'unsure' ? t.missingUnsure : t.answers[checkResult] }}</p>
       <button
-        v-if="status === 'unknown'"
+        v-if="checkResult === 'unknown'"
         type="button"
         class="button"
         :disabled="checking.busy"

@@ -23,7 +23,8 @@ import Mandates from './Mandates.vue'
 import Objection from './Objection.vue'
 import Receipt from './Receipt.vue'
 
-/** One vote: the ballot while it is open, then the receipt and the result. */
+// One vote: the ballot while it is open, then the receipt and the result.
+
 const voteId = id.value
 const RETRY_MS = 5000
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: voteId }))

@@ -24,7 +24,7 @@ export interface StoredBallot {
   vote: string
   entitlement: string
   receipt: string
-  /** Null once the server has answered. */
+  /** The content of the ballot; null once the server has answered. */
   leaf: BallotLeaf | null
   /** `unsure`: the entitlement was used, but only the published bundle can show whether by this ballot. */
   state: 'sending' | 'unsure' | Standing
@@ -68,22 +68,27 @@ export async function castBallot(
     leaf,
     state: 'sending',
   }
+  // After a disagreement, voting again is how the user agrees with the co-owner.
   if (co_owner === 'disagrees') return saveOutcome(ballot, await postBallot(ballot, leaf))
   const stored = await claim(storageKey(ballot), ballot).catch(() => {
     throw new BallotStorageError()
   })
-  return sendOnce(stored, stored.receipt === ballot.receipt, !!co_owner)
+  return sendOnce(stored, { isFirstAttempt: stored.receipt === ballot.receipt, hasCoOwnerVoted: !!co_owner })
 }
 
 /** Resend unanswered ballots. A repeated ballot counts only once. */
 export async function resendBallots(): Promise<void> {
   for (const stored of await loadBallots())
-    if (stored.state === 'sending') await sendOnce(stored, false).catch(() => {})
+    if (stored.state === 'sending') await sendOnce(stored, { isFirstAttempt: false }).catch(() => {})
 }
 
 const requestsInFlight = new Map<string, Promise<StoredBallot>>()
 
-function sendOnce(stored: StoredBallot, isFirstAttempt: boolean, hasCoOwnerVoted = false): Promise<StoredBallot> {
+/** Send a ballot, or join the request that is already sending it. */
+function sendOnce(
+  stored: StoredBallot,
+  { isFirstAttempt, hasCoOwnerVoted = false }: { isFirstAttempt: boolean; hasCoOwnerVoted?: boolean },
+): Promise<StoredBallot> {
   const name = storageKey(stored)
   if (!requestsInFlight.has(name)) {
     const request = send(stored, isFirstAttempt, hasCoOwnerVoted).finally(() => requestsInFlight.delete(name))
@@ -104,9 +109,12 @@ async function send(stored: StoredBallot, isFirstAttempt: boolean, hasCoOwnerVot
   try {
     return await saveOutcome(stored, await postBallot(stored, stored.leaf))
   } catch (error) {
-    if (!isFinal(error) || (!isFirstAttempt && ['proof_needed', 'phone_unconfirmed'].includes(error.code))) throw error
+    if (!isFinal(error)) throw error
+    const canRetryAfterProof = !isFirstAttempt && ['proof_needed', 'phone_unconfirmed'].includes(error.code)
+    if (canRetryAfterProof) throw error
     // An earlier attempt may have arrived, and its response been lost.
-    if (!isFirstAttempt || (error.code === 'participated' && !hasCoOwnerVoted)) return saveOutcome(stored, 'unsure')
+    const mayHaveArrived = !isFirstAttempt || (error.code === 'participated' && !hasCoOwnerVoted)
+    if (mayHaveArrived) return saveOutcome(stored, 'unsure')
     await saveLocal(storageKey(stored), undefined)
     throw error
   }
