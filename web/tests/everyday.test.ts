@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import table from '../../services/registry/data/categories.csv?raw'
-import { likely } from '../src/words/everyday'
+import { rankCategories } from '../src/words/everyday'
 
 const CATEGORIES = table
   .split('\n')
@@ -23,12 +23,14 @@ test.each([
   ['家里暖气一点都不热', '0303'],
   ['楼下的下水道又堵了', '0205'],
   ['The street lamp is dark', '0202'],
-])('%s suggests %s first', (text, code) => expect(likely(text, CATEGORIES)[0]).toBe(code))
+])('%s suggests %s first', (text, code) => expect(rankCategories(text, CATEGORIES)[0]).toBe(code))
 
-test.each(['', ' ', '你好', '(.*'])('"%s" suggests nothing', text => expect(likely(text, CATEGORIES)).toEqual([]))
+test.each(['', ' ', '你好', '(.*'])('"%s" suggests nothing', text =>
+  expect(rankCategories(text, CATEGORIES)).toEqual([]),
+)
 
 test("a district's own category is found by its name, and a closed one is not", () => {
   const own = { code: '9901', name_zh: '充电桩故障', name_en: 'charging point' }
-  expect(likely('充电桩坏了', [own])).toEqual(['9901'])
-  expect(likely('暖气', [own])).toEqual([])
+  expect(rankCategories('充电桩坏了', [own])).toEqual(['9901'])
+  expect(rankCategories('暖气', [own])).toEqual([])
 })

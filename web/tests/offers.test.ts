@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { availableOffers } from '../src/desk/reference/offers'
 import offers from '../src/desk/reference/offers.json'
-import { likely } from '../src/words/everyday'
+import { rankCategories } from '../src/words/everyday'
 
 const known = (code: string, name_zh = '') => ({ code, name_zh, valid_to: null })
 
@@ -14,4 +14,4 @@ test.each([
   ['家里没电了', '0280'],
   ['宽带断了', '0281'],
   ['孩子怎么落户', '0580'],
-])('an adopted category is found by “%s”', (text, code) => expect(likely(text, offers)[0]).toBe(code))
+])('an adopted category is found by “%s”', (text, code) => expect(rankCategories(text, offers)[0]).toBe(code))

@@ -32,7 +32,7 @@ test('a ticket is returned once, whichever answer is lost', async () => {
   for (const sent of [1, 3]) {
     submit()
     await waitUntil(() => server.received.length === sent)
-    await says('再点一次')
+    await says('再按一次')
   }
   submit()
   await says('可以由热线')
@@ -53,6 +53,6 @@ test('no ticket is ended without words', async () => {
   const server = fakeServer(() => json({}))
   const { says, submit } = await fill('c', '撤回', ' ')
   submit()
-  await says('请先写下')
+  await says('请填写')
   expect(server.received).toEqual([])
 })

@@ -33,7 +33,7 @@ const withoutLimit = (address: string): string => address.replace(/[?&]limit=\d+
 interface ReadOptions<Address, Value> {
   /** Load the answer; a plain GET by default. */
   ask?: (address: Address) => Promise<Value>
-  /** The server pushes updates, so `refreshAll` skips this request. */
+  /** For data that rarely changes, or whose updates the server pushes. */
   skipRefreshAll?: boolean
   /** Never cache the answer on the device. */
   isPrivate?: boolean | (() => boolean)

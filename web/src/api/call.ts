@@ -41,7 +41,7 @@ export class Unreachable extends Error {}
 const RETRYABLE_STATUSES = [401, 408, 425, 429]
 
 /** Return whether the server has refused a request for good, so that retrying it cannot help. */
-export function isFinal(error: unknown): error is Problem {
+export function isFinalRefusal(error: unknown): error is Problem {
   // A captive portal's page has no code: the system never saw the request.
   if (!(error instanceof Problem) || error.code === 'unknown') return false
   // A guest's limit lasts all day, which its sender has to be told.

@@ -1,6 +1,6 @@
 /** Gives commands their idempotency keys, so that pressing a button again after a lost response does nothing twice. */
 import { uuid } from '../lib/uuid'
-import { call, callerId, isFinal, type Options } from './call'
+import { call, callerId, isFinalRefusal, type Options } from './call'
 
 /** For each path, the last command whose outcome is unknown. */
 const unconfirmed = new Map<string, { content: string; key: string; version: number | undefined }>()
@@ -23,7 +23,7 @@ export async function sendCommand<Result>(path: string, body?: object, options: 
     forget()
     return result
   } catch (error) {
-    if (isFinal(error)) forget()
+    if (isFinalRefusal(error)) forget()
     throw error
   }
 }

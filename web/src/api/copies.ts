@@ -33,7 +33,7 @@ export async function saveCopy(address: string, answer: unknown): Promise<void> 
 export const dropCopy = (address: string): Promise<void> => saveLocal(storageKey(address), undefined)
 
 /** Return the current account's cached addresses that start with a prefix. */
-export const copiesAt = async (prefix: string): Promise<string[]> =>
+export const cachedAddressesUnder = async (prefix: string): Promise<string[]> =>
   (await localKeys(storageKey(prefix))).map(name => name.slice(storageKey('').length))
 
 /** Delete everybody's copies that have expired. */

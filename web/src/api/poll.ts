@@ -1,5 +1,5 @@
 import { sleep } from '../lib/async'
-import { isFinal, signedOut } from './call'
+import { isFinalRefusal, signedOut } from './call'
 
 interface PollOptions<Job> {
   /** Called with each new state. Polling stops once it returns false. */
@@ -24,7 +24,7 @@ export async function pollJob<Job>(
     try {
       job = await reload(job)
     } catch (error) {
-      if (isFinal(error) || signedOut.value) throw error
+      if (isFinalRefusal(error) || signedOut.value) throw error
     }
   }
   return job

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { eraseExpiredCopies } from '../api/copies'
 import { setPlaceGuesser } from '../outbox/delivery'
-import { wide } from '../router/router'
+import { wideScreen } from '../router/router'
 import { account, hasRole } from '../session/session'
 
 /** Lets the open page load first. */
@@ -10,7 +10,7 @@ const DOWNLOAD_DELAY_MS = 3000
 
 /** Download the day's work to the phone of field staff, whichever page they open. */
 function downloadDaysWork(): void {
-  if (hasRole('grid_worker') || (hasRole('department') && !wide.matches))
+  if (hasRole('grid_worker') || (hasRole('department') && !wideScreen.matches))
     import('../phone/prefetch').then(({ prefetchDay }) => prefetchDay(hasRole('grid_worker'))).catch(() => {})
 }
 

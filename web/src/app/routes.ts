@@ -1,5 +1,5 @@
 import { computed, type Component } from 'vue'
-import { hasDesk, lazyPage, pathSegments, wide, type Page } from '../router/router'
+import { hasDesk, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
 
 /** The phone's routes. Pages load lazily. */
 const PHONE_PAGES: Record<string, Page> = {
@@ -80,7 +80,7 @@ const components = new Map<Page, Component>()
 export const page = computed(() => {
   const pattern = pathSegments.value.length > 2 ? `/${pathSegments.value[1]}/:id` : `/${pathSegments.value[1] ?? ''}`
   const route = PAGES[pattern] ? pattern : '/'
-  const load = (hasDesk.value && wide.matches && WIDE_SCREEN_PAGES[route]) || PAGES[route]!
+  const load = (hasDesk.value && wideScreen.matches && WIDE_SCREEN_PAGES[route]) || PAGES[route]!
   if (!components.has(load)) components.set(load, lazyPage(load))
   return components.get(load)!
 })

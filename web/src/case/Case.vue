@@ -28,7 +28,7 @@ import PhoneHeader from './PhoneHeader.vue'
 import { isFromMergedReport } from './pictures'
 import Pictures from './Pictures.vue'
 import { useCaseRecord } from './record'
-import { markSeen } from './seen'
+import { markMessagesReadWhileOpen } from './seen'
 import StatusSummary from './StatusSummary.vue'
 import {
   extractAdditions,
@@ -97,7 +97,7 @@ const caseId = subject.value.case_id
 const names = useNames()
 const withLedger = !isPhone
 const { entries, orders, files, ledger } = useCaseRecord(caseId, () => props.order, withLedger)
-markSeen(caseId, entries, () => props.view?.mine)
+markMessagesReadWhileOpen(caseId, entries, () => props.view?.mine)
 
 const text = computed(() => caseTitle(props.view?.text, subject.value.category))
 const isTooLongForHeading = computed(
@@ -399,7 +399,11 @@ provide(
         <ReadAloud v-if="isPhone && !order" :text="readAloudText" />
       </div>
       <template v-if="isPhone">
-        <CheckForm v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="timelineLines" />
+        <CheckForm
+          v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')"
+          :case="view"
+          :lines="timelineLines"
+        />
         <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
         <SupervisorActions
           v-if="canSupervise && view"

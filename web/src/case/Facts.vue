@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
 import { mapLink } from '../map/link'
 import OnMap from '../map/OnMap.vue'
-import { wide } from '../router/router'
+import { wideScreen } from '../router/router'
 import { hasRole } from '../session/session'
 import { MINUTE_MS } from '../time/clock'
 import { formatDateTime } from '../time/format'
@@ -72,7 +72,7 @@ const facts = computed(() => {
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
-    <p v-if="isWorkOpen && view?.point && !wide.matches">
+    <p v-if="isWorkOpen && view?.point && !wideScreen.matches">
       <a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
     </p>
     <OnMap v-if="view" :point="view.point" :grid="view.grid">

@@ -59,7 +59,9 @@ const isOwnOrder = (order: OrderView): boolean =>
             <th scope="row">{{ formatDate(deadline.due_at) }} {{ formatTime(deadline.due_at) }}</th>
             <td>
               {{ deadlineReason(deadline) }}
-              <template v-if="hasSeveralParts(order)">· {{ names.department(deadline.party, deadline.recorded_at) }}</template>
+              <template v-if="hasSeveralParts(order)">
+                · {{ names.department(deadline.party, deadline.recorded_at) }}
+              </template>
             </td>
             <td class="soft">
               {{ deadline.provisional ? t.provisionalShort : t.granted(formatDate(deadline.recorded_at)) }}

@@ -6,13 +6,13 @@ import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import Loop from '../ui/Loop.vue'
 import { words } from '../words/words'
-import { isAlarm } from './course'
+import { awaitsDangerDecision } from './course'
 import { t } from './words'
 
 /** The page header on a phone: the state, the deadline and any unsent submissions. */
 const props = defineProps<{ view: CaseView | null; subject: CaseView | OrderView; state: string }>()
 
-const isUnconfirmedDanger = computed(() => isAlarm(props.subject))
+const isUnconfirmedDanger = computed(() => awaitsDangerDecision(props.subject))
 const due = computed(() => !isUnconfirmedDanger.value && props.subject.due_at)
 const isLate = computed(() => !isUnconfirmedDanger.value && isPast(props.subject.due_at))
 const unsentEntries = computed(() =>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
 import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
-import { stageEntries, isAlarm } from './course'
+import { stageEntries, awaitsDangerDecision } from './course'
 import { t } from './words'
 
 /** A progress bar of a case's six stages, with when and by whom each was started. */
@@ -43,7 +43,7 @@ const stageClasses = (step: number) => ({
           {{ t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
         </span>
       </template>
-      <span v-else-if="view.step">{{ index === 1 && isAlarm(view) ? t.alarmLimit : t.ahead[index] }}</span>
+      <span v-else-if="view.step">{{ index === 1 && awaitsDangerDecision(view) ? t.alarmLimit : t.ahead[index] }}</span>
     </li>
   </ol>
 </template>

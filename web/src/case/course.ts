@@ -29,7 +29,7 @@ export function stageEntries(entries: TimelineEntry[], currentStage: number): (T
 }
 
 /** Return whether this is an unconfirmed danger, which the dispatcher must handle within minutes. */
-export const isAlarm = (subject: CaseView | OrderView): boolean =>
+export const awaitsDangerDecision = (subject: CaseView | OrderView): boolean =>
   !!subject.danger && subject.state === 'reported' && !('danger_denied' in subject && subject.danger_denied)
 
 /** The time allowed for a state or an order. `since` and `due` are epoch milliseconds. */
@@ -42,7 +42,7 @@ export interface DeadlineSpan {
 
 /** Return the start and deadline of a case's current state, or null if it has no deadline. */
 export function caseDeadline(view: CaseView, entries: TimelineEntry[], ledger: DeadlineView[]): DeadlineSpan | null {
-  if (!view.due_at || isAlarm(view)) return null
+  if (!view.due_at || awaitsDangerDecision(view)) return null
   const entered = entries
     .filter((entry, index) => entry.state === view.state && entries[index - 1]?.state !== view.state)
     .pop()

@@ -6,7 +6,11 @@ import { url } from '../api/routes'
 const MARK_READ_DELAY_MS = 10_000
 
 /** Mark a case's messages as read while its page is open, so that the reporter is not notified again. */
-export function markSeen(caseId: string, changes: WatchSource, isMine: () => boolean | undefined): void {
+export function markMessagesReadWhileOpen(
+  caseId: string,
+  changes: WatchSource,
+  isMine: () => boolean | undefined,
+): void {
   let timer = 0
   const markRead = async () => {
     if (document.visibilityState !== 'visible' || !isMine()) return

@@ -6,7 +6,7 @@ import type { DemoLogin } from '../api/types'
 import { navigate, path } from '../router/router'
 import { account } from '../session/session'
 import ErrorMessage from '../ui/ErrorMessage.vue'
-import { begin, leave, resume, stageOfLastReport, tour } from './progress'
+import { beginTour, leaveTour, resumeTour, stageOfLastReport, tour } from './progress'
 import RoleList from './RoleList.vue'
 import { offeredLogins, switchTo } from './roles'
 import { FIRST_STAGE, isActor, loginOf, type Stage } from './stage'
@@ -37,7 +37,7 @@ const openStage = (stage: Stage) =>
 
 function startTour() {
   people.value = null
-  begin()
+  beginTour()
   return openStage(FIRST_STAGE)
 }
 </script>
@@ -52,8 +52,8 @@ function startTour() {
       <button v-if="!tour && !isAtSignIn" type="button" class="button" :disabled="switching.busy" @click="startTour">
         {{ t.begin }}
       </button>
-      <button v-else-if="tour?.isPaused" type="button" class="button" @click="resume">{{ t.resume }}</button>
-      <button v-else-if="tour" type="button" class="button plain" @click="leave">{{ t.leave }}</button>
+      <button v-else-if="tour?.isPaused" type="button" class="button" @click="resumeTour">{{ t.resume }}</button>
+      <button v-else-if="tour" type="button" class="button plain" @click="leaveTour">{{ t.leave }}</button>
       <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>
     </div>
     <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="switchRole" />

@@ -76,7 +76,9 @@ async function fillFormWithExample() {
       >
         {{ isInRole ? t.openPage : t.continueAs(words.roles[stage.role]!) }}
       </button>
-      <button v-else-if="t.examples[task]" type="button" class="button main" @click="fillFormWithExample">{{ t.fill }}</button>
+      <button v-else-if="t.examples[task]" type="button" class="button main" @click="fillFormWithExample">
+        {{ t.fill }}
+      </button>
       <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="restart">
         {{ t.again }}
       </button>

@@ -49,21 +49,21 @@ function closeSession(): void {
   if (tour.value?.token) request('/sessions/current', { method: 'DELETE', keepalive: true }).catch(() => {})
 }
 
-export function begin(): void {
+export function beginTour(): void {
   closeSession()
   saveTour({ begunAt: Date.now() })
   stage.value = FIRST_STAGE
 }
 
 /** Put the tour away. It can be resumed while its case is on the way. */
-export function leave(): void {
+export function leaveTour(): void {
   closeSession()
   const isUnfinished = tour.value?.report && stage.value?.task !== 'done'
   saveTour(isUnfinished ? { ...tour.value!, token: '', isPaused: true } : null)
   stage.value = null
 }
 
-export const resume = (): void => saveTour(tour.value && { ...tour.value, isPaused: false })
+export const resumeTour = (): void => saveTour(tour.value && { ...tour.value, isPaused: false })
 
 async function readStage(caseId: string, token: string | undefined): Promise<Stage | null> {
   const ids = { case_id: caseId }

@@ -60,6 +60,7 @@ function stageOfOrders(orders: OrderView[], caseAddress: string): Stage | null {
   // The lead completes an order after its co-handlers.
   const coHandler = order.parts?.find(({ part, state }) => isSigned && part !== 'lead' && state === 'open')
   const unit = (coHandler ?? order).department
-  const actor = unit === COMMUNITY_DEPARTMENT_CODE ? { role: 'clerk', unit: order.community } : { role: 'department', unit }
+  const actor =
+    unit === COMMUNITY_DEPARTMENT_CODE ? { role: 'clerk', unit: order.community } : { role: 'department', unit }
   return { task: isSigned ? 'complete' : 'sign', step: 3, ...actor, address: `/orders/${order.order_id}` }
 }

@@ -1,7 +1,7 @@
 import { onScopeDispose, reactive, toRaw, toValue, watch } from 'vue'
 import { callerId } from '../api/call'
 import { uuid } from '../lib/uuid'
-import { releaseIfUnchanged } from '../outbox/outbox'
+import { resumeIfUnchanged } from '../outbox/outbox'
 import { saveDraftFiles, type FormSnapshot, type MediaFile } from '../storage/store'
 import {
   draftName,
@@ -155,7 +155,7 @@ export class Draft<Values extends object, FileField extends string = string> {
   private dispose(): void {
     // The watcher has not seen changes made in this tick.
     this.save()
-    if (this.isLoaded && this.isCorrection()) releaseIfUnchanged(this.key, this.snapshot()!)
+    if (this.isLoaded && this.isCorrection()) resumeIfUnchanged(this.key, this.snapshot()!)
     this.isDisposed = true
   }
 

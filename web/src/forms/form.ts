@@ -2,7 +2,7 @@
 import { shallowReactive, type InjectionKey } from 'vue'
 import { errorMessage } from '../api/action'
 import { refreshAll } from '../api/answers'
-import { isFinal, Problem, signedOut, Unreachable } from '../api/call'
+import { isFinalRefusal, Problem, signedOut, Unreachable } from '../api/call'
 import type { WithBody } from '../api/client'
 import { isOffline } from '../api/network'
 import type { Target } from '../api/routes'
@@ -126,8 +126,8 @@ function errorsByField(error: unknown, fields: FormState['fields']): Record<stri
 }
 
 function describeFailure(error: unknown, isOutcomeUnknown: boolean): string {
-  if (isFinal(error) && error.code === 'stale_version') return t.hasChanged
-  if (isFinal(error) && error.code === 'key_reused') return t.alreadyReceived
+  if (isFinalRefusal(error) && error.code === 'stale_version') return t.hasChanged
+  if (isFinalRefusal(error) && error.code === 'key_reused') return t.alreadyReceived
   if (error instanceof Unreachable && isOffline.value) return t.needsNetwork
   if (!isOutcomeUnknown) return errorMessage(error)
   if (signedOut.value) return t.signInAndRetry

@@ -1,4 +1,4 @@
-import { call, isFinal } from '../api/call'
+import { call, isFinalRefusal } from '../api/call'
 import type { RequestOptions } from '../api/client'
 import { fingerprint } from '../api/command'
 import { now } from '../time/clock'
@@ -71,8 +71,8 @@ export class FormRequests {
     } catch (error) {
       // Refusing an edit as invalid says nothing about the unanswered original.
       const originalMayExist = earlier && earlier.content !== content
-      if (isFinal(error) && originalMayExist && error.code === 'invalid') this.sent.set(id, earlier)
-      else if (isFinal(error)) this.replaceKey(id)
+      if (isFinalRefusal(error) && originalMayExist && error.code === 'invalid') this.sent.set(id, earlier)
+      else if (isFinalRefusal(error)) this.replaceKey(id)
       throw error
     }
   }

@@ -7,7 +7,7 @@ import type { PlaceView, Point } from '../api/types'
 import { isOffered, places } from '../session/session'
 import { nameOf, words } from '../words/words'
 import { isWithin } from './shapes'
-import { pairOf, pointOf, readSource, type MapSource, type Mark } from './source'
+import { pairOf, pointOf, readMapSource, type MapSource, type Mark } from './source'
 import { addTiles } from './tiles'
 
 /** Circles with a radius of `metres` `around` facilities. `tooFar` has the codes of the buildings outside them. */
@@ -52,7 +52,7 @@ const currentPlaces = () => (props.known ?? places.value).filter(isOffered)
 
 onMounted(async () => {
   try {
-    const source = await readSource()
+    const source = await readMapSource()
     if (!source.tiles.tiles && !source.outlines.features.length) error.value = words.noMap
     else if (mapElement.value) map = createMap(mapElement.value, source)
   } catch {

@@ -22,7 +22,7 @@ export interface Drawing {
   communities: Shape[]
 }
 
-export const WIDTH = 1000
+export const DRAWING_WIDTH = 1000
 /** The positions tried for a label, as fractions of a shape's width and height. */
 const CANDIDATE_FRACTIONS = [
   0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9,
@@ -70,7 +70,7 @@ export interface Label {
 }
 
 /** Choose a label position that avoids other labels and, where possible, the counts and the shape's edge. */
-export function placeForName({ polygons }: Shape, half: Pair, countPositions: Pair[], labels: Label[]): Pair {
+export function chooseLabelPosition({ polygons }: Shape, half: Pair, countPositions: Pair[], labels: Label[]): Pair {
   const { left, right, top, bottom } = boundingBox(polygons)
   const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
   const [halfWidth, halfHeight] = half
@@ -78,8 +78,9 @@ export function placeForName({ polygons }: Shape, half: Pair, countPositions: Pa
     ([x, y]) => x > left - halfWidth && x < right + halfWidth && y > top - halfHeight && y < bottom + halfHeight,
   )
   const coveredCounts = ([x, y]: Pair) =>
-    nearbyCounts.filter(other => Math.abs(other[0] - x) < halfWidth + halfHeight && Math.abs(other[1] - y) < 2 * halfHeight)
-      .length
+    nearbyCounts.filter(
+      other => Math.abs(other[0] - x) < halfWidth + halfHeight && Math.abs(other[1] - y) < 2 * halfHeight,
+    ).length
   const collides = ([x, y]: Pair) =>
     labels.some(
       ({ at, half: other }) =>
@@ -102,10 +103,10 @@ export function placeForName({ polygons }: Shape, half: Pair, countPositions: Pa
 }
 
 /** Project a district's outlines to SVG paths. At this scale the Earth can be treated as flat. */
-export function drawn({ features }: Outlines): Drawing {
+export function drawDistrict({ features }: Outlines): Drawing {
   const { left, right, top, bottom } = boundingBox(features.flatMap(({ geometry }) => geometry.coordinates))
   const longitudeScale = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
-  const scale = WIDTH / ((right - left) * longitudeScale)
+  const scale = DRAWING_WIDTH / ((right - left) * longitudeScale)
   const height = (bottom - top) * scale
   const project = ([longitude, latitude]: Pair): Pair => [
     (longitude - left) * longitudeScale * scale,

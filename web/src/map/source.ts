@@ -29,7 +29,7 @@ export interface Mark {
 const identity: Convert = position => position
 
 /** Throws: Unreachable. */
-export async function readSource(): Promise<MapSource> {
+export async function readMapSource(): Promise<MapSource> {
   const [outlines, tiles] = await Promise.all([api.get('/reference/outlines'), readTiles()])
   return { outlines, ...tiles }
 }

@@ -1,6 +1,6 @@
 /** Small copies of photos for offline use. They share the response cache, and expire and are erased with it. */
 import { callerId } from '../api/call'
-import { ageOf, copiesAt, loadCopy, dropCopy, saveCopy } from '../api/copies'
+import { ageOf, cachedAddressesUnder, loadCopy, dropCopy, saveCopy } from '../api/copies'
 import type { EvidenceFile } from '../api/types'
 import { HOUR_MS } from '../time/clock'
 import { fetchResized } from './photo'
@@ -35,5 +35,5 @@ export async function cachePicture(file: EvidenceFile): Promise<void> {
 
 export async function evictPicturesExcept(files: EvidenceFile[]): Promise<void> {
   const needed = new Set(files.map(cacheKey))
-  for (const name of await copiesAt(PREFIX)) if (!needed.has(name)) await dropCopy(name)
+  for (const name of await cachedAddressesUnder(PREFIX)) if (!needed.has(name)) await dropCopy(name)
 }

@@ -1,9 +1,9 @@
-import { call, isFinal, Problem } from '../api/call'
+import { call, isFinalRefusal, Problem } from '../api/call'
 import { getResponse, postWithKey } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
 import type { Attachment, Entry, Kind, Version } from '../storage/store'
-import { isTimeKnown, now, systemTime } from '../time/clock'
+import { isTimeKnown, now, toServerTime } from '../time/clock'
 import { words } from '../words/words'
 import { uploadResumable } from './resumable'
 
@@ -20,7 +20,7 @@ interface Receipt {
 
 /** Upload an entry's files, send it and record the outcome. Throws temporary failures, such as a lost network. */
 export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
-  const hasSentFiles = (await store.find(key))?.attachments.some(({ mediaId }) => mediaId)
+  const hasSentFiles = (await store.loadEntry(key))?.attachments.some(({ mediaId }) => mediaId)
   try {
     const entry = await prepare(key)
     if (entry?.state !== 'waiting' || !entry.sent) return
@@ -30,7 +30,7 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
       await store.updateEntry(key, stored => ({ unanswered: appendVersion(stored.unanswered, version) }))
     await store.markArrived(toArrivedEntry(entry, await send(entry, version)))
   } catch (error) {
-    if (!isFinal(error)) throw error
+    if (!isFinalRefusal(error)) throw error
     const { code, message: title, detail } = error
     // The server deletes uploads that stay unused for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
@@ -88,9 +88,9 @@ function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
  * and keep the edit as a refused entry for the user to review. Return whether such a version was found.
  */
 async function recoverEarlierVersion(key: string): Promise<boolean> {
-  const entry = await store.find(key)
+  const entry = await store.loadEntry(key)
   for (const version of entry?.unanswered ?? []) {
-    const receipt = await send(entry!, version).catch(error => (isFinal(error) ? null : Promise.reject(error)))
+    const receipt = await send(entry!, version).catch(error => (isFinalRefusal(error) ? null : Promise.reject(error)))
     if (receipt === null) continue
     const problem = { code: 'key_reused', title: words.arrivedUnchanged, detail: words.arrivedUnchangedHow }
     const newKey = uuid()
@@ -123,7 +123,7 @@ export const setPlaceGuesser = (guesser: PlaceGuesser): void => void (placeGuess
 
 /** Assign a likely grid and a new key to an emergency report without a place. Return false for other reports. */
 async function guessPlace(key: string): Promise<boolean> {
-  const body = (await store.find(key))?.body
+  const body = (await store.loadEntry(key))?.body
   const place = body && !body.grid && (await placeGuesser?.(body))
   if (!place) return false
   // Its owner may have chosen a place meanwhile.
@@ -145,7 +145,7 @@ async function sendFilesAgain(key: string): Promise<void> {
 
 /** Upload an entry's files and freeze its request body, so that every retry and tab sends the same one. */
 async function prepare(key: string): Promise<Entry | undefined> {
-  let entry = await store.find(key)
+  let entry = await store.loadEntry(key)
   for (const { key: fileKey, mediaId } of entry?.attachments ?? []) {
     const attachment = entry!.attachments.find(each => each.key === fileKey)
     if (mediaId || !attachment || entry!.state !== 'waiting') continue
@@ -169,7 +169,7 @@ function buildBody({ body, times, attachments }: Entry): Record<string, unknown>
   const sent = { ...body }
   for (const [path, ms] of Object.entries(times)) {
     const [field, inner] = path.split('.') as [string, string?]
-    const at = new Date(Math.min(systemTime(ms), now())).toISOString()
+    const at = new Date(Math.min(toServerTime(ms), now())).toISOString()
     if (inner) sent[field] = { ...(sent[field] as object), [inner]: at }
     else sent[field] = at
   }
@@ -180,7 +180,7 @@ function buildBody({ body, times, attachments }: Entry): Record<string, unknown>
 
 /** Fill in the path's case id. A follow-up takes it from the entry that it comes `after`. */
 async function resolvePath({ path, after, caseId }: Entry): Promise<string> {
-  const id = after ? (await store.find(after))?.caseId : caseId
+  const id = after ? (await store.loadEntry(after))?.caseId : caseId
   return path.replace('{case_id}', id ?? '')
 }
 

@@ -104,7 +104,7 @@ export function enqueue(submission: Request): Promise<void> {
 async function storeSubmission(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
   const earlier = form
-    ? await store.find(key)
+    ? await store.loadEntry(key)
     : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab may have submitted the same draft already.
@@ -192,7 +192,7 @@ export async function resumeEntry({ key, form }: Entry): Promise<void> {
 }
 
 /** Resume an entry whose correction form was closed without changes. */
-export function releaseIfUnchanged(key: string, form: FormSnapshot): void {
+export function resumeIfUnchanged(key: string, form: FormSnapshot): void {
   const entry = entries.value.find(each => each.key === key)
   if (entry?.form && !entry.problem && hasSameValues(entry.form, form) && fileKeys(entry.form) === fileKeys(form))
     void resumeEntry(entry)

@@ -6,17 +6,19 @@ import Case from '../case/Case.vue'
 import { firstSentence } from '../case/course'
 import { caseTitle } from '../district/title'
 import { useChoice } from '../router/choice'
-import { hasDesk, id, wide } from '../router/router'
+import { hasDesk, id, wideScreen } from '../router/router'
 import Listing from '../ui/Listing.vue'
 import PageFrame from './PageFrame.vue'
 
 // A case's own page, which can be linked to and printed.
 
 const caseId = id.value
-const isAtDesk = hasDesk.value && wide.matches
+const isAtDesk = hasDesk.value && wideScreen.matches
 const caseQuery = read(() => url('/cases/{case_id}', { case_id: caseId }))
 const caseView = caseQuery.answer
-const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value.category)) : ''))
+const title = computed(() =>
+  caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value.category)) : '',
+)
 /** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 </script>
@@ -24,7 +26,13 @@ const { chosen, choose } = useChoice()
 <template>
   <PageFrame :desk="isAtDesk" :title="title" :back="hasDesk ? '/' : '/records'">
     <Listing :reading="caseQuery" :empty="false" nothing="">
-      <Case v-if="caseView" :view="caseView" :layout="isAtDesk ? 'desk' : 'phone'" :step="chosen" @update:step="choose" />
+      <Case
+        v-if="caseView"
+        :view="caseView"
+        :layout="isAtDesk ? 'desk' : 'phone'"
+        :step="chosen"
+        @update:step="choose"
+      />
     </Listing>
   </PageFrame>
 </template>

@@ -7,14 +7,14 @@ import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
 import { unreadCount } from '../notifications/unread'
 import PhoneFrame from '../phone/Frame.vue'
-import { navigate, hasDesk, wide } from '../router/router'
+import { navigate, hasDesk, wideScreen } from '../router/router'
 import { hasRole } from '../session/session'
 import { localKeys } from '../storage/store'
 import { formatRelative } from '../time/format'
 import Listing from '../ui/Listing.vue'
 import { inChinese, words } from '../words/words'
 
-const isAtDesk = hasDesk.value && wide.matches
+const isAtDesk = hasDesk.value && wideScreen.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
 const messagesQuery = readList(url('/messages', { everything: true }))

@@ -3,7 +3,7 @@ import { read } from '../api/answers'
 import { url } from '../api/routes'
 import Case from '../case/Case.vue'
 import { useChoice } from '../router/choice'
-import { hasDesk, id, wide } from '../router/router'
+import { hasDesk, id, wideScreen } from '../router/router'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import PageFrame from './PageFrame.vue'
@@ -11,7 +11,7 @@ import PageFrame from './PageFrame.vue'
 // An order's own page, which shows its case to the department.
 
 const orderId = id.value
-const isAtDesk = hasDesk.value && wide.matches
+const isAtDesk = hasDesk.value && wideScreen.matches
 const orderQuery = read(() => url('/department/orders/{order_id}', { order_id: orderId }))
 const order = orderQuery.answer
 const { chosen, choose } = useChoice()

@@ -40,7 +40,9 @@ watch(
     )),
   { once: true },
 )
-const lists = computed(() => (search.value ? [offeredOrSearchQuery] : [myOrdersQuery.value, offeredOrSearchQuery, signedQuery]))
+const lists = computed(() =>
+  search.value ? [offeredOrSearchQuery] : [myOrdersQuery.value, offeredOrSearchQuery, signedQuery],
+)
 const pages = computed(() => lists.value.map(list => list?.answer.value))
 const refresh = () => Promise.all(lists.value.map(async list => list?.refresh()))
 const orders = computed(() => {

@@ -113,7 +113,9 @@ const needsBeforeAndAfter = computed(() => isSettled.value && !!category.value?.
 /** The server refuses a grid worker's report of a visible problem without a photo, unless it is urgent. */
 const needsPhoto = computed(() => {
   const isUrgent = values.danger || category.value?.urgency === 'U'
-  return hasRole('grid_worker') && PHOTOGRAPHABLE_KINDS.includes(category.value?.kind ?? '') && !isSettled.value && !isUrgent
+  return (
+    hasRole('grid_worker') && PHOTOGRAPHABLE_KINDS.includes(category.value?.kind ?? '') && !isSettled.value && !isUrgent
+  )
 })
 
 const isSecret = computed(() => values.confidential || values.anonymous)

@@ -1,7 +1,7 @@
 /** Prefetches the day's cases, orders and households, so that their pages open offline. */
 import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
-import { ageOf, copiesAt, loadCopy, dropCopy, saveCopy } from '../api/copies'
+import { ageOf, cachedAddressesUnder, loadCopy, dropCopy, saveCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
 import { evictPicturesExcept, cachePicture, loadCachedPicture, photosToCache } from '../media/pictureCache'
@@ -118,7 +118,7 @@ async function fetchHouseholds(round: Round): Promise<void> {
   const due = dueHouseholds(round)
   if (await isFresh<string[]>(HOUSEHOLDS_MARKER, copy => copy.join() === due.join())) return
   await saveCopy('/round', round)
-  for (const address of await copiesAt('/diary')) {
+  for (const address of await cachedAddressesUnder('/diary')) {
     const copy = await loadCopy<DiaryPage>(address)
     const redacted = copy && (await redactDiary(copy.answer))
     if (redacted?.items.length !== copy?.answer.items.length) await dropCopy(address)

@@ -1,6 +1,6 @@
 /** Limits what is cached of a grid worker's round. Of households that are not due today, only the address is. */
 import { read, type Reading } from '../api/answers'
-import { copiesAt, loadCopy } from '../api/copies'
+import { cachedAddressesUnder, loadCopy } from '../api/copies'
 import { url } from '../api/routes'
 import type { DiaryEntryView, DiaryPage, Doorsteps, GridLedger, Round } from '../api/types'
 
@@ -39,7 +39,7 @@ export async function redactDiary(page: DiaryPage): Promise<DiaryPage> {
 
 /** Return the latest cached version of every diary entry, newest entry first. */
 export async function loadCachedDiary(): Promise<DiaryEntryView[]> {
-  const copies = await Promise.all((await copiesAt('/diary')).map(address => loadCopy<DiaryPage>(address)))
+  const copies = await Promise.all((await cachedAddressesUnder('/diary')).map(address => loadCopy<DiaryPage>(address)))
   const versions = copies
     .flatMap(copy => copy ?? [])
     .sort((one, other) => one.at - other.at)

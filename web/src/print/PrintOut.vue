@@ -3,24 +3,24 @@ import { computed, onScopeDispose, watch } from 'vue'
 import { district, readDistrict } from '../district/district'
 import { readNames } from '../district/names'
 import PrintButton from './PrintButton.vue'
-import { mounted } from './sheet'
+import { mountedSheetId } from './sheet'
 
 /** A button that prints its content on A4, after `prepare` has loaded what it needs. Each `section` begins a page. */
 defineOptions({ inheritAttrs: false })
 const props = defineProps<{ label: string; numbered?: boolean; prepare?: (() => Promise<unknown>) | undefined }>()
 const sheetId = Symbol()
-const isMounted = computed(() => mounted.value === sheetId)
+const isMounted = computed(() => mountedSheetId.value === sheetId)
 
 async function mountSheet(): Promise<void> {
   // The sheet is printed as soon as it is rendered, so its letterhead and issuer must be loaded first.
   // Offline, it is printed without them.
   await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict().catch(() => {})])
-  mounted.value = sheetId
+  mountedSheetId.value = sheetId
 }
-const syncPageClass = () => document.documentElement.classList.toggle('has-print-out', !!mounted.value)
-watch(mounted, syncPageClass, { flush: 'sync' })
+const syncPageClass = () => document.documentElement.classList.toggle('has-print-out', !!mountedSheetId.value)
+watch(mountedSheetId, syncPageClass, { flush: 'sync' })
 onScopeDispose(() => {
-  if (isMounted.value) mounted.value = null
+  if (isMounted.value) mountedSheetId.value = null
   syncPageClass()
 })
 </script>

@@ -3,7 +3,7 @@ import NotLoaded from './NotLoaded.vue'
 
 export type Page = () => Promise<{ default: Component }>
 
-export const wide = matchMedia('(min-width: 60rem)')
+export const wideScreen = matchMedia('(min-width: 60rem)')
 /** Whether the signed-in user works at a desk. */
 export const hasDesk = shallowRef(false)
 

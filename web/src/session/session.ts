@@ -1,6 +1,6 @@
 import { shallowRef, watch } from 'vue'
 import { afterPageLoads, refreshAll } from '../api/answers'
-import { callAs, callerId, endReason, Problem, signedOut, isFinal } from '../api/call'
+import { callAs, callerId, endReason, Problem, signedOut, isFinalRefusal } from '../api/call'
 import { api } from '../api/client'
 import { eraseExpiredCopies } from '../api/copies'
 import { startLiveUpdates } from '../api/live'
@@ -41,7 +41,7 @@ export async function restoreSession(): Promise<void> {
 }
 
 const isDefiniteRefusal = (error: unknown): boolean =>
-  isFinal(error) || (error instanceof Problem && error.status === 401)
+  isFinalRefusal(error) || (error instanceof Problem && error.status === 401)
 
 function retryRestore(): void {
   if (!account.value) void restoreSession()

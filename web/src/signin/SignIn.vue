@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 'vue'
-import { Problem, isFinal } from '../api/call'
+import { Problem, isFinalRefusal } from '../api/call'
 import { api } from '../api/client'
 import { CredentialsLimits } from '../api/lengths'
 import type { DemoLogin } from '../api/types'
@@ -52,7 +52,7 @@ async function loadWithRetries(load: () => Promise<unknown>): Promise<void> {
   try {
     if (isMounted) await load()
   } catch (error) {
-    if (!isFinal(error)) setTimeout(() => loadWithRetries(load), STARTUP_RETRY_MS)
+    if (!isFinalRefusal(error)) setTimeout(() => loadWithRetries(load), STARTUP_RETRY_MS)
   }
 }
 

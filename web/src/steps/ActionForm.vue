@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, inject, onMounted, ref } from 'vue'
 import { errorMessage } from '../api/action'
-import { isFinal } from '../api/call'
+import { isFinalRefusal } from '../api/call'
 import type { RequestOptions } from '../api/client'
 import { isOffline } from '../api/network'
 import type { WorkItem } from '../api/types'
@@ -17,7 +17,7 @@ import { usePrivacyWarning } from './redaction'
 import {
   buildPath,
   buildBody,
-  draftTitle,
+  stepDraftName,
   defaultValue,
   validateFields,
   findErrorField,
@@ -77,7 +77,7 @@ const needs = computed(() => [
 const requiredFields = computed(() => requiredGroups(schema, needs.value).map(([preferred]) => preferred))
 
 const form = useForm<StepValues, string>({
-  draft: draftTitle(props.step, props.view),
+  draft: stepDraftName(props.step, props.view),
   initial: Object.fromEntries(
     valueFields.map(field => [field.name, props.view.given?.[field.name] ?? defaultValue(field)]),
   ),
@@ -130,7 +130,7 @@ async function submit() {
     form.reset()
     emit('done', receipt)
   } catch (error) {
-    if (!isFinal(error)) throw error
+    if (!isFinalRefusal(error)) throw error
     if (error.code === 'please_confirm') isConfirmed.value = false
     const field = findErrorField(schema, error)
     throw field ? new FieldErrors({ [field]: errorMessage(error) }) : error

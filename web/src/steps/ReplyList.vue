@@ -16,7 +16,9 @@ const isShared = ref(hasRole('operator'))
 const sending = useAction({ concurrent: true })
 const repliesQuery = read(() => '/replies')
 const savedReplies = computed(() => repliesQuery.answer.value?.items ?? [])
-const isTextNew = computed(() => !!props.text.trim() && !savedReplies.value.some(reply => reply.text === props.text.trim()))
+const isTextNew = computed(
+  () => !!props.text.trim() && !savedReplies.value.some(reply => reply.text === props.text.trim()),
+)
 
 async function sendAndRefresh(request: Promise<unknown>) {
   await sending.run(() => request)

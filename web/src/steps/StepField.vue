@@ -102,7 +102,11 @@ const pickerItems = computed(() => {
   if (props.field.kind === 'category') return categoryPickerItems(departments?.value?.items ?? [])
   // Departments that returned the case get a hint and come last, so that Enter does not send it straight back.
   return placesOrDepartments()
-    .map(item => ({ key: item.code, name: nameOf(item), hint: orders && hasReturnedCase(item.code) ? t.hasReturned : '' }))
+    .map(item => ({
+      key: item.code,
+      name: nameOf(item),
+      hint: orders && hasReturnedCase(item.code) ? t.hasReturned : '',
+    }))
     .sort((a, b) => Number(!!a.hint) - Number(!!b.hint))
 })
 

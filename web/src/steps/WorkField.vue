@@ -6,7 +6,7 @@ import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import PickField from './PickField.vue'
 import { t } from './words'
-import { categoryPickerItems, selectableCategories, ownGrids } from './work'
+import { categoryPickerItems, selectableCategories, communityGrids } from './work'
 
 /** Edits a list of tasks for departments. Each task becomes a case. */
 const props = defineProps<{
@@ -17,7 +17,7 @@ const props = defineProps<{
 const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = read(() => '/reference/departments').answer
-const gridName = (grid: string): string => nameOf(ownGrids.value.find(({ code }) => code === grid))
+const gridName = (grid: string): string => nameOf(communityGrids.value.find(({ code }) => code === grid))
 const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const departmentName = (category: string): string => categoryItems.value.find(({ key }) => key === category)?.hint ?? ''
 const suggestCategories = (query: string): string[] => [
@@ -29,7 +29,7 @@ const updateTask = (position: number, changes: Partial<WorkItem>): void => {
   items.value = items.value.map((task, index) => (index === position ? { ...task, ...changes } : task))
 }
 const addTask = (): void => {
-  items.value = [...items.value, { grid: props.grid ?? ownGrids.value[0]?.code ?? '', category: '', text: '' }]
+  items.value = [...items.value, { grid: props.grid ?? communityGrids.value[0]?.code ?? '', category: '', text: '' }]
 }
 </script>
 
@@ -62,7 +62,9 @@ const addTask = (): void => {
         :aria-label="t.fields.grid"
         @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })"
       >
-        <option v-for="ownGrid in ownGrids" :key="ownGrid.code" :value="ownGrid.code">{{ nameOf(ownGrid) }}</option>
+        <option v-for="ownGrid in communityGrids" :key="ownGrid.code" :value="ownGrid.code">
+          {{ nameOf(ownGrid) }}
+        </option>
       </select>
     </details>
     <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== position)">

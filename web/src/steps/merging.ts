@@ -55,11 +55,7 @@ export function rankMergeTargets<Case extends Pick<CaseSummary, 'case_id' | 'ste
     excludedId,
   )
   const related = results.filter(item => item.related && isClassified(item) && item.case_id !== excludedId)
-  return [
-    ...exact.filter(isClassified),
-    ...related.slice(0, MAX_RELATED),
-    ...exact.filter(item => !isClassified(item)),
-  ]
+  return [...exact.filter(isClassified), ...related.slice(0, MAX_RELATED), ...exact.filter(item => !isClassified(item))]
 }
 
 const MAX_SIMILAR = 3

@@ -63,4 +63,4 @@ export function usePrivacyWarning(): (text: string, report: Report) => string {
 }
 
 /** The category of complaints about staff, which makes a report confidential. */
-export const WRONGDOING = '0702'
+export const WRONGDOING_CATEGORY = '0702'

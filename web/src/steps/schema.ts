@@ -106,7 +106,7 @@ const DRAFT_ID_FIELDS = [
   'topic_id',
 ] as const
 
-export const draftTitle = (step: string, view: StepSubject): string =>
+export const stepDraftName = (step: string, view: StepSubject): string =>
   `step ${step} ${DRAFT_ID_FIELDS.map(name => view[name]).find(Boolean) ?? ''}`
 
 /** The fields that satisfy each of an action's `needs`, the preferred one first. Other needs name their field. */

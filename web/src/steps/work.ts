@@ -5,7 +5,7 @@ import { account, categories, isOffered, places } from '../session/session'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 
-export const ownGrids = computed(() =>
+export const communityGrids = computed(() =>
   places.value.filter(place => place.tier === 'grid' && place.parent === account.value?.community && isOffered(place)),
 )
 export const selectableCategories = computed(() =>
@@ -35,6 +35,6 @@ export function useTaskSuggestion(): (text: string, owner: string) => Pick<WorkI
       ownerDepartments.some(({ code }) => code === department),
     )
     const [likeliest] = likelyCategories(text, ownerCategories.length ? ownerCategories : selectableCategories.value)
-    return { grid: ownGrids.value[0]?.code ?? '', category: likeliest ?? ownerCategories[0]?.code ?? '' }
+    return { grid: communityGrids.value[0]?.code ?? '', category: likeliest ?? ownerCategories[0]?.code ?? '' }
   }
 }

@@ -142,7 +142,7 @@ addEventListener('beforeunload', event => isAtRisk.value && event.preventDefault
 
 export const allEntries = (): Promise<Entry[]> => all<Entry>('entries')
 
-export const find = (key: string): Promise<Entry | undefined> => get('entries', key)
+export const loadEntry = (key: string): Promise<Entry | undefined> => get('entries', key)
 
 /** Change some fields of an entry, and return it as it is then; undefined if it has been deleted. */
 export const updateEntry = (key: string, fields: (stored: Entry) => Partial<Entry>): Promise<Entry | undefined> =>

@@ -33,9 +33,9 @@ export function syncClock(serverTime: string | null): void {
 export const isTimeKnown = (): boolean => performance.now() - syncedAt < MINUTE_MS
 
 /** Convert a reading of the device's clock to server time. */
-export const systemTime = (deviceMs: number): number => deviceMs - deviceAheadMs
+export const toServerTime = (deviceMs: number): number => deviceMs - deviceAheadMs
 
-export const now = (): number => systemTime(Date.now())
+export const now = (): number => toServerTime(Date.now())
 
 /** Return whether a timestamp is set and has passed. */
 export const isPast = (at?: string | null): boolean => Date.parse(at ?? '') < now()

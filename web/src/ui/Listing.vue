@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { errorMessage } from '../api/action'
 import type { List, Reading } from '../api/answers'
-import { isFinal, Problem } from '../api/call'
+import { isFinalRefusal, Problem } from '../api/call'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 
@@ -25,7 +25,7 @@ const refusal = computed(() => (reading.problem.value instanceof Problem ? error
   <div v-if="!reading.answer.value" class="aside" role="status">
     <template v-if="reading.problem.value">
       <p>{{ refusal || words.unreachable }}</p>
-      <button v-if="!isFinal(reading.problem.value)" type="button" class="button" @click="reading.refresh">
+      <button v-if="!isFinalRefusal(reading.problem.value)" type="button" class="button" @click="reading.refresh">
         {{ words.tryAgain }}
       </button>
     </template>

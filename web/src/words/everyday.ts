@@ -25,7 +25,7 @@ const overlapScore = (word: string, typed: string): number =>
   Math.min(word.length, typed.length) + (word.length > typed.length ? typed.length / word.length : 1) / 10
 
 /** Return the codes of the categories that fit a word or a sentence, best first. The text stays on the device. */
-export function likely(text: string, categories: Category[]): string[] {
+export function rankCategories(text: string, categories: Category[]): string[] {
   const typed = text.trim()
   if (!typed) return []
   const candidates = categories.map(({ code, name_zh, name_en }) => {

@@ -1,11 +1,11 @@
 import { shallowRef } from 'vue'
-import type { likely } from './everyday'
+import type { rankCategories } from './everyday'
 
-const matcher = shallowRef<typeof likely>()
+const matcher = shallowRef<typeof rankCategories>()
 void import('./everyday').then(
-  loaded => (matcher.value = loaded.likely),
+  loaded => (matcher.value = loaded.rankCategories),
   () => {},
 )
 
 /** Return the codes of the categories that fit a text. Empty until the word list has loaded. */
-export const likelyCategories: typeof likely = (text, categories) => matcher.value?.(text, categories) ?? []
+export const likelyCategories: typeof rankCategories = (text, categories) => matcher.value?.(text, categories) ?? []

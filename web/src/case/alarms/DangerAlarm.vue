@@ -2,12 +2,12 @@
 import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { inOneLanguage } from '../../district/title'
-import { wide } from '../../router/router'
+import { wideScreen } from '../../router/router'
 import { useNow } from '../../time/clock'
 import { formatRelative } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
@@ -172,10 +172,13 @@ function markAnswered(danger: OpenDanger) {
 }
 
 function adviseCalling(error: unknown) {
-  if (!isFinal(error)) sending.error += ` ${t.callInstead}`
+  if (!isFinalRefusal(error)) sending.error += ` ${t.callInstead}`
 }
 
-function sendAnswer(danger: OpenDanger, { isConfirmed, isCorrection = false }: { isConfirmed: boolean; isCorrection?: boolean }) {
+function sendAnswer(
+  danger: OpenDanger,
+  { isConfirmed, isCorrection = false }: { isConfirmed: boolean; isCorrection?: boolean },
+) {
   void sending.run(async () => {
     try {
       await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {})
@@ -190,7 +193,7 @@ function sendAnswer(danger: OpenDanger, { isConfirmed, isCorrection = false }: {
 const confirm = () => sendAnswer(current.value!, { isConfirmed: true })
 
 function dismiss() {
-  const needsSecondPress = isOtherCaseSelected.value || props.only || !wide.matches
+  const needsSecondPress = isOtherCaseSelected.value || props.only || !wideScreen.matches
   if (!needsSecondPress || isConfirmingDismissal.value) return sendAnswer(current.value!, { isConfirmed: false })
   isConfirmingDismissal.value = true
   pause()
@@ -297,7 +300,13 @@ if (!props.only) {
       :title="t.together(dialogDangers?.length ?? 0)"
       @update:model-value="dialogDangers = undefined"
     >
-      <DangerGroup v-if="dialogDangers" :dangers="dialogDangers" :open="openDangers" :name-of="nameOf" @answered="markAnswered" />
+      <DangerGroup
+        v-if="dialogDangers"
+        :dangers="dialogDangers"
+        :open="openDangers"
+        :name-of="nameOf"
+        @answered="markAnswered"
+      />
     </Sheet>
     <div v-if="overLimitDangers.length"><OverLimitDangers :dangers="overLimitDangers" :name-of="nameOf" /></div>
     <p v-if="sending.error" class="fault line" role="alert">{{ sending.error }}</p>
@@ -312,7 +321,8 @@ if (!props.only) {
       />
       <a
         v-if="
-          lastDecision.isCorrection || (!lastDecision.isConfirmed && !UNCLASSIFIED_STATES.includes(lastDecision.danger.state))
+          lastDecision.isCorrection ||
+          (!lastDecision.isConfirmed && !UNCLASSIFIED_STATES.includes(lastDecision.danger.state))
         "
         :href="`/cases/${lastDecision.danger.case_id}`"
       >

@@ -2,7 +2,7 @@
 import { computed, ref, shallowReactive } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
@@ -42,7 +42,7 @@ async function send(danger: OpenDanger, isConfirmed: boolean): Promise<boolean> 
     return true
   } catch (error) {
     errors.set(danger.case_id, errorMessage(error))
-    return isFinal(error)
+    return isFinalRefusal(error)
   }
 }
 

@@ -61,7 +61,12 @@ const answerAll = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
         >
           {{ t.confirm }}
         </button>
-        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answerAll(group, 'dismissal')">
+        <button
+          type="button"
+          class="button"
+          :disabled="sending.busy || isPaused"
+          @click="answerAll(group, 'dismissal')"
+        >
           {{ t.dismiss }}
         </button>
       </li>

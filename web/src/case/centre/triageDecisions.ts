@@ -1,14 +1,14 @@
 import { shallowReactive, watch } from 'vue'
 import { refreshAll } from '../../api/answers'
-import { callerId, signedOut, type Problem, isFinal } from '../../api/call'
+import { callerId, signedOut, type Problem, isFinalRefusal } from '../../api/call'
 import { postWithKey } from '../../api/client'
 import { url, type Body } from '../../api/routes'
 import { uuid } from '../../lib/uuid'
 import { loadLocal, localKeys, saveLocal } from '../../storage/store'
 
 /** A kind of decision, named by the last segment of its API path. */
-export type Step = 'classification' | 'merge' | 'refusal' | 'question'
-export type StepBody<S extends Step = Step> = Body<`/cases/{case_id}/${S}`>
+export type TriageStep = 'classification' | 'merge' | 'refusal' | 'question'
+export type StepBody<S extends TriageStep = TriageStep> = Body<`/cases/{case_id}/${S}`>
 
 /** A decision about one case, stored on this device until the server responds. */
 export interface Decision {
@@ -21,7 +21,7 @@ export interface Decision {
   number: string
   /** The version of the case that the dispatcher saw. */
   version: number
-  step: Step
+  step: TriageStep
   body: StepBody
   /** By this device's clock. */
   madeAt: number
@@ -123,7 +123,7 @@ async function deliver(decision: Decision): Promise<void> {
     if (endsCase(decision)) endedAt.set(caseId, Date.now())
     dequeue(decision)
   } catch (problem) {
-    if (isFinal(problem)) {
+    if (isFinalRefusal(problem)) {
       refusals.set(caseId, { decision, problem })
       dequeue(decision)
       refreshAll()

@@ -9,7 +9,9 @@ const props = defineProps<{ department: string; community: string; name: string 
 /** The department code that all communities share. */
 const COMMUNITY_DEPARTMENT = 'COM'
 const { answer: dutyPhones } = read(() => '/duty-phones')
-const phone = computed(() => dutyPhones.value?.phones[props.department === COMMUNITY_DEPARTMENT ? props.community : props.department])
+const phone = computed(
+  () => dutyPhones.value?.phones[props.department === COMMUNITY_DEPARTMENT ? props.community : props.department],
+)
 </script>
 
 <template>

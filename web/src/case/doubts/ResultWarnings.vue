@@ -11,7 +11,9 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView; entries: TimelineEntry[] }>()
 const emit = defineEmits<{ done: [] }>()
 
-const currentCycleEntries = computed(() => props.entries.filter(({ cycle, late }) => cycle === props.view.cycle && !late))
+const currentCycleEntries = computed(() =>
+  props.entries.filter(({ cycle, late }) => cycle === props.view.cycle && !late),
+)
 const isPhotoReused = computed(
   () => allows(props.view, 'pass_check') && currentCycleEntries.value.some(({ detail }) => detail.photo_reused),
 )

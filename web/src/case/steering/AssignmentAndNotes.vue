@@ -87,7 +87,9 @@ async function addNote() {
         v-bind="AssignOrderLimits.crew"
         @change="saveAssignment"
       >
-        <datalist id="crews"><option v-for="crew in notesQuery.answer.value.crews" :key="crew" :value="crew" /></datalist>
+        <datalist id="crews">
+          <option v-for="crew in notesQuery.answer.value.crews" :key="crew" :value="crew" />
+        </datalist>
       </TextField>
     </div>
     <p v-else-if="order.assignee || order.crew">

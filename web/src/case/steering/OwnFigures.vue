@@ -31,7 +31,9 @@ const rates = computed(() =>
 
 <template>
   <select v-model="monthsAgo" class="input" :aria-label="t.month">
-    <option v-for="month in SELECTABLE_MONTHS" :key="month" :value="month - 1">{{ monthStart(month - 1).slice(0, 7) }}</option>
+    <option v-for="month in SELECTABLE_MONTHS" :key="month" :value="month - 1">
+      {{ monthStart(month - 1).slice(0, 7) }}
+    </option>
   </select>
   <Listing :reading="figuresQuery" :empty="!rates.length" :nothing="t.noFigures">
     <table>

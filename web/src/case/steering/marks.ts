@@ -7,7 +7,8 @@ const COMMUNITY_DEPARTMENT = 'COM'
 export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', 'suspended'].includes(state)
 
 /** Return the code of the user's department. All communities share one code. */
-export const ownDepartment = (): string => (hasRole('department') ? (account.value?.department ?? '') : COMMUNITY_DEPARTMENT)
+export const ownDepartment = (): string =>
+  hasRole('department') ? (account.value?.department ?? '') : COMMUNITY_DEPARTMENT
 
 /** Return the department's code, or the community's own code if a community does the work. */
 export const dutyUnitCode = (department: string, community: string | null | undefined): string =>

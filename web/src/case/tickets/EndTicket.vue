@@ -2,7 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -40,7 +40,7 @@ async function endTicket() {
     await form.post(url('/cases/{case_id}/withdrawal', props.view), {})
     refreshAll()
   } catch (error) {
-    if (!isFinal(error)) throw error
+    if (!isFinalRefusal(error)) throw error
     refreshAll()
     throw isReplyAdded ? new Error(t.notEnded(errorMessage(error))) : error
   }

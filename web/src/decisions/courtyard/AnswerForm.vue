@@ -20,7 +20,9 @@ const isSaved = computed(() => savedOption.value !== null && savedOption.value =
 async function sendAnswer() {
   const path = url('/consultations/{consultation_id}/answers', props.consultation)
   // A later answer replaces an earlier one, so a changed option is a new command.
-  await api.post(path, { option: form.values.option! }).finally(() => answersQuery.refresh().then(() => emit('answered')))
+  await api
+    .post(path, { option: form.values.option! })
+    .finally(() => answersQuery.refresh().then(() => emit('answered')))
 }
 </script>
 

@@ -17,7 +17,9 @@ import { t } from './words'
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ entered: [] }>()
 const { buildings } = readOwnPlaces()
-const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation), { isPrivate: true })
+const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation), {
+  isPrivate: true,
+})
 const building = ref('')
 const home = shallowRef<Home | null>(null)
 const sending = useAction()
@@ -27,7 +29,9 @@ watchEffect(() => {
   const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
-const savedAnswer = computed(() => answersQuery.answer.value?.items.find(({ household }) => household === home.value?.code))
+const savedAnswer = computed(() =>
+  answersQuery.answer.value?.items.find(({ household }) => household === home.value?.code),
+)
 
 /** Record the household's answer by the index of its option. Null deletes the answer. */
 async function recordAnswer(option: number | null) {

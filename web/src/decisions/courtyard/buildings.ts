@@ -10,7 +10,8 @@ export function readOwnPlaces() {
     places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
   )
   const buildings = computed(
-    () => buildingsQuery.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
+    () =>
+      buildingsQuery.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
   )
   return { grids, buildings }
 }

@@ -30,7 +30,8 @@ const isNoticeBoardCompared = computed(() =>
 )
 
 const joinNames = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
-const joinCheckNames = (findings: Finding[]): string => joinNames([...new Set(findings.map(({ check }) => t.names[check]))])
+const joinCheckNames = (findings: Finding[]): string =>
+  joinNames([...new Set(findings.map(({ check }) => t.names[check]))])
 
 const outcomeText = computed(() => {
   const result = head.value?.outcome as (Outcome & ElectionOutcome) | undefined

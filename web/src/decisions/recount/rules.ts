@@ -95,7 +95,15 @@ const ALL_RULES = [
     ELECTION_LIMITS,
   ),
   rule('CN-2026.run_off', 'run_off', RESIDENTS, '', HALF_QUORUM, A_THIRD_IN_FAVOUR, { ...ELECTION_LIMITS, proxies: 3 }),
-  rule('CN-2026.run_off.representatives', 'run_off', REPRESENTATIVES, '', TWO_THIRDS_QUORUM, A_THIRD_IN_FAVOUR, ELECTION_LIMITS),
+  rule(
+    'CN-2026.run_off.representatives',
+    'run_off',
+    REPRESENTATIVES,
+    '',
+    TWO_THIRDS_QUORUM,
+    A_THIRD_IN_FAVOUR,
+    ELECTION_LIMITS,
+  ),
   rule('CN-2026.recall', 'recall', RESIDENTS, DEMAND_2026, HALF_QUORUM, MAJORITY, { proxies: 3 }),
   rule('CN-2026.recall.representatives', 'recall', REPRESENTATIVES, DEMAND_2026, TWO_THIRDS_QUORUM, MAJORITY),
   rule(

@@ -10,7 +10,7 @@ const HEX = /^(?:[0-9a-f]{2})*$/
 const hexToBytes = (text: string): Uint8Array => Uint8Array.from(text.match(/../g) ?? [], pair => parseInt(pair, 16))
 
 /** Verify the Ed25519 signature of a bundle head. Signature and key are in hex. */
-export function isSigned(head: Json, signature: string, key: string): boolean {
+export function isSignatureValid(head: Json, signature: string, key: string): boolean {
   if (!HEX.test(signature) || !HEX.test(key)) return false
   try {
     return ed25519.verify(hexToBytes(signature), encodeWithPrefix(HEAD_PREFIX, head), hexToBytes(key), {

@@ -13,7 +13,7 @@ import { checkTurnout, checkBallots, checkRoll, type BallotsCheck } from './chec
 import { checkOutcome, checkSums, checkTally } from './checks/result'
 import { hex, leafHash } from './hashes'
 import { parse } from './json'
-import { isSigned } from './signature'
+import { isSignatureValid } from './signature'
 
 export interface Recount {
   findings: Finding[]
@@ -77,7 +77,7 @@ function checkConsistency(
   }
   const findings = [
     runCheck('signature', () =>
-      isSigned(signedHead(bundle), bundle.signature, bundle.key) ? undefined : ['notSigned'],
+      isSignatureValid(signedHead(bundle), bundle.signature, bundle.key) ? undefined : ['notSigned'],
     ),
     runCheck('vote', () => checkVote(bundle)),
     runCheck('question', () => checkQuestion(bundle)),
@@ -102,7 +102,9 @@ function checkKnownValues(bundle: Bundle, digest: string, known: KnownValues, re
   const hasBoardValues = known.root || known.digest || known.rollRoot || known.ruleHash
   const runIfGiven = (check: CheckName, isGiven: unknown, run: () => Failure, why = 'notGiven'): Finding =>
     isGiven ? toFinding(check, run()) : { check, state: 'skipped', why, what: [] }
-  const ballotsByReceipt = new Map(userReceipts.length ? receipts?.map((each, index) => [each, bundle.ballots![index]!]) : [])
+  const ballotsByReceipt = new Map(
+    userReceipts.length ? receipts?.map((each, index) => [each, bundle.ballots![index]!]) : [],
+  )
   const receiptFinding = (given: string): Finding => {
     const finding = runIfGiven(
       'receipt',

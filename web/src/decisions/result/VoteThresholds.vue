@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { VoteView } from '../../api/types'
-import { supportNeeded, turnoutNeeded } from './wording'
+import { describeSupportNeeded, describeTurnoutNeeded } from './wording'
 
 /** States the required turnout and majority, until the vote has a result. */
 defineProps<{ vote: VoteView }>()
@@ -8,7 +8,7 @@ defineProps<{ vote: VoteView }>()
 
 <template>
   <p v-if="vote.rule_data && !vote.outcome && !vote.void_reason">
-    {{ turnoutNeeded(vote.rule_data, vote.roll_kind, vote.roll?.count) }}
-    {{ supportNeeded(vote.rule_data, vote.roll_kind) }}
+    {{ describeTurnoutNeeded(vote.rule_data, vote.roll_kind, vote.roll?.count) }}
+    {{ describeSupportNeeded(vote.rule_data, vote.roll_kind) }}
   </p>
 </template>

@@ -54,7 +54,7 @@ const describeThreshold = (operator: string, share: string, isMet = true): strin
   (operator === '>' ? t.above : t.atLeast)(isMet, share)
 
 /** Return the turnout that a rule demands, also as a number if the size of the roll is known. */
-export function turnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?: number | null): string {
+export function describeTurnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?: number | null): string {
   const shares = rule.valid_if.flatMap(({ left: [denominator, part], op, right: [numerator] }) => {
     if (!['p', 'P_heads', 'P_area'].includes(part)) return []
     const threshold = describeThreshold(op, formatFraction(numerator, denominator))
@@ -68,7 +68,7 @@ export function turnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?
 }
 
 /** Return the support that a proposal or a candidate needs. */
-export function supportNeeded(rule: DecisionRule, kind: Vote['roll_kind']): string {
+export function describeSupportNeeded(rule: DecisionRule, kind: Vote['roll_kind']): string {
   const shares = rule.passes_if.map(({ left: [denominator, part], op, right: [numerator] }) => {
     const measure = part === 'Y_area' ? 'area' : voterUnit(kind)
     return describeThreshold(op, t.ofVoters[measure](formatFraction(numerator, denominator)))

@@ -123,7 +123,11 @@ usePageClass('has-sticky-buttons')
       </section>
       <section class="history">
         <h3>{{ t.earlier }}</h3>
-        <Listing :reading="announcementsQuery" :empty="!announcementsQuery.answer.value?.items.length" :nothing="t.none">
+        <Listing
+          :reading="announcementsQuery"
+          :empty="!announcementsQuery.answer.value?.items.length"
+          :nothing="t.none"
+        >
           <ul>
             <AnnouncementCard
               v-for="announcement in announcementsQuery.answer.value?.items"

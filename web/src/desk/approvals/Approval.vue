@@ -39,7 +39,12 @@ const suggestsEarlierReturner = computed(() => !!earlierReturners.value?.include
 const canFollowSuggestion = computed(() => {
   // `designates`: the case was returned twice, so the next department cannot return it.
   const isHistoryKnown = !order.value?.designates || !!earlierReturners.value
-  return allowedSteps.value.has('redirect') && !!suggestedDepartment.value && isHistoryKnown && !suggestsEarlierReturner.value
+  return (
+    allowedSteps.value.has('redirect') &&
+    !!suggestedDepartment.value &&
+    isHistoryKnown &&
+    !suggestsEarlierReturner.value
+  )
 })
 const departmentName = computed(() => nameOfCode(order.value?.department))
 /** The order needs no decision: it was opened from a link, or a colleague was quicker. */

@@ -26,7 +26,9 @@ const VIEWS = Object.fromEntries(
 )
 const filter = ref<Record<string, string>>({})
 const listsByKind = KINDS.map(waiting =>
-  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), PAGE_SIZE, { first: FIRST_PAGE_SIZE }),
+  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), PAGE_SIZE, {
+    first: FIRST_PAGE_SIZE,
+  }),
 )
 /** The three lists as one: the first list's loading state, with paging across all. */
 const combinedList = {

@@ -27,7 +27,9 @@ const queue = useQueue(() => rows.value, [{ keys: ['a'], name: () => t.archiveIt
 })
 const { selectedKey, checkedKeys, notice } = queue
 queue.resetOnChange(() => filter.value)
-const idsToArchive = computed(() => (checkedKeys.value.length ? checkedKeys.value : [selectedKey.value].filter(Boolean)))
+const idsToArchive = computed(() =>
+  checkedKeys.value.length ? checkedKeys.value : [selectedKey.value].filter(Boolean),
+)
 
 async function archive() {
   if (!idsToArchive.value.length || !confirm(t.reallyArchive(idsToArchive.value.length))) return

@@ -103,7 +103,11 @@ useKeys([
   { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveFocus(-1) },
   { keys: ['enter', 'o'], name: () => t.openCase, does: () => rowLinks()[focusedIndex()]?.click() },
   { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id) },
-  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, /* asRange */ true) },
+  {
+    keys: ['v'],
+    name: () => t.selectRange,
+    does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, /* asRange */ true),
+  },
   { keys: ['*'], name: () => t.selectPage, does: () => pageQuery.isCurrent.value && selection.toggleAll() },
   { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
   { keys: ['n'], name: () => t.nextPage, does: () => turnPage(1) },

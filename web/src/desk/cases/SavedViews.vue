@@ -45,7 +45,8 @@ async function saveView() {
   isDialogOpen.value = false
   void savedViewsQuery.refresh()
 }
-const deleteView = (name: string) => api.delete(url('/me/filters/{name}', { name })).then(savedViewsQuery.refresh, savedViewsQuery.refresh)
+const deleteView = (name: string) =>
+  api.delete(url('/me/filters/{name}', { name })).then(savedViewsQuery.refresh, savedViewsQuery.refresh)
 
 function applyView(view: SavedFilter | undefined) {
   if (view) filters.value = toFilters(view)

@@ -34,7 +34,7 @@ export interface TableFilters {
 
 export type PartialFilters = { [Name in keyof TableFilters]?: TableFilters[Name] | undefined }
 
-export const TABLE = '/desk/cases'
+export const CASE_TABLE_PATH = '/desk/cases'
 
 const TEXT_FILTERS = [
   'q',
@@ -67,7 +67,7 @@ export function urlWithFilters(page: string, filters: PartialFilters): string {
 }
 
 /** Return the address of the table with these filters. */
-export const caseTableUrl = (filters: PartialFilters = {}): string => urlWithFilters(TABLE, filters)
+export const caseTableUrl = (filters: PartialFilters = {}): string => urlWithFilters(CASE_TABLE_PATH, filters)
 
 /** Parse a URL fragment or a saved view, ignoring unknown filters. */
 export function parseFilters(given: string | Record<string, string>): TableFilters {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { readNames } from '../../district/names'
-import { wide } from '../../router/router'
+import { wideScreen } from '../../router/router'
 import { hasRole } from '../../session/session'
 import { addDays } from '../../time/calendar'
 import { formatTime } from '../../time/format'
@@ -62,12 +62,12 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
           <section v-else class="card wide map">
             <h2>{{ t.grids }}</h2>
             <DistrictMap v-if="outlines" :overview="overview" :outlines="outlines" />
-            <details :open="wide.matches">
+            <details :open="wideScreen.matches">
               <summary>{{ t.asTable }}</summary>
               <div><GridTable :overview="overview" /></div>
             </details>
             <p class="soft">
-              {{ wide.matches ? t.mapHow : t.gridsHow }}
+              {{ wideScreen.matches ? t.mapHow : t.gridsHow }}
               <template v-if="isFictional">· {{ t.invented }}</template>
             </p>
           </section>

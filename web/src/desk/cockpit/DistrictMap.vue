@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, inject, ref } from 'vue'
 import type { GroupCount, Outlines, Overview } from '../../api/types'
-import { drawn, placeForName, WIDTH, type Label } from '../../map/shapes'
-import { wide, navigate } from '../../router/router'
+import { drawDistrict, chooseLabelPosition, DRAWING_WIDTH, type Label } from '../../map/shapes'
+import { wideScreen, navigate } from '../../router/router'
 import { inChinese } from '../../words/words'
 import { describeCounts, useCounts } from './grids'
 import { hideOverlaps } from './labels'
@@ -25,9 +25,9 @@ const NAME_GAP = 6
 const LATE_HALF_HEIGHT = 0.7
 const isWall = inject(IS_WALL, false)
 /** The wall display and narrow screens show only overdue counts. */
-const showsOpenCounts = !isWall && wide.matches
+const showsOpenCounts = !isWall && wideScreen.matches
 
-const drawing = computed(() => drawn(props.outlines))
+const drawing = computed(() => drawDistrict(props.outlines))
 /** A district may have outlines of its communities alone. */
 const isByGrid = computed(() => drawing.value.grids.length > 0)
 const { getCounts, getShade } = useCounts(() => (isByGrid.value ? props.overview.grids : props.overview.communities))
@@ -53,14 +53,14 @@ const nameLabels = computed(() => {
     .filter(({ code }) => late.has(code))
     .map(({ at }): Label => ({ at, half: [fontSize, fontSize * LATE_HALF_HEIGHT] }))
   const labelled =
-    isByGrid.value && wide.matches
+    isByGrid.value && wideScreen.matches
       ? drawing.value.communities.filter(({ code }) => props.named?.includes(code) ?? true)
       : []
   return labelled.map(shape => {
     const name = shortName(shape.code)
     const width = name.length * fontSize * (inChinese() ? 1 : LATIN_WIDTH_RATIO)
     const half: Label['half'] = [width / 2, fontSize / 2]
-    const at = placeForName(shape, half, countPositions, labels)
+    const at = chooseLabelPosition(shape, half, countPositions, labels)
     labels.push({ at, half: [half[0] + NAME_GAP, half[1] + NAME_GAP] })
     return { code: shape.code, name, at }
   })
@@ -71,7 +71,7 @@ const formatTotal = (name: 'open' | 'late') =>
   formatCount(shapes.value.reduce((total, { count }) => total + count[name], 0))
 
 const positionStyle = ({ at: [x, y] }: { at: readonly [number, number] }) => ({
-  left: `${(100 * x) / WIDTH}%`,
+  left: `${(100 * x) / DRAWING_WIDTH}%`,
   top: `${(100 * y) / drawing.value.height}%`,
 })
 function openCases(count: GroupCount) {
@@ -82,9 +82,9 @@ function openCases(count: GroupCount) {
 </script>
 
 <template>
-  <div ref="map" class="district" :class="{ fixed: isWall }" :style="{ '--shape': WIDTH / drawing.height }">
+  <div ref="map" class="district" :class="{ fixed: isWall }" :style="{ '--shape': DRAWING_WIDTH / drawing.height }">
     <svg
-      :viewBox="`0 0 ${WIDTH} ${drawing.height}`"
+      :viewBox="`0 0 ${DRAWING_WIDTH} ${drawing.height}`"
       role="img"
       :aria-label="t.mapOf(formatTotal('open'), formatTotal('late'))"
     >

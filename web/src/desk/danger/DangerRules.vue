@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { read } from '../../api/answers'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { t } from '../../case/alarms/words'
@@ -99,7 +99,7 @@ async function save() {
     await form.post('/danger-rules', { rules: validatedRules() }, { version: values.version })
   } catch (error) {
     // The usual advice, to submit again, would not help: the draft is still based on the old version.
-    throw isFinal(error) && error.code === 'stale_version' ? new Error(t.changedByColleague) : error
+    throw isFinalRefusal(error) && error.code === 'stale_version' ? new Error(t.changedByColleague) : error
   } finally {
     await rulesQuery.refresh()
   }

@@ -196,7 +196,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
           </button>
           <ActionMenu :label="t.otherLists">
             <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
-            <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">{{ assemblyWords.register }}</button>
+            <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
+              {{ assemblyWords.register }}
+            </button>
           </ActionMenu>
         </div>
         <SearchField v-model="search" :label="t.search" is-local />
@@ -207,7 +209,11 @@ async function openNewMatter(procedure: Procedure, id: string) {
     </template>
     <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
       <h2>{{ t.toDo }}</h2>
-      <Listing :reading="{ ...(unloadedList ?? votesQuery), ...paging }" :empty="!tasks.length" :nothing="t.nothingToDo">
+      <Listing
+        :reading="{ ...(unloadedList ?? votesQuery), ...paging }"
+        :empty="!tasks.length"
+        :nothing="t.nothingToDo"
+      >
         <ul v-if="tasks.length" class="ruled-list">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">
             <strong>{{ task }}</strong>

@@ -83,7 +83,9 @@ function onSaved() {
         @cancel="openFormKey = ''"
       />
       <div v-else>
-        <button type="button" class="button" @click="openFormKey = RECORD_STEP">{{ stepWords.steps[RECORD_STEP] }}</button>
+        <button type="button" class="button" @click="openFormKey = RECORD_STEP">
+          {{ stepWords.steps[RECORD_STEP] }}
+        </button>
       </div>
     </template>
   </section>

@@ -8,7 +8,9 @@ import { formatFullDate } from '../../time/format'
 /** What an assembly has resolved on one topic. */
 const props = defineProps<{ assemblyId: string; topicId: string }>()
 const assembly = read(() => url('/assemblies/{assembly_id}', { assembly_id: props.assemblyId })).answer
-const passedItems = computed(() => assembly.value?.agenda.filter(each => each.topic_id === props.topicId && each.passed))
+const passedItems = computed(() =>
+  assembly.value?.agenda.filter(each => each.topic_id === props.topicId && each.passed),
+)
 </script>
 
 <template>

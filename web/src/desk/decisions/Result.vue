@@ -11,7 +11,7 @@ import Letterhead from '../../district/Letterhead.vue'
 import { sleep } from '../../lib/async'
 import PrintOut from '../../print/PrintOut.vue'
 import { formatFullDate, formatFullDateTime } from '../../time/format'
-import { publicationEnd } from './vote/publication'
+import { objectionPeriodEnd } from './vote/publication'
 import SheetFooter from './vote/SheetFooter.vue'
 import { t } from './words'
 
@@ -51,7 +51,7 @@ async function loadDigest(triesLeft = 15): Promise<void> {
           <SheetFooter :vote="vote" :digest="vote.void_reason ? '' : digest">
             {{
               vote.state === 'published'
-                ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(publicationEnd(vote)))
+                ? t.mayObject(formatFullDate(vote.published_at!), formatFullDateTime(objectionPeriodEnd(vote)))
                 : t.scanResult
             }}
           </SheetFooter>

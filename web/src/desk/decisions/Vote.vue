@@ -72,7 +72,9 @@ const clarifyAction = computed(() => (isSubjectUnclear.value ? findAction('edit'
 /** Return whether the vote is in `state` and an upheld objection blocks its next step. */
 const isBlockedByObjectionIn = (state: string) =>
   vote.value?.state === state && nextAction.value?.lacks?.some(({ code }) => code === 'objection_upheld')
-const newRollAction = computed(() => (isBlockedByObjectionIn('roll_published') ? findAction('request_roll') : undefined))
+const newRollAction = computed(() =>
+  isBlockedByObjectionIn('roll_published') ? findAction('request_roll') : undefined,
+)
 const recountAction = computed(() => (isBlockedByObjectionIn('published') ? findAction('recount') : undefined))
 const stepsShownElsewhere = computed(() => [
   ...[nextAction, clarifyAction, recountAction].map(each => each.value?.step ?? ''),

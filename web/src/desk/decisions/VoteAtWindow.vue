@@ -7,14 +7,14 @@ import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import ObjectionForm from './ObjectionForm.vue'
 import Objections from './Objections.vue'
-import { publicationEnd } from './vote/publication'
+import { objectionPeriodEnd } from './vote/publication'
 
 /** A vote at the service counter ("window"): the objection form, and the objections that this clerk has recorded. */
 const props = defineProps<{ voteId: string }>()
 const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const vote = voteQuery.answer
 const objectionDeadline = computed(() =>
-  vote.value?.published_at ? publicationEnd(vote.value) : vote.value?.roll_objections_until,
+  vote.value?.published_at ? objectionPeriodEnd(vote.value) : vote.value?.roll_objections_until,
 )
 </script>
 

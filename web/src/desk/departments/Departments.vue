@@ -46,7 +46,8 @@ const otherDepartments = computed(() =>
 
 const countStaff = ({ code }: DepartmentView) =>
   (staff.value ?? []).filter(each => each.state !== 'closed' && each.department === code).length
-const categoryNames = (usage: DepartmentUse) => usage.categories.map(code => nameOf(categoriesByCode.value.get(code)) || code)
+const categoryNames = (usage: DepartmentUse) =>
+  usage.categories.map(code => nameOf(categoriesByCode.value.get(code)) || code)
 const usageSummary = (usage: DepartmentUse) =>
   [
     t.categories(usage.categories.length),
@@ -170,7 +171,10 @@ const restore = ({ code }: DepartmentView) =>
         </li>
       </ul>
     </section>
-    <Sheet v-model="isDialogOpen" :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selectedUsage?.department))">
+    <Sheet
+      v-model="isDialogOpen"
+      :title="dialog === 'rename' ? t.rename : t.removing(nameOf(selectedUsage?.department))"
+    >
       <Rename v-if="selectedUsage && dialog === 'rename'" :department="selectedUsage.department" @done="onDone" />
       <RemoveDepartment
         v-else-if="selectedUsage"

@@ -8,7 +8,10 @@ import { t } from './words'
 // A link to the user's messages, with the unread count.
 
 const MAX_SHOWN_COUNT = 99
-const { answer: messagePage } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
+const { answer: messagePage } = read(() => url('/messages', { everything: true, limit: 1 }), {
+  canWait: true,
+  isPrivate: true,
+})
 watch(messagePage, page => {
   if (page) unreadCount.value = page.unread
 })
@@ -19,7 +22,9 @@ watch(messagePage, page => {
     <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true">
       <path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" />
     </svg>
-    <span v-if="unreadCount" aria-hidden="true">{{ unreadCount > MAX_SHOWN_COUNT ? t.over(MAX_SHOWN_COUNT) : unreadCount }}</span>
+    <span v-if="unreadCount" aria-hidden="true">
+      {{ unreadCount > MAX_SHOWN_COUNT ? t.over(MAX_SHOWN_COUNT) : unreadCount }}
+    </span>
   </a>
 </template>
 

@@ -13,7 +13,10 @@ const undeliveredQuery = read(() => '/operations/undelivered')
     <h2>{{ t.undelivered }}</h2>
     <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
-      <li v-for="failure in undeliveredQuery.answer.value.items" :key="failure.channel + failure.state + failure.reason">
+      <li
+        v-for="failure in undeliveredQuery.answer.value.items"
+        :key="failure.channel + failure.state + failure.reason"
+      >
         <strong class="count">{{ t.times(failure.count) }}</strong>
         <div>
           <p>

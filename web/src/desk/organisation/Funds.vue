@@ -26,7 +26,8 @@ const communityCode = computed({
 })
 const isBookkeeper = computed(() => hasRole('committee') && communityCode.value === account.value?.community)
 const ledgerEndpoint = computed(() => (isBookkeeper.value || hasRole('inspector') ? 'books' : 'accounts'))
-const ledgerUrl = () => url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
+const ledgerUrl = () =>
+  url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
 const ledgerQuery = readList(ledgerUrl, PAGE_SIZE, { isPrivate: true })
 const ledger = ledgerQuery.answer
 const { openStep, sendStep } = useStepDialog()

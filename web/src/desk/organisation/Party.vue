@@ -17,7 +17,9 @@ import { t } from './words'
 
 const partyQuery = read(() => '/party', { isPrivate: true })
 const party = partyQuery.answer
-const isForbidden = computed(() => partyQuery.problem.value instanceof Problem && partyQuery.problem.value.status === 403)
+const isForbidden = computed(
+  () => partyQuery.problem.value instanceof Problem && partyQuery.problem.value.status === 403,
+)
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const
 

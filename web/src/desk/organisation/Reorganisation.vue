@@ -123,7 +123,9 @@ watch(file, (current, before, onCleanup) => {
             <button v-if="allowsStep('withdraw')" type="button" class="button plain" @click="withdraw">
               {{ t.steps.withdraw }}
             </button>
-            <button v-if="allowsStep('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
+            <button v-if="allowsStep('edit')" type="button" class="button" @click="emit('edit')">
+              {{ t.steps.edit }}
+            </button>
             <button
               v-if="reorganisation.in_force_on && hasRole('dispatcher')"
               type="button"

@@ -31,7 +31,11 @@ function show(selectedId: string) {
         {{ t.draft }}
       </button>
     </header>
-    <Listing :reading="reorganisationsQuery" :empty="!reorganisationsQuery.answer.value?.items.length" :nothing="t.none">
+    <Listing
+      :reading="reorganisationsQuery"
+      :empty="!reorganisationsQuery.answer.value?.items.length"
+      :nothing="t.none"
+    >
       <ul class="stack">
         <li v-for="item in reorganisationsQuery.answer.value?.items" :key="item.reorganisation_id" class="card">
           <div class="wrap apart">

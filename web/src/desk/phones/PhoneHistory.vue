@@ -14,7 +14,9 @@ import { t } from './words'
 
 /** Lists the changes of a resident's phone number. The guidance centre confirms the latest one here. */
 const { person } = defineProps<{ person: PersonView }>()
-const changesQuery = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), { isPrivate: true })
+const changesQuery = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), {
+  isPrivate: true,
+})
 const changes = computed(() => changesQuery.answer.value?.items ?? [])
 const canConfirm = computed(() => changes.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
 const form = useForm({

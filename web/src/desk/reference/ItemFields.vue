@@ -5,7 +5,7 @@ import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import { toOptions, activeValues, type Kind } from './data'
+import { toOptions, activeRecords, type Kind } from './data'
 import type { Fields } from './itemForm'
 import { t } from './words'
 
@@ -14,13 +14,13 @@ const props = defineProps<{ kind: Kind; code: string | undefined }>()
 const fields = defineModel<Fields>({ required: true })
 
 const isSubcategory = computed(() => props.kind === 'category' && !!fields.value.parent)
-const places = computed(() => activeValues<PlaceView>('place'))
+const places = computed(() => activeRecords<PlaceView>('place'))
 const communities = computed(() => places.value.filter(each => each.tier === 'community' && !each.street_office))
 const successors = computed(() =>
   places.value.filter(each => each.tier === fields.value.tier && each.code !== props.code),
 )
-const departments = computed(() => activeValues<DepartmentView>('department'))
-const topCategories = computed(() => activeValues<CategoryView>('category').filter(each => !each.parent))
+const departments = computed(() => activeRecords<DepartmentView>('department'))
+const topCategories = computed(() => activeRecords<CategoryView>('category').filter(each => !each.parent))
 const streets = computed(
   () => new Set(places.value.map(each => (each.street_office ? each.name_zh : each.street)).filter(Boolean)),
 )

@@ -5,7 +5,7 @@ import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
-import { formatLimit, toOptions, loadReference, activeValues } from './data'
+import { formatLimit, toOptions, loadReference, activeRecords } from './data'
 import type { Offer } from './offers'
 import { t } from './words'
 
@@ -13,7 +13,7 @@ import { t } from './words'
 const { offer } = defineProps<{ offer: Offer }>()
 const emit = defineEmits<{ added: [] }>()
 
-const departments = activeValues('department')
+const departments = activeRecords('department')
 const suggested = departments.find(({ code }) => code === offer.department)
 const form = useForm({ draft: false, initial: { department: suggested?.code ?? '' }, keepValues: true })
 

@@ -22,7 +22,7 @@ import {
   itemKey,
   itemName,
   loadReference,
-  years,
+  yearCalendars,
   type Item,
   type Kind,
 } from './data'
@@ -62,7 +62,7 @@ const loading = useAction({ concurrent: true })
 
 const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => findItem(kind.value, code.value))
-const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
+const year = computed(() => yearCalendars.value.find(each => `time/${each.year}` === chosen.value))
 const isValidSelection = computed(
   () =>
     [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS, BUILDINGS].includes(chosen.value) ||
@@ -101,8 +101,8 @@ function toRow({ key, value, isClosed }: Item): Row {
 }
 
 const timeRows = (): Row[] => [
-  { key: HOURS, name: t.hours, hint: years.value[0]?.working_hours ?? '' },
-  ...years.value.map(each => ({
+  { key: HOURS, name: t.hours, hint: yearCalendars.value[0]?.working_hours ?? '' },
+  ...yearCalendars.value.map(each => ({
     key: `time/${each.year}`,
     name: t.days(each.year),
     hint: t.workingDays(each.working_days),

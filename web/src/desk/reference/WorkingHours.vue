@@ -7,7 +7,7 @@ import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import ChangeImpact from './ChangeImpact.vue'
 import ChangeList from './ChangeList.vue'
-import { changes, years } from './data'
+import { changes, yearCalendars } from './data'
 import { normalizeHours } from './days'
 import EffectiveDateField from './EffectiveDateField.vue'
 import { t } from './words'
@@ -17,7 +17,7 @@ const emit = defineEmits<{ saved: []; edited: [] }>()
 
 const form = useForm({
   draft: 'working-hours',
-  initial: { hours: years.value[0]?.working_hours ?? '', on: localDay() },
+  initial: { hours: yearCalendars.value[0]?.working_hours ?? '', on: localDay() },
   keepValues: true,
 })
 const { values } = form

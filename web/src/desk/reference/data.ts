@@ -18,20 +18,20 @@ import { loadStaff, staff } from '../accounts/staff'
 import { t } from './words'
 
 export type Kind = 'category' | 'department' | 'place'
-export type Value = CategoryView | DepartmentView | PlaceView
+export type ReferenceRecord = CategoryView | DepartmentView | PlaceView
 /** A category, department or place. `key` is `kind/code`; a closed item has ended or been removed. */
-export type Item = { kind: Kind; key: string; isClosed: boolean; value: Value }
+export type Item = { kind: Kind; key: string; isClosed: boolean; value: ReferenceRecord }
 
 export const items = shallowRef<Item[] | null>(null)
 export const changes = shallowRef<ReferenceChange[]>([])
 /** The working-day calendars of this year and the following ones. */
-export const years = shallowRef<CalendarView[]>([])
+export const yearCalendars = shallowRef<CalendarView[]>([])
 export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids: {}, departments: {} })
 
 const YEARS_AHEAD = 2
 
 export const itemKey = (kind: string, code: string): string => `${kind}/${code}`
-const toItems = (kind: Kind, values: Value[]): Item[] =>
+const toItems = (kind: Kind, values: ReferenceRecord[]): Item[] =>
   values.map(value => ({
     kind,
     key: itemKey(kind, value.code),
@@ -66,7 +66,7 @@ export async function loadReference(): Promise<void> {
 
 async function loadYears(): Promise<void> {
   const first = Number(localDay().slice(0, 4))
-  years.value = await Promise.all(
+  yearCalendars.value = await Promise.all(
     Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))),
   )
 }
@@ -74,10 +74,10 @@ async function loadYears(): Promise<void> {
 const itemsByKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))
 export const findItem = (kind: string, code: string): Item | undefined => itemsByKey.value.get(itemKey(kind, code))
 export const itemName = (kind: string, code: string): string => nameOf(findItem(kind, code)?.value) || code
-export const activeValues = <T extends Value>(kind: Kind): T[] =>
+export const activeRecords = <T extends ReferenceRecord>(kind: Kind): T[] =>
   (items.value ?? []).filter(each => each.kind === kind && !each.isClosed).map(each => each.value as T)
 
-export const toOptions = (values: Value[]): Option[] =>
+export const toOptions = (values: ReferenceRecord[]): Option[] =>
   values.map(value => ({ value: value.code, label: nameOf(value) }))
 
 /** Spell out a time limit such as `3wd`. */

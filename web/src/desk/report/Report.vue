@@ -9,7 +9,7 @@ import { nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
-import { mounted } from '../../print/sheet'
+import { mountedSheetId } from '../../print/sheet'
 import { addDays, localDay } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { formatDuration, formatDateTime, formatDateRange } from '../../time/format'
@@ -45,7 +45,11 @@ const beforeQuery = readReview(() => ranges.value.before)
 const lastYearQuery = readReview(() => ranges.value.lastYear)
 const reviews = computed(
   () =>
-    shownQuery.answer.value && { shown: shownQuery.answer.value, before: beforeQuery.answer.value, lastYear: lastYearQuery.answer.value },
+    shownQuery.answer.value && {
+      shown: shownQuery.answer.value,
+      before: beforeQuery.answer.value,
+      lastYear: lastYearQuery.answer.value,
+    },
 )
 const failedQueries = computed(() => [shownQuery, beforeQuery, lastYearQuery].filter(({ problem }) => problem.value))
 const workloadQuery = readWorkload(() => period.value)
@@ -127,7 +131,7 @@ async function exportWorkbook() {
 
 /** Remove department sheets left from an earlier print, which would be printed instead of the report. */
 function unmountSheets() {
-  mounted.value = null
+  mountedSheetId.value = null
 }
 
 usePageClass('has-report')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
 import { words } from '../../words/words'
-import { loadReference, years } from '../reference/data'
+import { loadReference, yearCalendars } from '../reference/data'
 import WorkingHours from '../reference/WorkingHours.vue'
 import { t } from './words'
 
@@ -19,10 +19,10 @@ function onSaved() {
 </script>
 
 <template>
-  <template v-if="years.length">
+  <template v-if="yearCalendars.length">
     <WorkingHours @saved="onSaved" @edited="isUnsaved = true" />
     <ul>
-      <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">
+      <li v-for="{ year, provisional } in yearCalendars.slice(0, 2)" :key="year">
         {{ t.year(year, provisional) }}
         <a :href="`/reference#time/${year}`">{{ t.look }}</a>
       </li>

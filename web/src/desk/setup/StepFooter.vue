@@ -2,7 +2,7 @@
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { isTickable, type Progress, type Step, type Tickable } from './steps'
+import { isTickable, type Progress, type Step, type TickableStep } from './steps'
 import { t } from './words'
 
 /** Leads to the next step, and lets the operator tick off a step that is not detected as done. */
@@ -15,7 +15,7 @@ const props = defineProps<{
 const emit = defineEmits<{ open: [step: string] }>()
 const sending = useAction()
 
-const setTicked = (step: Tickable, ticked: boolean) =>
+const setTicked = (step: TickableStep, ticked: boolean) =>
   sending.run(async () => {
     await api.post('/setup/ticks', { step, ticked })
     await props.refresh()

@@ -15,7 +15,7 @@ export const STEPS = [
   'backup',
 ] as const
 export type Step = (typeof STEPS)[number]
-export type Tickable = Setup['ticked'][number]
+export type TickableStep = Setup['ticked'][number]
 
 /** What the checklist is computed from. `district` is the district's name, empty until it has one. */
 export interface SetupState {
@@ -38,7 +38,7 @@ export interface Progress {
 
 const STEPS_NEEDING_PLACES: readonly Step[] = ['residents', 'staff', 'outlines']
 
-export const isTickable = (step: Step): step is Tickable => step in t.ticks
+export const isTickable = (step: Step): step is TickableStep => step in t.ticks
 
 function detectProgress(
   step: Step,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
@@ -13,7 +13,7 @@ import { isLocalhostLink, loadPlaces, loadStaff, unprintedSlips, staff } from '.
 import { t as frameWords } from '../frame/words'
 import { t as accounts } from '../words'
 import InvitationSlips from './InvitationSlips.vue'
-import { discardSlips, issueSlips, issuing, progressText, TIMEOUT_S } from './issuing'
+import { discardSlips, issueSlips, issuing, progressText, STAFFING_TIMEOUT_S } from './issuing'
 import { needsFirstPassword, wasMailed, restoreOutcomes } from './slips'
 import StaffPreview from './StaffPreview.vue'
 import UnlistedPosts from './UnlistedPosts.vue'
@@ -82,7 +82,7 @@ function upload({ dryRun }: { dryRun: boolean }): Promise<ListedStaff> {
   body.append('dry_run', String(dryRun))
   if (postsToEnd.value.length) body.append('ending', postsToEnd.value.join(','))
   body.append('file', file.value!)
-  return api.post('/staff-lists', body, { timeoutS: TIMEOUT_S })
+  return api.post('/staff-lists', body, { timeoutS: STAFFING_TIMEOUT_S })
 }
 
 /** An import of this file got no answer, and may have been carried out. */
@@ -109,7 +109,7 @@ async function importFile() {
 }
 
 function onImportError(error: unknown) {
-  if (isFinal(error)) return
+  if (isFinalRefusal(error)) return
   isOutcomeUnknown = true
   uploading.error = t.notSure
 }

@@ -9,7 +9,7 @@ import { t } from './words'
 
 // This state is global, so that issuing continues after the page is left. Signing out clears it.
 
-export const TIMEOUT_S = 40
+export const STAFFING_TIMEOUT_S = 40
 export const issuing = useAction()
 export const progressText = ref('')
 
@@ -20,7 +20,7 @@ export async function issueSlips(ids: string[]): Promise<void> {
     let issuedCount = 0
     for (const batch of toBatches(ids)) {
       progressText.value = t.making(issuedCount, ids.length)
-      const { items } = await api.post('/invitation-slips', { account_ids: batch }, { timeoutS: TIMEOUT_S })
+      const { items } = await api.post('/invitation-slips', { account_ids: batch }, { timeoutS: STAFFING_TIMEOUT_S })
       if (signedOut.value || callerId() !== owner) return
       unprintedSlips.value = [...unprintedSlips.value, ...items]
       issuedCount += batch.length

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { isFinal } from '../../api/call'
+import { isFinalRefusal } from '../../api/call'
 import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
@@ -73,7 +73,7 @@ const onColumnChange = (field: string, event: Event) =>
   importing.run(() => mapColumn(field, (event.target as HTMLSelectElement).value))
 const startImport = () => importing.run(() => importAll().finally(() => emit('imported')), onImportError)
 function onImportError(error: unknown) {
-  if (!isFinal(error) && !report.value?.left) importing.error = t.unanswered
+  if (!isFinalRefusal(error) && !report.value?.left) importing.error = t.unanswered
 }
 const exportResults = () => importing.run(() => downloadResults(file.value!, report.value!.columns))
 </script>

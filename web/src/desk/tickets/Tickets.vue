@@ -62,7 +62,11 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
       </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>
-        <Listing :reading="openTicketsQuery" :empty="!openTicketsQuery.answer.value?.items.length" :nothing="t.noneWaiting">
+        <Listing
+          :reading="openTicketsQuery"
+          :empty="!openTicketsQuery.answer.value?.items.length"
+          :nothing="t.noneWaiting"
+        >
           <ul>
             <li v-for="ticket in ticketsDangerFirst" :key="ticket.case_id">
               <a :href="`/cases/${ticket.case_id}`">{{ inOneLanguage(ticket.excerpt ?? '') || ticket.number }}</a>

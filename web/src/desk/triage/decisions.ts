@@ -1,7 +1,7 @@
 import { computed, proxyRefs, ref, shallowRef, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import type { TriageItem } from '../../api/types'
-import { enqueueDecisions, refusals, undo, type Step, type StepBody } from '../../case/centre/triageDecisions'
+import { enqueueDecisions, refusals, undo, type TriageStep, type StepBody } from '../../case/centre/triageDecisions'
 import type { Queue } from './queue'
 import { t } from './words'
 
@@ -24,7 +24,7 @@ export function useDecisions(queue: Queue, selectedIds: Set<string>) {
     notice.value = { text, mainCaseId }
   }
 
-  function decide<S extends Step>(
+  function decide<S extends TriageStep>(
     step: S,
     body: StepBody<S>,
     message: string,

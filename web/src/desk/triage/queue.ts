@@ -23,7 +23,9 @@ function useReports(filters: Ref<TableFilters>) {
     return toParameters({ q, category, street, community, grid, since, until })
   })
   /** Identifies the current filters; undefined if there are none. */
-  const searchKey = computed(() => (Object.keys(searchParameters.value).length ? JSON.stringify(searchParameters.value) : undefined))
+  const searchKey = computed(() =>
+    Object.keys(searchParameters.value).length ? JSON.stringify(searchParameters.value) : undefined,
+  )
   const searchKeyByPage = new WeakMap<TriagePage, string>()
   // A report whose decision failed may lie beyond the short page.
   let limit = refusals.size ? PAGE_SIZE : FIRST_PAGE_SIZE
@@ -32,7 +34,11 @@ function useReports(filters: Ref<TableFilters>) {
     isPrivate: () => !!searchKey.value,
     async ask(key) {
       if (!searchKey.value) return api.get(url('/desks/triage', { order: 'due', limit }))
-      const result = await api.post('/desks/triage/search', { ...searchParameters.value, order: 'due', limit: PAGE_SIZE })
+      const result = await api.post('/desks/triage/search', {
+        ...searchParameters.value,
+        order: 'due',
+        limit: PAGE_SIZE,
+      })
       searchKeyByPage.set(result, key)
       return result
     },

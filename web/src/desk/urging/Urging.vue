@@ -29,7 +29,9 @@ const viewOrdersQuery = readList(() => url('/orders', FILTERS[view.value]), 50)
 const unsignedOrdersQuery = readList(() => url('/orders', UNSIGNED), 50)
 const dutyPhones = read(() => '/duty-phones').answer
 const centreCases = read(() => '/centre-supervisions').answer
-const activeLists = computed(() => (view.value === 'behind' ? [unsignedOrdersQuery, viewOrdersQuery] : [viewOrdersQuery]))
+const activeLists = computed(() =>
+  view.value === 'behind' ? [unsignedOrdersQuery, viewOrdersQuery] : [viewOrdersQuery],
+)
 /** Lets the queue page through the active lists as if they were one. */
 const combinedList = {
   ...viewOrdersQuery,

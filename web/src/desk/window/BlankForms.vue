@@ -51,7 +51,12 @@ const forms = computed(() => [
   },
   {
     title: careWords.volunteers,
-    lines: [t.address, careWords.teams, tickBoxes([careWords.join, careWords.quit, careWords.signUp]), ...careWords.columns],
+    lines: [
+      t.address,
+      careWords.teams,
+      tickBoxes([careWords.join, careWords.quit, careWords.signUp]),
+      ...careWords.columns,
+    ],
   },
 ])
 </script>

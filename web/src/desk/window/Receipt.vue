@@ -13,7 +13,9 @@ import { t } from './words'
 /** Prints the visitor's receipt (受理回执). It omits names, and the details of a confidential matter. */
 defineProps<{ receipt: MatterReceipt }>()
 const communityCode = account.value?.community
-const offices = communityCode ? read(() => url('/offices/{code}', { code: communityCode }), { skipRefreshAll: true }).answer : null
+const offices = communityCode
+  ? read(() => url('/offices/{code}', { code: communityCode }), { skipRefreshAll: true }).answer
+  : null
 </script>
 
 <template>

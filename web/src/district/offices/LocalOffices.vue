@@ -16,7 +16,12 @@ const workersOf = ({ workers }: PublicOffice): string => workers.join(' · ') ||
 
 <template>
   <template v-if="offices">
-    <Office v-if="onlyGrid" :of="`${t.worker} · ${localized(onlyGrid.name)}`" :name="workersOf(onlyGrid)" :office="onlyGrid" />
+    <Office
+      v-if="onlyGrid"
+      :of="`${t.worker} · ${localized(onlyGrid.name)}`"
+      :name="workersOf(onlyGrid)"
+      :office="onlyGrid"
+    />
     <Office :of="localized(offices.centre.name)" :name="t.centre" :office="offices.centre">
       <p v-if="!offices.centre.number" class="soft">{{ t.noNumber }}</p>
     </Office>

@@ -1,4 +1,4 @@
-import { callerId, isFinal } from '../../api/call'
+import { callerId, isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { EntitlementView, Standing, VoteView } from '../../api/types'
@@ -109,7 +109,7 @@ async function send(stored: StoredBallot, isFirstAttempt: boolean, hasCoOwnerVot
   try {
     return await saveOutcome(stored, await postBallot(stored, stored.leaf))
   } catch (error) {
-    if (!isFinal(error)) throw error
+    if (!isFinalRefusal(error)) throw error
     const canRetryAfterProof = !isFirstAttempt && ['proof_needed', 'phone_unconfirmed'].includes(error.code)
     if (canRetryAfterProof) throw error
     // An earlier attempt may have arrived, and its response been lost.

@@ -21,7 +21,9 @@ const props = defineProps<{ caseId: string }>()
 const matterQuery = read(() => url('/nearby/{case_id}', { case_id: props.caseId }))
 const matter = computed(() => matterQuery.answer.value?.items[0])
 const names = computed(() => matterQuery.answer.value?.names)
-const isNotFound = computed(() => matterQuery.problem.value instanceof Problem && matterQuery.problem.value.status === 404)
+const isNotFound = computed(
+  () => matterQuery.problem.value instanceof Problem && matterQuery.problem.value.status === 404,
+)
 const listPath = computed(() => nearbyPath(filters.place ?? matter.value?.community ?? null))
 /** `wish` is the action that a visitor chose in MatterActions before signing in. */
 const isSigningIn = ref(!account.value && !!history.state?.wish)

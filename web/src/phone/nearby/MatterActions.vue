@@ -29,7 +29,9 @@ const followingText = computed(() => {
   return following.value?.affected ? t.isAffected : t.isFollowed
 })
 const sending = useAction()
-const error = computed(() => sending.error || (followingQuery?.problem.value && errorMessage(followingQuery.problem.value)))
+const error = computed(
+  () => sending.error || (followingQuery?.problem.value && errorMessage(followingQuery.problem.value)),
+)
 
 const follow = () => api.post(url('/nearby/{case_id}/following', pathParams), {})
 const ACTIONS: Record<PendingAction | 'unfollow', () => Promise<unknown>> = {

@@ -44,10 +44,13 @@ const channels = computed(() => {
     .sort((a, b) => rank(a.channel) - rank(b.channel))
 })
 const linkableChannels = computed(
-  () => contactsQuery.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
+  () =>
+    contactsQuery.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
-const advice = computed(() => contactsQuery.answer.value && channelAdvice(hasRole('resident'), contactsQuery.answer.value))
+const advice = computed(
+  () => contactsQuery.answer.value && channelAdvice(hasRole('resident'), contactsQuery.answer.value),
+)
 const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
 const runUpdate = (action: () => Promise<void>) =>

@@ -67,7 +67,11 @@ async function closeCorrection() {
 </script>
 
 <template>
-  <ErrandForm v-if="isCorrecting && errandQuery.answer.value" :existing="errandQuery.answer.value" @closed="closeCorrection" />
+  <ErrandForm
+    v-if="isCorrecting && errandQuery.answer.value"
+    :existing="errandQuery.answer.value"
+    @closed="closeCorrection"
+  />
   <article v-else-if="errand">
     <header>
       <h1>{{ errand.about }}</h1>

@@ -15,7 +15,9 @@ import { describeErrandState } from './errand'
 // The last year's errands, including finished ones. They are not cached.
 
 const household = ref<string | null>(null)
-const errandsQuery = readList(() => url('/round/errands', { household: household.value }), undefined, { isPrivate: true })
+const errandsQuery = readList(() => url('/round/errands', { household: household.value }), undefined, {
+  isPrivate: true,
+})
 </script>
 
 <template>

@@ -11,7 +11,7 @@ import { t as care } from '../../care/words'
 import { t as courtyard } from '../../decisions/courtyard/words'
 import { canPrint } from '../../lib/capabilities'
 import { entries, waiting } from '../../outbox/outbox'
-import { wide } from '../../router/router'
+import { wideScreen } from '../../router/router'
 import Restored from '../../session/restore/Restored.vue'
 import { hasRole } from '../../session/session'
 import { daysBetween, localDay } from '../../time/calendar'
@@ -119,7 +119,9 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     </header>
     <section v-if="dangersQuery?.answer.value?.items.length">
       <h2>{{ t.dangers }}</h2>
-      <Listing :reading="dangersQuery" :empty="false" nothing=""><CaseRows :page="dangersQuery.answer.value" /></Listing>
+      <Listing :reading="dangersQuery" :empty="false" nothing="">
+        <CaseRows :page="dangersQuery.answer.value" />
+      </Listing>
     </section>
     <Restored />
     <p v-if="roundQuery.answer.value?.written.entries" class="soft">{{ t.done(roundQuery.answer.value.written) }}</p>
@@ -133,9 +135,9 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <summary>{{ t.manyWait(collapsedEntries.length) }}</summary>
       <OutboxEntries :entries="collapsedEntries" />
     </details>
-    <section v-if="checksQuery && (checksQuery.answer.value?.items.length || wide.matches)">
+    <section v-if="checksQuery && (checksQuery.answer.value?.items.length || wideScreen.matches)">
       <h2>
-        <a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a>
+        <a v-if="wideScreen.matches" href="/desk/checks">{{ words.checks }}</a>
         <template v-else>{{ words.checks }}</template>
       </h2>
       <CheckRows :page="checksQuery.answer.value" />
@@ -153,7 +155,11 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
         />
       </ul>
       <p v-if="unsentPromises.length" class="soft">{{ t.opensOnceSent }}</p>
-      <Listing :reading="roundQuery" :empty="!visitsAndPromises.length && !unsentPromises.length" :nothing="t.nothingDue">
+      <Listing
+        :reading="roundQuery"
+        :empty="!visitsAndPromises.length && !unsentPromises.length"
+        :nothing="t.nothingDue"
+      >
         <ul class="card-list">
           <LinkCard
             v-for="commitment in visitsAndPromises"

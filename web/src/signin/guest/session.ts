@@ -26,7 +26,9 @@ export async function replaceLostGuest(): Promise<void> {
   const lostId = callerId()
   const session = await api.post('/sessions/guests', { device: deviceName() })
   const ownEntries = (await allEntries()).filter(({ owner }) => owner === lostId)
-  const unsentReportKeys = ownEntries.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
+  const unsentReportKeys = ownEntries
+    .filter(({ kind, state }) => kind === 'report' && state !== 'arrived')
+    .map(({ key }) => key)
   for (const { key } of ownEntries.filter(each => unsentReportKeys.includes(each.after ?? each.key)))
     await updateEntry(key, ({ attachments }) => ({
       owner: session.account.account_id,

@@ -1,7 +1,7 @@
 import { UTC_OFFSET_MS } from '../../../time/calendar'
 import { DAY_MS } from '../../../time/clock'
 import parts from './parts.json'
-import { Entry, zip } from './zip'
+import { ZipEntry, zip } from './zip'
 
 /** A string is always written as text, never as a formula, a number or a date. */
 export type Cell = string | number | Date | null | undefined
@@ -37,7 +37,7 @@ const columnName = (column: number): string =>
 
 /** An .xlsx file with one sheet, to which rows are added as they come. */
 export class Workbook {
-  private readonly sheet: Entry
+  private readonly sheet: ZipEntry
   private rowCount = 0
 
   /** A column's width is in Latin letters. */
@@ -46,7 +46,7 @@ export class Workbook {
       ({ width }, at) => `<col min="${at + 1}" max="${at + 1}" width="${width}" customWidth="1"/>`,
     )
     const start = `${parts.declaration}${parts.sheet}<cols>${widths.join('')}</cols><sheetData>`
-    this.sheet = new Entry('xl/worksheets/sheet1.xml', start)
+    this.sheet = new ZipEntry('xl/worksheets/sheet1.xml', start)
     this.add([columns.map(({ name }) => name)], HEADING_STYLE)
   }
 
@@ -62,7 +62,7 @@ export class Workbook {
     this.sheet.append(
       `</sheetData><autoFilter ref="A1:${columnName(this.columns.length - 1)}${this.rowCount}"/></worksheet>`,
     )
-    const others = Object.entries(parts.files).map(([name, xml]) => new Entry(name, parts.declaration + xml))
+    const others = Object.entries(parts.files).map(([name, xml]) => new ZipEntry(name, parts.declaration + xml))
     return zip([...others, this.sheet], XLSX_MIME_TYPE)
   }
 }

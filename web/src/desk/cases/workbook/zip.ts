@@ -36,7 +36,7 @@ function createCompressor(): { method: number; write(bytes: Uint8Array<ArrayBuff
 }
 
 /** One file of an archive. */
-export class Entry {
+export class ZipEntry {
   readonly compressor = createCompressor()
   size = 0
   crc = 0
@@ -63,7 +63,7 @@ const uint32 = (value: number): number[] => [...uint16(value), ...uint16(value >
 const concatBytes = (...all: number[][]) => Uint8Array.from(all.flat())
 
 /** Return the archive of some files. */
-export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
+export async function zip(entries: readonly ZipEntry[], type: string): Promise<Blob> {
   const [files, directory]: [Blob[], Blob[]] = [[], []]
   for (const { name, compressor, size, crc } of entries) {
     const { method } = compressor
@@ -73,7 +73,9 @@ export async function zip(entries: readonly Entry[], type: string): Promise<Blob
     const common = [...[VERSION, 0, method, 0, DATE].flatMap(uint16), ...sizes, ...[name.length, 0].flatMap(uint16)]
     // Comment length, disk, internal and external attributes, and the file's offset.
     const directoryFields = [...[0, 0, 0].flatMap(uint16), ...[0, new Blob(files).size].flatMap(uint32)]
-    directory.push(new Blob([concatBytes(uint32(DIRECTORY_ENTRY_SIGNATURE), uint16(VERSION), common, directoryFields), name]))
+    directory.push(
+      new Blob([concatBytes(uint32(DIRECTORY_ENTRY_SIGNATURE), uint16(VERSION), common, directoryFields), name]),
+    )
     files.push(new Blob([concatBytes(uint32(FILE_HEADER_SIGNATURE), common), name, data]))
   }
   const counts = [0, 0, entries.length, entries.length].flatMap(uint16)

@@ -20,10 +20,13 @@ const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
 const offset = ref(0)
 // Counting all problems is too costly to repeat whenever a case changes.
-const problemsQuery = read(() => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }), {
-  isPrivate: true,
-  skipRefreshAll: true,
-})
+const problemsQuery = read(
+  () => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }),
+  {
+    isPrivate: true,
+    skipRefreshAll: true,
+  },
+)
 void readNames()
 
 const rows = computed<Row[]>(() =>

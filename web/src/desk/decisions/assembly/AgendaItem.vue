@@ -84,7 +84,13 @@ function onDone() {
       @done="onDone"
       @cancel="isFormOpen = false"
     />
-    <button v-else-if="nextStep" type="button" class="button" :class="{ plain: work.length }" @click="isFormOpen = true">
+    <button
+      v-else-if="nextStep"
+      type="button"
+      class="button"
+      :class="{ plain: work.length }"
+      @click="isFormOpen = true"
+    >
       {{ work.length ? stepWords.steps.add_work : stepWords.steps[nextStep] }}
     </button>
   </li>

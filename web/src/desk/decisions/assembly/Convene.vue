@@ -47,7 +47,8 @@ const decidableTopics = computed(() => topics.value?.items.filter(each => each.m
 
 const { registered: registeredCounts, problem } = useRegisteredCounts(() => values.who)
 const canSubmit = computed(
-  () => registeredCounts.value !== undefined && !hasTooFewRepresentatives(values.who, values.typed, registeredCounts.value),
+  () =>
+    registeredCounts.value !== undefined && !hasTooFewRepresentatives(values.who, values.typed, registeredCounts.value),
 )
 const isRegisterOpen = ref(false)
 /** The subject chosen on the previous screen applies only to the first agenda item. */

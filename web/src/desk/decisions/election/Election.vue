@@ -9,7 +9,7 @@ import CorrectionForm from './CorrectionForm.vue'
 import NextRoundForm from './NextRoundForm.vue'
 import '../decisions.css'
 import { api } from '../../../api/client'
-import { BEFORE_NOTICE } from '../vote/announcing'
+import { STATES_BEFORE_NOTICE } from '../vote/announcing'
 import Mandates from './Mandates.vue'
 import Nomination from './Nomination.vue'
 import { parsePost, readElections, findElectionWithLaterObjection } from './posts'
@@ -29,7 +29,9 @@ const needsNextRound = computed(() =>
 )
 const isCorrectable = computed(
   () =>
-    hasRole('committee') && props.vote.subject === 'election' && ['draft', ...BEFORE_NOTICE].includes(props.vote.state),
+    hasRole('committee') &&
+    props.vote.subject === 'election' &&
+    ['draft', ...STATES_BEFORE_NOTICE].includes(props.vote.state),
 )
 const electionsQuery =
   props.vote.office === 'committee' && hasRole('committee')

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import type { VoteView } from '../../../api/types'
 import RowLink from '../RowLink.vue'
 import { voteStateLabel } from '../words'
-import { electedTwice, roundsForPost, POSTS, vacatedSeats, seatedWinners, type Post } from './posts'
+import { electedTwice, roundsForPost, POSTS, countVacatedSeats, seatedWinners, type Post } from './posts'
 import { t } from './words'
 
 const NewElection = defineAsyncComponent(() => import('./NewElection.vue'))
@@ -41,8 +41,13 @@ function openElection(id: string) {
           <button v-else-if="!rounds.length" type="button" class="button at-end" @click="selectedPost = post">
             {{ t.beginPost[post] }}
           </button>
-          <button v-else-if="vacatedSeats(rounds)" type="button" class="button at-end" @click="selectedPost = post">
-            {{ t.beginByElection(vacatedSeats(rounds)) }}
+          <button
+            v-else-if="countVacatedSeats(rounds)"
+            type="button"
+            class="button at-end"
+            @click="selectedPost = post"
+          >
+            {{ t.beginByElection(countVacatedSeats(rounds)) }}
           </button>
         </div>
         <div v-for="each in rounds" :key="each.vote_id" class="wrap">
@@ -54,7 +59,7 @@ function openElection(id: string) {
         </div>
         <NewElection
           v-if="selectedPost === post"
-          :follows="{ vote, post, vacated: vacatedSeats(rounds) }"
+          :follows="{ vote, post, vacated: countVacatedSeats(rounds) }"
           @done="openElection"
         />
       </li>

@@ -1,7 +1,7 @@
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
-import { createOrResume, redraft, runSteps, type Steps, type VoteDraft, type VoteForm } from '../vote/announcing'
+import { createOrResume, redraft, runSteps, type StepsByState, type VoteDraft, type VoteForm } from '../vote/announcing'
 
 export type ElectionDraft = Omit<VoteDraft, 'mode' | 'automatic'>
 
@@ -11,7 +11,7 @@ export const MAX_SEATS = { committee: 9, representatives: 40 }
 export const DEFAULT_DAYS_AHEAD = 30
 export const MAX_DAYS_AHEAD = 90
 
-const stepsUntilRoll = (rule: string, electionDay: string): Steps => ({
+const stepsUntilRoll = (rule: string, electionDay: string): StepsByState => ({
   draft: vote => api.post(url('/votes/{vote_id}/rule', vote), { rule }),
   rule_bound: vote => api.post(url('/votes/{vote_id}/roll', vote), { as_of: electionDay }),
 })

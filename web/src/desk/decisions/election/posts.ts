@@ -62,7 +62,7 @@ export const seatedWinners = ({ candidates, elected }: VoteView): CandidateView[
   candidates.filter(({ code, withdrawn }) => !withdrawn && elected?.elected.includes(code))
 
 /** Count the seats that winners gave up and no later election fills. `rounds` is ordered oldest first. */
-export function vacatedSeats(rounds: VoteView[]): number {
+export function countVacatedSeats(rounds: VoteView[]): number {
   let seats = 0
   for (const round of rounds) {
     const isFirstRound = round.subject === 'election' && !round.repeats

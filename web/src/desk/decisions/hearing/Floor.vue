@@ -30,8 +30,10 @@ const speakerLabel = ({ seat, side }: SpeechView) =>
 
 const reload = () => hearingQuery.refresh().then(() => emit('changed'))
 const runAndReload = (action: () => Promise<unknown>) => sending.run(() => action().finally(reload))
-const postStep = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', pathParams.value), { step })
-const togglePause = () => runAndReload(() => postStep(currentSpeech.value?.paused_at ? 'resume_speech' : 'pause_speech'))
+const postStep = (step: MoveHearing['step']) =>
+  api.post(url('/hearings/{hearing_id}/steps', pathParams.value), { step })
+const togglePause = () =>
+  runAndReload(() => postStep(currentSpeech.value?.paused_at ? 'resume_speech' : 'pause_speech'))
 const endSpeech = () => runAndReload(() => postStep('end_speech'))
 
 const giveFloor = ({ seat }: SpeechView) =>

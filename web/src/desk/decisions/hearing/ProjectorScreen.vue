@@ -37,7 +37,9 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="hearingQuery.problem.value" class="stale" role="status">{{ t.noNetwork(formatTime(hearingQuery.at.value)) }}</p>
+      <p v-if="hearingQuery.problem.value" class="stale" role="status">
+        {{ t.noNetwork(formatTime(hearingQuery.at.value)) }}
+      </p>
     </header>
     <section v-if="floor.speaking" class="speaking" :class="{ over: remainingMs <= 0 }">
       <p class="who">

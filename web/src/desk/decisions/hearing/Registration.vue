@@ -63,7 +63,12 @@ async function withdraw({ registration_id, name }: Participant) {
 <template>
   <section class="participants" :aria-label="t.registration">
     <h3>{{ t.registered(hearing.registered, hearing.seats) }}</h3>
-    <PersonField v-if="isRegistrationOpen" :label="t.whoRegisters" :pick="selectResident" :outsider="nonResidentOption" />
+    <PersonField
+      v-if="isRegistrationOpen"
+      :label="t.whoRegisters"
+      :pick="selectResident"
+      :outsider="nonResidentOption"
+    />
     <AppForm
       v-if="isRegistrationOpen && applicant"
       class="card"

@@ -38,7 +38,9 @@ async function describePerson({ name, household, born_in }: PersonView): Promise
 
 /** Load a hearing's participants. Residents' names stay masked until check-in starts or a list is printed. */
 export function useParticipants(id: string, state: () => HearingView['state'] | undefined): ParticipantsQuery {
-  const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), { isPrivate: true })
+  const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), {
+    isPrivate: true,
+  })
   const maskedNames = reactive(new Map<string, string>())
   const fullNames = reactive(new Map<string, string>())
   function hasNamesake({ person_id: personId }: RegistrationView): boolean {

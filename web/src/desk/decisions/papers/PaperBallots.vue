@@ -49,7 +49,12 @@ onScopeDispose(() => clearInterval(pollTimer))
 </script>
 
 <template>
-  <Listing v-if="!vote || !slipsQuery.answer.value" :reading="vote ? slipsQuery : voteQuery" :empty="false" nothing="" />
+  <Listing
+    v-if="!vote || !slipsQuery.answer.value"
+    :reading="vote ? slipsQuery : voteQuery"
+    :empty="false"
+    nothing=""
+  />
   <article v-else-if="acceptsMandates(vote)" class="paper">
     <header>
       <p class="soft">{{ electionWords.mandates }}</p>

@@ -1,7 +1,7 @@
 import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import { errorMessage } from '../../../api/action'
 import type { Reading } from '../../../api/answers'
-import { isFinal } from '../../../api/call'
+import { isFinalRefusal } from '../../../api/call'
 import { postWithKey } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { Entered, Slips, VoteView } from '../../../api/types'
@@ -62,7 +62,10 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
   )
   const numberByEnvelopeId = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
   const slipsByNumber = computed(
-    () => new Map(slips.answer.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each])),
+    () =>
+      new Map(
+        slips.answer.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each]),
+      ),
   )
   function canEnter(number: number): boolean {
     const slip = slipsByNumber.value.get(number)
@@ -136,7 +139,7 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
       await postWithKey(path, await requestBody(line), { key })
       line.state = 'sent'
     } catch (error) {
-      if (!isFinal(error)) throw error
+      if (!isFinalRefusal(error)) throw error
       line.state = 'refused'
       line.error = errorMessage(error)
     }

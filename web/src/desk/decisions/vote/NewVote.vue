@@ -4,7 +4,7 @@ import { read } from '../../../api/answers'
 import { DraftVoteLimits, RecordStudyLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { SubjectView, VoteView } from '../../../api/types'
-import { supportNeeded, turnoutNeeded } from '../../../decisions/result/wording'
+import { describeSupportNeeded, describeTurnoutNeeded } from '../../../decisions/result/wording'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import { useForm } from '../../../forms/form'
@@ -161,7 +161,8 @@ async function announce() {
         <strong>{{ t[rollAndRule.kind](rollSize) }}</strong>
       </p>
       <p v-if="rule">
-        {{ turnoutNeeded(rule, rollAndRule.kind, rollSize) }} {{ supportNeeded(rule, rollAndRule.kind) }}
+        {{ describeTurnoutNeeded(rule, rollAndRule.kind, rollSize) }}
+        {{ describeSupportNeeded(rule, rollAndRule.kind) }}
       </p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>

@@ -1,5 +1,5 @@
 // Announcing a vote takes several requests. A retry continues with the same vote, even after a reload.
-import { isFinal } from '../../../api/call'
+import { isFinalRefusal } from '../../../api/call'
 import { api } from '../../../api/client'
 import { pollJob } from '../../../api/poll'
 import { url, type Body } from '../../../api/routes'
@@ -16,7 +16,7 @@ export type VoteForm = Form<typeof NOT_SENT>
 export type VoteDraft = Body<'/votes'>
 
 /** For each state of a vote, the request that moves it on. */
-export type Steps = Partial<Record<VoteView['state'], (vote: VoteView) => Promise<unknown>>>
+export type StepsByState = Partial<Record<VoteView['state'], (vote: VoteView) => Promise<unknown>>>
 
 interface VotePlan {
   draft: VoteDraft
@@ -27,12 +27,12 @@ interface VotePlan {
 }
 
 const MAX_STEPS = 15
-export const BEFORE_NOTICE = ['studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen']
+export const STATES_BEFORE_NOTICE = ['studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen']
 
 const loadVote = (vote_id: string): Promise<VoteView> => api.get(url('/votes/{vote_id}', { vote_id }))
 
 /** Run steps until none applies. The state is reloaded each time, since a retried request may replay an old receipt. */
-export async function runSteps(voteId: string, steps: Steps): Promise<void> {
+export async function runSteps(voteId: string, steps: StepsByState): Promise<void> {
   for (let count = 0; count < MAX_STEPS; count++) {
     const vote = await loadVote(voteId)
     const step = steps[vote.state]
@@ -45,12 +45,12 @@ export async function runSteps(voteId: string, steps: Steps): Promise<void> {
 /** Undo every step after the draft, then replace the draft. */
 export async function redraft(vote_id: string, draft: VoteDraft): Promise<void> {
   const undo = () => api.post(url('/votes/{vote_id}/taking-back', { vote_id }), {})
-  await runSteps(vote_id, Object.fromEntries(BEFORE_NOTICE.map(state => [state, undo])))
+  await runSteps(vote_id, Object.fromEntries(STATES_BEFORE_NOTICE.map(state => [state, undo])))
   await api.post(url('/votes/{vote_id}/draft', { vote_id }), draft)
 }
 
 /** Create the form's vote unless it exists, run the remaining steps, and return its id. */
-export async function createOrResume(form: VoteForm, plan: { draft: VoteDraft }, steps: Steps): Promise<string> {
+export async function createOrResume(form: VoteForm, plan: { draft: VoteDraft }, steps: StepsByState): Promise<string> {
   const { values } = form
   const planJson = JSON.stringify(plan)
   if (!values.voteId) {
@@ -58,7 +58,7 @@ export async function createOrResume(form: VoteForm, plan: { draft: VoteDraft },
     try {
       values.voteId = (await form.post('/votes', plan.draft)).vote_id
     } catch (error) {
-      if (isFinal(error)) values.sentPlan = ''
+      if (isFinalRefusal(error)) values.sentPlan = ''
       throw error
     }
   } else if (values.sentPlan !== planJson) {
