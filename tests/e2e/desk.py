@@ -40,7 +40,7 @@ def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Pa
 def open_tab(page: Page, name: str) -> None:
     """Open a tab of the desk by its name, whether it stands in the bar or under "more"."""
     bar = page.locator(".bar nav")
-    tab = bar.locator("a", has_text=re.compile(rf"^{name}\d*$"))
+    tab = bar.locator("a", has_text=re.compile(rf"^{name}\s*\d*$"))
     tab.wait_for(state="attached")
     if not tab.is_visible():
         bar.locator("summary").click()

@@ -91,7 +91,7 @@ def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_repo
     desk.get_by_role("button").filter(has_text=text).filter(has_text="等您回访").click()
     desk.locator(".task button.main").click()
     desk.get_by_role("link", name=number).wait_for()
-    desk.locator("section.heard button").first.click()
+    desk.locator(".heard button").first.click()
     reporter.case_when(case_id, "closed")
 
 
