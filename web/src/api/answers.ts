@@ -114,6 +114,7 @@ export function readAddress<Address extends string, Value>(
       set(result)
       if (!toValue(isPrivate)) await saveCopy(current, stored ? await stored(result) : result)
     } catch (error) {
+      if (requestId < lastResponseId) return
       // Drop data that the user has lost access to.
       const isGone = error instanceof Problem && [403, 404].includes(error.status)
       await (isGone ? dropCopy(current) : showCachedCopy(current, error as Error))

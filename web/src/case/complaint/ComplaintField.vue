@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import CheckboxField from '../../forms/CheckboxField.vue'
-import SelectField from '../../forms/SelectField.vue'
 import { watch } from 'vue'
 import { after, before, staff } from '../../../../services/intake/suggestion/accusations.json'
 import type { ReportCase } from '../../api/types'
+import CheckboxField from '../../forms/CheckboxField.vue'
+import SelectField from '../../forms/SelectField.vue'
 import { t } from './words'
 
 /** Whether a report is a complaint about staff. An accusation in the text ticks the box, which can be unticked. */

@@ -1,9 +1,9 @@
 import { computed } from 'vue'
 import { readList } from '../../api/answers'
+import { combinePaging } from '../../api/paging'
 import { url } from '../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
 import { account } from '../../session/session'
-import { combinePaging } from './paging'
 import { t } from './words'
 
 /** Read the consultations and small hearings of the user's community as one list, newest first. */
@@ -28,10 +28,8 @@ export function readMatters() {
       })),
     ].sort((a, b) => b.at.localeCompare(a.at)),
   )
-  async function refresh(): Promise<void> {
-    await Promise.all(lists.map(list => list.refresh()))
-  }
-  return { matters, reading: { ...consultations, ...combinePaging(lists), refresh }, refresh }
+  const reading = { ...consultations, ...combinePaging(lists) }
+  return { matters, reading, refresh: reading.refresh }
 }
 
 export const isConsultation = (matter: ConsultationView | SmallHearingView): matter is ConsultationView =>

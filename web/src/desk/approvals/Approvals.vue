@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
+import { combinePaging } from '../../api/paging'
 import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
@@ -31,11 +32,7 @@ const listsByKind = KINDS.map(waiting =>
   }),
 )
 /** The three lists as one: the first list's loading state, with paging across all. */
-const combinedList = {
-  ...listsByKind[0]!,
-  hasMore: () => listsByKind.some(({ hasMore }) => hasMore()),
-  more: () => listsByKind.filter(list => list.hasMore()).forEach(list => list.more()),
-}
+const combinedList = { ...listsByKind[0]!, ...combinePaging(listsByKind) }
 
 type Order = OrderPage['items'][number]
 const waitingSince = ({ asked, ending, offered_at: offered }: Order) =>

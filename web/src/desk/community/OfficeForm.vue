@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
-import AppForm from '../../forms/AppForm.vue'
 import { SaveOfficeLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
+import AppForm from '../../forms/AppForm.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
 const { office } = defineProps<{ office: PublicOffice }>()

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { readList, type Reading } from '../../api/answers'
+import { combinePaging, loadMoreWhile } from '../../api/paging'
 import { url } from '../../api/routes'
 import type { HearingReceipt, TopicView } from '../../api/types'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { readMatters } from '../../decisions/courtyard/matters'
-import { combinePaging, loadMoreWhile } from '../../decisions/courtyard/paging'
 import { t as courtyardWords } from '../../decisions/courtyard/words'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'

@@ -48,8 +48,11 @@ async function search() {
 }
 
 async function loadBuilding() {
-  if (!building.value) return
-  rows.value = await loadBuildingRoll(props.vote, building.value)
+  const code = building.value
+  if (!code) return
+  const loaded = await loadBuildingRoll(props.vote, code)
+  if (code !== building.value) return
+  rows.value = loaded
   hasMore.value = false
   form.reset()
 }

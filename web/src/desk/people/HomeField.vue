@@ -25,6 +25,18 @@ const buildings = computed(() => {
 const loadChildren = async (parent: string): Promise<PlaceView[]> =>
   parent ? (await api.get(url('/reference/places', { parent })).catch(() => ({ items: [] }))).items : []
 
+/** Keep `children` filled with the places inside the selected one. */
+function watchChildren(parent: Ref<string>, children: Ref<PlaceView[]>): void {
+  watch(
+    parent,
+    async selected => {
+      const loaded = await loadChildren(selected)
+      if (selected === parent.value) children.value = loaded
+    },
+    { immediate: true },
+  )
+}
+
 /** One drop-down's value. A home's code starts with its parents' codes; clearing a level selects its parent. */
 const levelModel = (options: Ref<PlaceView[]>, parent?: Ref<string>) =>
   computed({
@@ -36,8 +48,8 @@ const doorway = levelModel(doorways, building)
 const household = levelModel(households, doorway)
 const toOptions = (list: PlaceView[]) => list.map(place => ({ value: place.code, label: nameOf(place) }))
 
-watch(building, async parent => (doorways.value = await loadChildren(parent)), { immediate: true })
-watch(doorway, async parent => (households.value = await loadChildren(parent)))
+watchChildren(building, doorways)
+watchChildren(doorway, households)
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { AskReporterLimits } from '../../api/lengths'
 import { ref } from 'vue'
+import { AskReporterLimits } from '../../api/lengths'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'

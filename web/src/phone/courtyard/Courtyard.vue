@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { loadMoreWhile } from '../../api/paging'
 import { readMatters } from '../../decisions/courtyard/matters'
-import { loadMoreWhile } from '../../decisions/courtyard/paging'
 import Summary from '../../decisions/courtyard/Summary.vue'
 import { t } from '../../decisions/courtyard/words'
 import { id } from '../../router/router'

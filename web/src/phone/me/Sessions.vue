@@ -1,18 +1,21 @@
 <script setup lang="ts">
+import { useAction } from '../../api/action'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { formatRelative } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
 // Lists the user's sessions, so that a lost phone can be signed out.
 
 const sessionsQuery = read(() => '/me/sessions')
+const ending = useAction({ concurrent: true })
 
 /** End one session or, without an id, all but the current one. */
 async function endSession(id = '') {
-  await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions').catch(() => {})
+  await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions')
   await sessionsQuery.refresh()
 }
 </script>
@@ -33,15 +36,21 @@ async function endSession(id = '') {
           type="button"
           class="button"
           :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)"
-          @click="endSession(session.session_id)"
+          @click="ending.run(() => endSession(session.session_id))"
         >
           {{ words.signOut }}
         </button>
       </li>
     </ul>
-    <button v-if="sessionsQuery.answer.value.items.length > 2" type="button" class="button" @click="endSession()">
+    <button
+      v-if="sessionsQuery.answer.value.items.length > 2"
+      type="button"
+      class="button"
+      @click="ending.run(endSession)"
+    >
       {{ t.signOutOthers }}
     </button>
+    <ErrorMessage :error="ending.error" />
   </section>
 </template>
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { OrderView } from '../../api/types'
 import { entries } from '../../outbox/outbox'
-import { HOUR_MS } from '../../time/clock'
+import { HOUR_MS, toServerTime } from '../../time/clock'
 import { formatRelative } from '../../time/format'
 import ListRow from '../../ui/ListRow.vue'
 import { t } from './words'
@@ -30,7 +30,7 @@ const hasFollowUpOrder = computed(() =>
     <ListRow
       :href="orderLink(lastCompletion.path)"
       :title="lastCompletion.title"
-      :note="`${t.arrived} · ${formatRelative(lastCompletion.keptAt)}`"
+      :note="`${t.arrived} · ${formatRelative(toServerTime(lastCompletion.keptAt))}`"
       :state="lastCompletion.path.endsWith('/parts') ? t.lead : t.check"
     />
   </ul>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
+import { DeleteGuestLimits } from '../../api/lengths'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
-import { DeleteGuestLimits } from '../../api/lengths'
 import { signOut } from '../../session/session'
 import { t } from './words'
 

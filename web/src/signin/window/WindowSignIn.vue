@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import TextField from '../../forms/TextField.vue'
 import { ref } from 'vue'
 import { api } from '../../api/client'
 import { WindowCodeSignInLimits } from '../../api/lengths'
+import TextField from '../../forms/TextField.vue'
 import { deviceName } from '../../session/device'
 import { startSession } from '../../session/session'
 import { t } from './words'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { loadMoreWhile } from '../../../api/paging'
 import { readMatters } from '../../../decisions/courtyard/matters'
-import { loadMoreWhile } from '../../../decisions/courtyard/paging'
 import { t as courtyardWords } from '../../../decisions/courtyard/words'
 import { useChoice } from '../../../router/choice'
 import { formatDate } from '../../../time/format'

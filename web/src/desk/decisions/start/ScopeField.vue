@@ -44,7 +44,7 @@ async function loadDoorways(parent: string) {
   if (doorwaysByBuilding.has(parent)) return
   doorwaysByBuilding.set(parent, (await api.get(url('/reference/places', { parent, tier: 'doorway' }))).items)
 }
-watch(pickedBuildings, all => all.forEach(({ code }) => loading.run(() => loadDoorways(code))))
+watch(pickedBuildings, all => all.forEach(({ code }) => loading.run(() => loadDoorways(code))), { immediate: true })
 const doorwayOptions = (building: string) =>
   (doorwaysByBuilding.get(building) ?? []).map(each => ({ value: each.code, label: nameOf(each) }))
 
