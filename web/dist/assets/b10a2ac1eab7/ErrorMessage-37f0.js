@@ -1,1 +1,0 @@
-import{Cn as e,Pn as t,_n as n,ar as r,gn as i}from"./index-0eb5.js";var a={key:0,class:`fault`,role:`alert`},o=e({__name:`ErrorMessage`,props:{error:{}},setup(e){return(o,s)=>e.error?(t(),n(`p`,a,r(e.error),1)):i(``,!0)}});export{o as t};

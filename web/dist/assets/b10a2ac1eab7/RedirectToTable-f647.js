@@ -1,1 +1,0 @@
-import{Cn as e,Ot as t,Pn as n,_n as r,kt as i}from"./index-0eb5.js";import{t as a}from"./address-a000.js";var o=e({__name:`RedirectToTable`,setup(e){return t(a(i.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,t)=>(n(),r(`div`))}});export{o as default};

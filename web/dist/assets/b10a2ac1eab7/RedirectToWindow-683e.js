@@ -1,1 +1,0 @@
-import{Cn as e,Ot as t,Pn as n,_n as r}from"./index-0eb5.js";var i=e({__name:`RedirectToWindow`,setup(e){return t(`/desk/window`,`replaceState`),(e,t)=>(n(),r(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Cn as e,Pn as t,_n as n,ar as r,mn as i,tr as a,xn as o}from"./index-0eb5.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=e({__name:`Representatives`,setup(e){return(e,d)=>(t(),n(`article`,l,[i(`h2`,null,r(a(s).register),1),i(`p`,u,r(a(s).registerHow),1),o(c)]))}});export{d as default};

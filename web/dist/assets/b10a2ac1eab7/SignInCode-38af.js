@@ -1,1 +1,0 @@
-import{Cn as e,Pn as t,_n as n,ar as r,mn as i,tr as a}from"./index-0eb5.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=e({__name:`SignInCode`,props:{code:{}},setup(e){return(c,l)=>(t(),n(`p`,s,[i(`strong`,null,r(e.code?a(o).code(e.code):a(o).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{Cn as e,Ln as t,Pn as n,_n as r}from"./index-0eb5.js";import{t as i}from"./_plugin-vue_export-helper-6754.js";var a=[`data-tone`],o=i(e({__name:`StatusLabel`,props:{tone:{}},setup(e){return(i,o)=>(n(),r(`span`,{"data-tone":e.tone},[t(i.$slots,`default`,{},void 0,!0)],8,a))}}),[[`__scopeId`,`data-v-ba6ce0bc`]]);export{o as t};

@@ -1,1 +1,0 @@
-import{Qn as e}from"./index-0eb5.js";var t=e(0);export{t};
