@@ -11,6 +11,8 @@ TIMEOUT_S = 60
 # `unavailable` and `unknown_outcome`: the same request is sent again, with the same Idempotency-Key.
 _BUSY = (503, 504)
 _MOST_ATTEMPTS = 10
+# The gateway closes a connection after 30 idle seconds, which can cross a request on its way.
+_MAX_IDLE_S = 20
 
 
 class Client(requests.Session):
@@ -21,9 +23,13 @@ class Client(requests.Session):
         # Looking for proxies in the environment takes longer than most answers.
         self.trust_env = False
         self.verify = os.environ.get("REQUESTS_CA_BUNDLE") or True
+        self._used_at = time.monotonic()
 
     def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:
         options["timeout"] = options.get("timeout") or TIMEOUT_S
+        if time.monotonic() - self._used_at > _MAX_IDLE_S:
+            self.close()
+        self._used_at = time.monotonic()
         for _ in range(_MOST_ATTEMPTS - 1):
             answer = super().send(request, **options)
             if answer.status_code not in _BUSY:
