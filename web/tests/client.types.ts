@@ -2,8 +2,8 @@
  * Requests that must not compile. `npm run types` fails if one of the marked lines is accepted, and the unmarked line
  * before each group shows that the mistake is the only reason. Nothing here runs.
  */
-import { read, readList } from '../src/api/answers'
 import { api } from '../src/api/client'
+import { useQuery, useListQuery } from '../src/api/query'
 import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
 import { enqueue } from '../src/outbox/outbox'
@@ -25,9 +25,9 @@ export async function paths(computed: string) {
   // @ts-expect-error The parameter has another name.
   url('/cases/{case_id}/notes', { id: 'id' })
   // @ts-expect-error There is no such path.
-  read(() => '/mee')
+  useQuery(() => '/mee')
   // @ts-expect-error It is not a list.
-  readList('/me')
+  useListQuery('/me')
 }
 
 export async function queries() {

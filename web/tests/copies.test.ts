@@ -40,13 +40,13 @@ declare function setImmediate(callback: (value?: unknown) => void): void
 
 async function openPage() {
   vi.resetModules()
-  const { read } = await import('../src/api/answers')
+  const { useQuery } = await import('../src/api/query')
   const { loadLocal, localKeys } = await import('../src/storage/store')
   ;(await import('../src/api/call')).callAs('anna')
   return {
     ...(await import('../src/phone/prefetch')),
     async read(address: () => Target<'get'>) {
-      const reading = effectScope().run(() => read(address))!
+      const reading = effectScope().run(() => useQuery(address))!
       await idle()
       return reading
     },
@@ -75,7 +75,7 @@ test.each([
   const { server } = district()
   await (await openPage()).prefetchDay(isWorker)
   server.handler = offline
-  expect((await (await openPage()).read(() => address)).answer.value).not.toBeNull()
+  expect((await (await openPage()).read(() => address)).data.value).not.toBeNull()
 })
 
 test('a check is fetched again only when it has changed', async () => {
@@ -142,7 +142,7 @@ test.each([
   server.handler = offline
   vi.setSystemTime(Date.now() + hours * HOUR_MS)
   const page = await openPage()
-  expect(!!(await page.read(() => '/round')).answer.value).toBe(isThere)
+  expect(!!(await page.read(() => '/round')).data.value).toBe(isThere)
   expect((await page.stored()).includes('due name')).toBe(isThere)
 })
 
@@ -150,20 +150,20 @@ test('a line that neither answers nor fails shows the copy after some seconds', 
   const { server } = district()
   await (await openPage()).prefetchDay(true)
   server.handler = () => new Promise(() => {})
-  const { answer } = await (await openPage()).read(() => '/round')
+  const { data } = await (await openPage()).read(() => '/round')
   await vi.advanceTimersByTimeAsync(5000)
   await idle()
-  expect(answer.value).not.toBeNull()
+  expect(data.value).not.toBeNull()
 })
 
 test("without a network one household's entries are not shown for another", async () => {
   const { server } = district()
   const household = shallowRef('due')
-  const { answer } = await (await openPage()).read(() => url('/diary', { household: household.value }))
+  const { data } = await (await openPage()).read(() => url('/diary', { household: household.value }))
   server.handler = offline
   household.value = 'other'
   await idle()
-  expect(answer.value).toBeNull()
+  expect(data.value).toBeNull()
 })
 
 test('what one may no longer see does not come back without a network', async () => {
@@ -172,5 +172,5 @@ test('what one may no longer see does not come back without a network', async ()
   server.handler = () => refusal(403, 'forbidden')
   await refresh()
   server.handler = offline
-  expect((await (await openPage()).read(() => '/round')).answer.value).toBeNull()
+  expect((await (await openPage()).read(() => '/round')).data.value).toBeNull()
 })

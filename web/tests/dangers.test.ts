@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { nextTick } from 'vue'
-import { refreshAll } from '../src/api/answers'
+import { refreshAll } from '../src/api/query'
 import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
 import { mount } from './pages'
 import { fakeServer, json, offline } from './server'

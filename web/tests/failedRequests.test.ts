@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { effectScope } from 'vue'
-import { readAddress, readList } from '../src/api/answers'
 import { api } from '../src/api/client'
 import { combinePaging } from '../src/api/paging'
+import { useCustomQuery, useListQuery } from '../src/api/query'
 import Sessions from '../src/phone/me/Sessions.vue'
 import { show } from './committeeDesk'
 import { fakeServer, json, refusal } from './server'
@@ -10,9 +10,9 @@ import { waitFor, waitUntil } from './waiting'
 
 test('a combined list reports that its second part failed', async () => {
   fakeServer(({ path }) => (path.startsWith('/votes') ? json({ items: [] }) : refusal(403, 'forbidden')))
-  const list = effectScope().run(() => combinePaging([readList('/votes'), readList('/topics')]))!
+  const list = effectScope().run(() => combinePaging([useListQuery('/votes'), useListQuery('/topics')]))!
   await list.refresh()
-  expect(list.problem.value).toMatchObject({ code: 'forbidden' })
+  expect(list.error.value).toMatchObject({ code: 'forbidden' })
 })
 
 test('a late refusal does not remove a newer answer', async () => {
@@ -20,12 +20,12 @@ test('a late refusal does not remove a newer answer', async () => {
   const notFound = await api.get('/me').catch(error => error)
   let refuse = (_error: unknown) => {}
   const responses = ['first', new Promise<string>((_, reject) => (refuse = reject)), 'newer']
-  const query = effectScope().run(() => readAddress(() => '/late', { ask: async () => responses.shift() }))!
+  const query = effectScope().run(() => useCustomQuery(() => '/late', { ask: async () => responses.shift() }))!
   const slowRequest = query.refresh()
   await query.refresh()
   refuse(notFound)
   await slowRequest
-  expect([query.answer.value, query.problem.value]).toEqual(['newer', null])
+  expect([query.data.value, query.error.value]).toEqual(['newer', null])
 })
 
 test('failing to sign a lost phone out shows an error', async () => {

@@ -19,10 +19,10 @@ vi.mock('../src/outbox/outbox', async () => {
   })
   return { connection: ref('offline'), entries: ref([result('lamp', 'waiting'), result('drain', 'refused')]) }
 })
-vi.mock('../src/api/answers', async original => {
+vi.mock('../src/api/query', async original => {
   const { ref } = await import('vue')
   const items = ['lamp', 'drain', 'bench'].map(id => ({ order_id: id, state: 'signed', excerpt: id }))
-  return { ...(await original<object>()), readList: () => ({ answer: ref({ items }), hasMore: () => false }) }
+  return { ...(await original<object>()), useListQuery: () => ({ data: ref({ items }), hasMore: () => false }) }
 })
 
 test('an order whose result waits to be sent is not listed as work to do', () => {

@@ -161,12 +161,12 @@ test('a photo is sent once, before its report, and then deleted from the device'
   const server = fakeServer(request => (request.path === '/media' ? accept(request) : offline()))
   const page = await openPage()
   await page.report('a leak', { shots: { evidence: [photo()] } })
-  expect(await page.store.bytesOf('photo')).toBeDefined()
+  expect(await page.store.loadFileBytes('photo')).toBeDefined()
   server.handler = accept
   await page.flushOutbox()
   expect(server.received.map(({ path }) => path)).toEqual(['/media', '/cases', '/cases'])
   expect(server.received[2]?.body).toMatchObject({ evidence: ['m1'] })
-  expect(await page.store.bytesOf('photo')).toBeUndefined()
+  expect(await page.store.loadFileBytes('photo')).toBeUndefined()
 })
 
 test('a video follows its report, to the case that the report has made', async () => {
@@ -411,7 +411,7 @@ test('only the number of an anonymous report stays once it has arrived', async (
   await page.flushOutbox()
   expect(page.entries.value).toMatchObject([{ number: 'N1', body: { anonymous: true } }])
   expect(JSON.stringify(await page.store.allEntries())).not.toContain('secret')
-  expect(await page.store.bytesOf('photo')).toBeUndefined()
+  expect(await page.store.loadFileBytes('photo')).toBeUndefined()
 
   // As an earlier release has left it.
   await page.store.markArrived({ ...unsent, state: 'arrived', number: 'N1' })

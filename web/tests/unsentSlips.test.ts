@@ -1,14 +1,14 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { effectScope, shallowRef } from 'vue'
-import type { Reading } from '../src/api/answers'
 import { callAs } from '../src/api/call'
+import type { Query } from '../src/api/query'
 import type { Slips, VoteView } from '../src/api/types'
 import { useSlipQueue } from '../src/desk/decisions/papers/slipEntry'
 import { erase, localKeys } from '../src/storage/store'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
-const slips = { answer: shallowRef(null), refresh: async () => {} } as Reading<Slips>
+const slips = { data: shallowRef(null), refresh: async () => {} } as Query<Slips>
 const ruling = { number: 7, typed: '2', choice: ['no'], scan: new File(['scan'], '7.jpg'), resolves: true }
 const stored = (count: number) => waitFor(async () => expect(await localKeys('slip ')).toHaveLength(count))
 

@@ -24,7 +24,7 @@ FOR_PROGRAMS = {
 }
 
 SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]
-_READERS = r"\bread\w*\(\s*(?:\(\) =>)?|\bapi\.get\(|\bgetResponse\(|filteredUrl\(|Filter<"
+_READERS = r"\b(?:read\w*|use\w*Query)\(\s*(?:\(\) =>)?|\bapi\.get\(|\bgetResponse\(|filteredUrl\(|Filter<"
 _READING = rf"(?:{_READERS})\s*(?:url\()?\s*$"
 
 
@@ -63,12 +63,12 @@ def test_an_operation_that_has_got_a_screen_or_is_gone_leaves_the_list() -> None
     [
         ("post", "api.post(url('/things/{id}', { id }))", True),
         ("post", "keep({ path: url('/things/{id}', thing) })", True),
-        ("post", "read(() => url('/things/{id}', { id }))", False),
-        ("post", "readList(() =>\n  url('/things/{id}', { id }))", False),
+        ("post", "useQuery(() => url('/things/{id}', { id }))", False),
+        ("post", "useListQuery(() =>\n  url('/things/{id}', { id }))", False),
         ("post", "api.get(url('/things/{id}', { id }))", False),
         ("post", "api.post(url('/things/{id}/parts', { id }))", False),
-        ("post", "const path = url('/things/{id}', thing)\nread(() => path)", False),
-        ("post", "const path = url('/things/{id}', thing)\nread(() => path)\ntake(path, {})", True),
+        ("post", "const path = url('/things/{id}', thing)\nuseQuery(() => path)", False),
+        ("post", "const path = url('/things/{id}', thing)\nuseQuery(() => path)\ntake(path, {})", True),
         ("delete", "api.post(url('/things/{id}', { id }))", False),
         ("delete", "api.delete(url('/things/{id}', { id }))", True),
     ],

@@ -1,6 +1,6 @@
-import { refreshAll } from './answers'
 import { signedOut } from './call'
 import { api } from './client'
+import { refreshAll } from './query'
 import { href, url } from './routes'
 import type { Overview } from './types'
 

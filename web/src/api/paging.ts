@@ -1,11 +1,11 @@
 import { computed, watchEffect } from 'vue'
-import type { List } from './answers'
+import type { ListQuery } from './query'
 
-type Paging = Pick<List<unknown>, 'hasMore' | 'more' | 'problem' | 'refresh'>
+type Paging = Pick<ListQuery<unknown>, 'hasMore' | 'more' | 'error' | 'refresh'>
 
 /** Page through several lists as if they were one. */
 export const combinePaging = (lists: Paging[]): Paging => ({
-  problem: computed(() => lists.find(list => list.problem.value)?.problem.value ?? null),
+  error: computed(() => lists.find(list => list.error.value)?.error.value ?? null),
   async refresh() {
     await Promise.all(lists.map(list => list.refresh()))
   },

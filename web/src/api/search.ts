@@ -3,7 +3,7 @@ import { errorMessage } from './action'
 
 /** Run a search whenever its query changes, and drop outdated results. Nothing is stored: a query may be a name. */
 export function useSearch<Result>(query: () => string, search: (query: string) => Promise<Result>, debounceMs = 0) {
-  const answer = shallowRef<Result | null>(null)
+  const data = shallowRef<Result | null>(null)
   const error = shallowRef('')
   let timer = 0
 
@@ -11,9 +11,9 @@ export function useSearch<Result>(query: () => string, search: (query: string) =
     const sent = query()
     try {
       const result = sent ? await search(sent) : null
-      if (sent === query()) [answer.value, error.value] = [result, '']
+      if (sent === query()) [data.value, error.value] = [result, '']
     } catch (cause) {
-      if (sent === query()) [answer.value, error.value] = [null, errorMessage(cause)]
+      if (sent === query()) [data.value, error.value] = [null, errorMessage(cause)]
     }
   }
 
@@ -24,5 +24,5 @@ export function useSearch<Result>(query: () => string, search: (query: string) =
 
   watch(query, schedule, { immediate: true })
   onScopeDispose(() => clearTimeout(timer))
-  return { answer, error, refresh }
+  return { data, error, refresh }
 }

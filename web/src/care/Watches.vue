@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { read } from '../api/answers'
 import { Unreachable } from '../api/call'
 import { loadCopy } from '../api/copies'
+import { useQuery } from '../api/query'
 import { url, type Query } from '../api/routes'
 import type { Watches } from '../api/types'
 import EndedWatch from './EndedWatch.vue'
@@ -10,28 +10,28 @@ import WatchCard from './WatchCard.vue'
 
 /** Lists the user's neighbour watches, or those of a household or case. The slot is the empty state. */
 const props = defineProps<{ filter?: Query<'/watches'> }>()
-const { answer, problem, refresh } = read(() => url('/watches', props.filter ?? {}), { isPrivate: !!props.filter })
+const { data, error, refresh } = useQuery(() => url('/watches', props.filter ?? {}), { isPrivate: !!props.filter })
 
 // A watch's case has no street address. Offline, take it from the watches cached on the worker's phone.
-watch(problem, async error => {
+watch(error, async error => {
   const caseId = props.filter?.case_id
   const copy = caseId && error instanceof Unreachable && (await loadCopy<Watches>('/watches'))
-  if (copy) answer.value ??= { items: copy.answer.items.filter(each => each.case_id === caseId) }
+  if (copy) data.value ??= { items: copy.answer.items.filter(each => each.case_id === caseId) }
 })
 </script>
 
 <template>
-  <ul v-if="answer?.items.length || answer?.ended?.length" class="stack">
+  <ul v-if="data?.items.length || data?.ended?.length" class="stack">
     <WatchCard
-      v-for="agreement in answer.items"
+      v-for="agreement in data.items"
       :key="agreement.commitment_id"
       :agreement="agreement"
       :case-id="filter?.case_id"
       @changed="refresh"
     />
-    <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :agreement="each" />
+    <EndedWatch v-for="each in data.ended" :key="each.commitment_id" :agreement="each" />
   </ul>
-  <slot v-else-if="answer" />
+  <slot v-else-if="data" />
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { useAction, errorMessage } from '../api/action'
-import { read } from '../api/answers'
 import { api } from '../api/client'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { Dweller } from '../api/types'
 import { redactLedger } from '../place/offlineLedger'
@@ -14,10 +14,10 @@ export function useHouseholdMembers(household: () => string | null): {
   error: Ref<string>
 } {
   if (hasRole('grid_worker') && !hasRole('clerk')) {
-    const { answer, problem } = read(() => '/round/people', { skipRefreshAll: true, stored: redactLedger })
-    const people = computed(() => answer.value?.households[household() ?? ''] ?? [])
-    const isMissing = () => household() && !people.value.length && problem.value
-    return { people, error: computed(() => (isMissing() ? errorMessage(problem.value) : '')) }
+    const { data, error } = useQuery(() => '/round/people', { skipRefreshAll: true, stored: redactLedger })
+    const people = computed(() => data.value?.households[household() ?? ''] ?? [])
+    const isMissing = () => household() && !people.value.length && error.value
+    return { people, error: computed(() => (isMissing() ? errorMessage(error.value) : '')) }
   }
   const people = shallowRef<Dweller[]>([])
   const loading = useAction({ concurrent: true })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, provide, ref } from 'vue'
-import { refreshAll } from '../api/answers'
+import { refreshAll } from '../api/query'
 import { allows } from '../api/steps'
 import type { CaseView, DepartmentOrder } from '../api/types'
 import { CaseOrigin } from '../care/lazyComponents'

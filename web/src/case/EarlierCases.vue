@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { caseTitle } from '../district/title'
 import { caseStateLabel } from '../steps/caseState'
@@ -10,7 +10,7 @@ import { t } from './words'
 /** Lists earlier cases at the same place and, if the user may know the reporter, by the same person. */
 const props = defineProps<{ caseId: string }>()
 
-const earlierCases = read(() => url('/cases/{case_id}/earlier', { case_id: props.caseId })).answer
+const earlierCases = useQuery(() => url('/cases/{case_id}/earlier', { case_id: props.caseId })).data
 const lists = computed(() => {
   const { place = [], reporter } = earlierCases.value ?? {}
   return [

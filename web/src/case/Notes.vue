@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
 import { AddNoteLimits } from '../api/lengths'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import AppForm from '../forms/AppForm.vue'
 import { useForm } from '../forms/form'
@@ -14,12 +14,12 @@ import { t } from './words'
 /** 内部备注: internal notes on a case. Choosing a colleague hands the case over. */
 const props = defineProps<{ caseId: string }>()
 
-const notesQuery = read(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
-const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.caseId })).answer
+const notesQuery = useQuery(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
+const colleagues = useQuery(() => url('/cases/{case_id}/colleagues', { case_id: props.caseId })).data
 const form = useForm({ draft: `note ${props.caseId}`, initial: { text: '', to: [] as string[] } })
 const { values } = form
 
-const notes = computed(() => notesQuery.answer.value?.items ?? [])
+const notes = computed(() => notesQuery.data.value?.items ?? [])
 const colleagueItems = computed(() =>
   (colleagues.value?.items ?? []).map(colleague => ({
     key: colleague.account_id,
@@ -39,7 +39,7 @@ async function addNote() {
 </script>
 
 <template>
-  <section v-if="notesQuery.answer.value" class="notes unprinted">
+  <section v-if="notesQuery.data.value" class="notes unprinted">
     <h2>{{ t.notes }}</h2>
     <p class="soft">{{ t.notesHow }}</p>
     <ul>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { formatDate } from '../time/format'
 import AfterSealing from './erasure/AfterSealing.vue'
@@ -9,7 +9,7 @@ import { t } from './words'
 /** Shows an archived case's seal, and verifies it in the browser. */
 const props = defineProps<{ caseId: string }>()
 
-const seal = read(() => url('/cases/{case_id}/seal', { case_id: props.caseId })).answer
+const seal = useQuery(() => url('/cases/{case_id}/seal', { case_id: props.caseId })).data
 /** Null if the browser cannot compute hashes, as over plain HTTP. */
 const isValid = ref<boolean | null>(null)
 

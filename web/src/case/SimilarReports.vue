@@ -21,7 +21,7 @@ const canJoin = hasRole('resident') || hasRole('grid_worker')
 
 const serializeQuery = () => JSON.stringify(props)
 // Errors are not shown: the report can be sent regardless.
-const { answer: similarCases } = useSearch(serializeQuery, findSimilar, DEBOUNCE_MS)
+const { data: similarCases } = useSearch(serializeQuery, findSimilar, DEBOUNCE_MS)
 
 async function findSimilar(): Promise<NearbyCase[]> {
   const { category, point, grid, text } = props

@@ -1,4 +1,4 @@
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import type { DepartmentView } from '../api/types'
 import { nameAt } from '../district/history'
 import { categories, places } from '../session/session'
@@ -19,7 +19,7 @@ const findByCode = <Item extends { code: string }>(items: Item[] | undefined, co
 
 /** Load the departments, and return name lookups for departments, places and categories. */
 export function useNames(): Names {
-  const departments = read(() => '/reference/departments').answer
+  const departments = useQuery(() => '/reference/departments').data
   return createNames(() => departments.value?.items)
 }
 

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { DeadlineView, EvidenceFile, OrderView, Timeline, TimelineEntry } from '../api/types'
 
@@ -24,12 +24,12 @@ export function useCaseRecord(caseId: string, ownOrder: () => OrderView | undefi
   const params = { case_id: caseId }
   const order = ownOrder()
   const hasCase = !order?.sandbox
-  const timeline = hasCase ? read(() => url('/cases/{case_id}/timeline', params)).answer : null
-  const orders = hasCase ? read(() => url('/cases/{case_id}/orders', params)).answer : null
-  const ledger = hasCase && withLedger ? read(() => url('/cases/{case_id}/deadlines', params)).answer : null
+  const timeline = hasCase ? useQuery(() => url('/cases/{case_id}/timeline', params)).data : null
+  const orders = hasCase ? useQuery(() => url('/cases/{case_id}/orders', params)).data : null
+  const ledger = hasCase && withLedger ? useQuery(() => url('/cases/{case_id}/deadlines', params)).data : null
   const files = order
-    ? read(() => url('/department/orders/{order_id}/evidence', { order_id: order.order_id })).answer
-    : read(() => url('/cases/{case_id}/evidence', params)).answer
+    ? useQuery(() => url('/department/orders/{order_id}/evidence', { order_id: order.order_id })).data
+    : useQuery(() => url('/cases/{case_id}/evidence', params)).data
   return {
     entries: computed(() => (timeline?.value ? entriesWithResolutions(timeline.value) : [])),
     orders: computed(() => {

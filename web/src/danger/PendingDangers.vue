@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, watchEffect } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { path } from '../router/router'
 import DangerBar from '../ui/DangerBar.vue'
 import { t } from './words'
@@ -11,7 +11,7 @@ const TRIAGE_PATH = '/desk/triage'
 /** A hidden tab gets no live updates, and the cockpit refreshes only once a minute. */
 const REFRESH_MS = 20_000
 
-const { answer: dangers, refresh } = read(() => '/desks/dangers', { isPrivate: true, canWait: true })
+const { data: dangers, refresh } = useQuery(() => '/desks/dangers', { isPrivate: true, canWait: true })
 const count = computed(() => dangers.value?.items.length ?? 0)
 const timer = setInterval(refresh, REFRESH_MS)
 onScopeDispose(() => clearInterval(timer))

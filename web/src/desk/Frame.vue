@@ -43,9 +43,9 @@ useKeys(
     {
       keys: ['/'],
       name: () => t.desks.search,
-      does: () => navigate(hasRole('hotline') ? '/desk/search' : '/desk/cases'),
+      handler: () => navigate(hasRole('hotline') ? '/desk/search' : '/desk/cases'),
     },
-    { keys: ['?'], name: () => t.help, does: () => (isHelpOpen.value = true) },
+    { keys: ['?'], name: () => t.help, handler: () => (isHelpOpen.value = true) },
   ],
   /* isFallback */ true,
 )

@@ -1,10 +1,10 @@
 /** The one way to build and send a form: `useForm` holds its state, and `AppForm` shows it. */
 import { shallowReactive, type InjectionKey } from 'vue'
 import { errorMessage } from '../api/action'
-import { refreshAll } from '../api/answers'
 import { isFinalRefusal, Problem, signedOut, Unreachable } from '../api/call'
 import type { WithBody } from '../api/client'
 import { isOffline } from '../api/network'
+import { refreshAll } from '../api/query'
 import type { Target } from '../api/routes'
 import { enqueue, type Submission } from '../outbox/outbox'
 import type { MediaFile } from '../storage/store'

@@ -47,13 +47,13 @@ export const isWithin = ([x, y]: Pair, polygons: Polygon[]): boolean =>
 function boundingBox(polygons: Polygon[]) {
   const points = polygons.flat(2)
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
-  return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
+  return { minX: Math.min(...xs), maxX: Math.max(...xs), minY: Math.min(...ys), maxY: Math.max(...ys) }
 }
 
 /** Return a point inside a shape: the middle of its widest span at half its height. `room` is that span's width. */
 export function middleOf(polygons: Polygon[]): { at: Pair; room: number } {
-  const { top, bottom } = boundingBox(polygons)
-  const y = (top + bottom) / 2
+  const { minY, maxY } = boundingBox(polygons)
+  const y = (minY + maxY) / 2
   const crossed = polygons.flatMap(polygon => crossings(polygon, y))
   const spans = crossed.filter((_, n) => n % 2 === 0).map((from, n) => ({ from, to: crossed[2 * n + 1]! }))
   const { from, to } = spans.reduce((one, other) => (other.to - other.from > one.to - one.from ? other : one), {
@@ -71,11 +71,11 @@ export interface Label {
 
 /** Choose a label position that avoids other labels and, where possible, the counts and the shape's edge. */
 export function chooseLabelPosition({ polygons }: Shape, half: Pair, countPositions: Pair[], labels: Label[]): Pair {
-  const { left, right, top, bottom } = boundingBox(polygons)
-  const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
+  const { minX, maxX, minY, maxY } = boundingBox(polygons)
+  const middle: Pair = [(minX + maxX) / 2, (minY + maxY) / 2]
   const [halfWidth, halfHeight] = half
   const nearbyCounts = countPositions.filter(
-    ([x, y]) => x > left - halfWidth && x < right + halfWidth && y > top - halfHeight && y < bottom + halfHeight,
+    ([x, y]) => x > minX - halfWidth && x < maxX + halfWidth && y > minY - halfHeight && y < maxY + halfHeight,
   )
   const coveredCounts = ([x, y]: Pair) =>
     nearbyCounts.filter(
@@ -90,9 +90,9 @@ export function chooseLabelPosition({ polygons }: Shape, half: Pair, countPositi
     [-1, 0, 1]
       .flatMap(across => [-1, 1].map((down): Pair => [x + across * halfWidth, y + down * halfHeight]))
       .filter(corner => !isWithin(corner, polygons)).length
-  const distanceFromMiddle = ([x, y]: Pair) => Math.hypot(x - middle[0], y - middle[1]) / (right - left + bottom - top)
+  const distanceFromMiddle = ([x, y]: Pair) => Math.hypot(x - middle[0], y - middle[1]) / (maxX - minX + maxY - minY)
   const candidates = CANDIDATE_FRACTIONS.flatMap(down =>
-    CANDIDATE_FRACTIONS.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]),
+    CANDIDATE_FRACTIONS.map((along): Pair => [minX + along * (maxX - minX), minY + down * (maxY - minY)]),
   )
   const free = candidates.filter(point => !collides(point) && isWithin(point, polygons))
   const costs = (free.length ? free : candidates).map(point => ({
@@ -103,14 +103,14 @@ export function chooseLabelPosition({ polygons }: Shape, half: Pair, countPositi
 }
 
 /** Project a district's outlines to SVG paths. At this scale the Earth can be treated as flat. */
-export function drawDistrict({ features }: Outlines): Drawing {
-  const { left, right, top, bottom } = boundingBox(features.flatMap(({ geometry }) => geometry.coordinates))
-  const longitudeScale = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
-  const scale = DRAWING_WIDTH / ((right - left) * longitudeScale)
-  const height = (bottom - top) * scale
+export function projectDistrict({ features }: Outlines): Drawing {
+  const { minX, maxX, minY, maxY } = boundingBox(features.flatMap(({ geometry }) => geometry.coordinates))
+  const longitudeScale = Math.cos(((minY + maxY) / 2) * (Math.PI / 180))
+  const scale = DRAWING_WIDTH / ((maxX - minX) * longitudeScale)
+  const height = (maxY - minY) * scale
   const project = ([longitude, latitude]: Pair): Pair => [
-    (longitude - left) * longitudeScale * scale,
-    (bottom - latitude) * scale,
+    (longitude - minX) * longitudeScale * scale,
+    (maxY - latitude) * scale,
   ]
 
   const shapeOf = (feature: Outline): Shape => {

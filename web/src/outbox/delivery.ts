@@ -189,7 +189,7 @@ export async function upload(
   file: Pick<Attachment, 'key' | 'type'>,
   bytesInMemory: ArrayBuffer | null = null,
 ): Promise<string> {
-  const bytes = bytesInMemory ?? (await store.bytesOf(file.key))?.bytes
+  const bytes = bytesInMemory ?? (await store.loadFileBytes(file.key))?.bytes
   if (!bytes) throw new Problem(422, 'file_lost', words.fileLost)
   const blob = new Blob([bytes], { type: file.type })
   if (blob.size > MAX_SINGLE_UPLOAD_BYTES) return uploadResumable(file.key, blob)

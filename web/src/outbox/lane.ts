@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
-import { refreshAll } from '../api/answers'
 import { Problem } from '../api/call'
+import { refreshAll } from '../api/query'
 import type { Entry } from '../storage/store'
 import { deliver } from './delivery'
 

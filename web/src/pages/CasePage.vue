@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import Case from '../case/Case.vue'
 import { firstSentence } from '../case/course'
@@ -14,8 +14,8 @@ import PageFrame from './PageFrame.vue'
 
 const caseId = id.value
 const isAtDesk = hasDesk.value && wideScreen.matches
-const caseQuery = read(() => url('/cases/{case_id}', { case_id: caseId }))
-const caseView = caseQuery.answer
+const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: caseId }))
+const caseView = caseQuery.data
 const title = computed(() =>
   caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value.category)) : '',
 )
@@ -25,7 +25,7 @@ const { chosen, choose } = useChoice()
 
 <template>
   <PageFrame :desk="isAtDesk" :title="title" :back="hasDesk ? '/' : '/records'">
-    <Listing :reading="caseQuery" :empty="false" nothing="">
+    <Listing :query="caseQuery" :empty="false" empty-text="">
       <Case
         v-if="caseView"
         :view="caseView"

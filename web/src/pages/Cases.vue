@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { readList } from '../api/answers'
+import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import { availableDesks } from '../desk/desks'
 import { splitTabs } from '../desk/frame/tabs'
@@ -16,7 +16,7 @@ import { words } from '../words/words'
 
 const stage = ref('')
 const search = ref('')
-const casesQuery = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
+const casesQuery = useListQuery(() => url('/cases', { state: stage.value || null, q: search.value || null }))
 /** The desk pages to link to, except cases and orders, for which the phone has its own tabs. */
 const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
 </script>
@@ -29,8 +29,8 @@ const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', '
     <h1>{{ words.cases }}</h1>
     <SearchField v-model="search" :label="words.casesFind" />
     <ChoiceField v-model="stage" class="stages" :label="words.cases" hide-label :options="words.stages" />
-    <Listing :reading="casesQuery" :empty="!casesQuery.answer.value?.items.length" :nothing="words.noCases">
-      <CaseRows :page="casesQuery.answer.value" grids />
+    <Listing :query="casesQuery" :empty="!casesQuery.data.value?.items.length" :empty-text="words.noCases">
+      <CaseRows :page="casesQuery.data.value" grids />
     </Listing>
   </Frame>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { defineAsyncComponent, watch } from 'vue'
-import { read, readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { api } from '../api/client'
+import { useQuery, useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
 import { unreadCount } from '../notifications/unread'
@@ -17,9 +17,9 @@ import { inChinese, words } from '../words/words'
 const isAtDesk = hasDesk.value && wideScreen.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
-const messagesQuery = readList(url('/messages', { everything: true }))
-watch(messagesQuery.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
-const announcements = hasRole('resident') ? read(() => '/announcements').answer : null
+const messagesQuery = useListQuery(url('/messages', { everything: true }))
+watch(messagesQuery.data, page => (unreadCount.value = page?.unread ?? unreadCount.value))
+const announcements = hasRole('resident') ? useQuery(() => '/announcements').data : null
 
 /** Return the text, or closing note, of the announcement that a message is about. `case_id` holds its id. */
 function announcementText({ case_id, template }: MessageView): string | null | undefined {
@@ -50,10 +50,10 @@ async function openMessage(message: MessageView) {
 <template>
   <Frame>
     <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
-    <Listing :reading="messagesQuery" :empty="!messagesQuery.answer.value?.items.length" :nothing="words.noMessages">
+    <Listing :query="messagesQuery" :empty="!messagesQuery.data.value?.items.length" :empty-text="words.noMessages">
       <ul>
         <li
-          v-for="message in messagesQuery.answer.value?.items"
+          v-for="message in messagesQuery.data.value?.items"
           :key="message.message_id"
           :data-unread="!message.read || undefined"
           :data-danger="message.danger || undefined"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import Case from '../case/Case.vue'
 import { useChoice } from '../router/choice'
@@ -12,14 +12,14 @@ import PageFrame from './PageFrame.vue'
 
 const orderId = id.value
 const isAtDesk = hasDesk.value && wideScreen.matches
-const orderQuery = read(() => url('/department/orders/{order_id}', { order_id: orderId }))
-const order = orderQuery.answer
+const orderQuery = useQuery(() => url('/department/orders/{order_id}', { order_id: orderId }))
+const order = orderQuery.data
 const { chosen, choose } = useChoice()
 </script>
 
 <template>
   <PageFrame :desk="isAtDesk" :title="words.orders" back="/">
-    <Listing :reading="orderQuery" :empty="false" nothing="">
+    <Listing :query="orderQuery" :empty="false" empty-text="">
       <Case
         v-if="order"
         :view="order.case"

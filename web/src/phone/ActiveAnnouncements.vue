@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { PublicAnnouncement } from '../api/types'
 import { t } from '../district/offices/words'
@@ -10,9 +10,9 @@ import { localized, words } from '../words/words'
 /** Shows the active announcements for the user, or the public ones for a `place`. */
 const props = defineProps<{ place?: string }>()
 const MAX_PLACE_NAMES = 3
-const ownAnnouncements = props.place ? null : read(() => '/announcements').answer
+const ownAnnouncements = props.place ? null : useQuery(() => '/announcements').data
 const publicAnnouncements = props.place
-  ? read(() => url('/announcements/public', { place: props.place! })).answer
+  ? useQuery(() => url('/announcements/public', { place: props.place! })).data
   : null
 const activeAnnouncements = computed(
   () => publicAnnouncements?.value?.items ?? ownAnnouncements?.value?.items.filter(each => !each.ended_at) ?? [],

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { readList } from '../api/answers'
+import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -8,17 +8,17 @@ import CheckRows from './CheckRows.vue'
 import Frame from './Frame.vue'
 import { prefetchCases } from './prefetch'
 
-const casesQuery = readList(url('/desks/checks', { order: 'due' }))
-watch(casesQuery.answer, page => {
-  if (page && !casesQuery.problem.value) void prefetchCases(page.items)
+const casesQuery = useListQuery(url('/desks/checks', { order: 'due' }))
+watch(casesQuery.data, page => {
+  if (page && !casesQuery.error.value) void prefetchCases(page.items)
 })
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.checks }}</h1>
-    <Listing :reading="casesQuery" :empty="!casesQuery.answer.value?.items.length" :nothing="words.nothingToCheck">
-      <CheckRows :page="casesQuery.answer.value" />
+    <Listing :query="casesQuery" :empty="!casesQuery.data.value?.items.length" :empty-text="words.nothingToCheck">
+      <CheckRows :page="casesQuery.data.value" />
     </Listing>
   </Frame>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, effectScope, ref, shallowRef, watch } from 'vue'
-import { readList } from '../api/answers'
 import { callerId } from '../api/call'
+import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { OrderPage } from '../api/types'
 import { orderBadges } from '../case/steering/marks'
@@ -25,10 +25,10 @@ const DepartmentTools = defineAsyncComponent(() => import('../case/steering/Depa
 const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
 const search = ref('')
 /** The orders that await signing or, during a search, its results. */
-const offeredOrSearchQuery = readList(() =>
+const offeredOrSearchQuery = useListQuery(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
 )
-const signedQuery = readList(url('/department/orders', { state: 'signed', order: 'due' }))
+const signedQuery = useListQuery(url('/department/orders', { state: 'signed', order: 'due' }))
 // If these lists are truncated, the user's own orders are loaded separately.
 const myOrdersQuery = shallowRef<typeof signedQuery>()
 const scope = effectScope()
@@ -36,14 +36,14 @@ watch(
   () => offeredOrSearchQuery.hasMore() || signedQuery.hasMore(),
   () =>
     (myOrdersQuery.value = scope.run(() =>
-      prefetchWhenLoaded(readList(url('/department/orders', { mine: true, order: 'due' }), 100)),
+      prefetchWhenLoaded(useListQuery(url('/department/orders', { mine: true, order: 'due' }), 100)),
     )),
   { once: true },
 )
 const lists = computed(() =>
   search.value ? [offeredOrSearchQuery] : [myOrdersQuery.value, offeredOrSearchQuery, signedQuery],
 )
-const pages = computed(() => lists.value.map(list => list?.answer.value))
+const pages = computed(() => lists.value.map(list => list?.data.value))
 const refresh = () => Promise.all(lists.value.map(async list => list?.refresh()))
 const orders = computed(() => {
   const all = [...new Map(pages.value.flatMap(page => page?.items ?? []).map(each => [each.order_id, each])).values()]
@@ -64,8 +64,8 @@ prefetchWhenLoaded(offeredOrSearchQuery)
 
 /** Prefetch a list's orders for offline use whenever it loads. */
 function prefetchWhenLoaded(list: typeof signedQuery): typeof signedQuery {
-  watch(list.answer, page => {
-    if (page && !search.value && !list.problem.value) void prefetchOrders(page.items)
+  watch(list.data, page => {
+    if (page && !search.value && !list.error.value) void prefetchOrders(page.items)
   })
   return list
 }
@@ -104,9 +104,9 @@ const formatState = (order: Order) =>
     <SearchField v-model="search" :label="words.casesFind" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
     <Listing
-      :reading="offeredOrSearchQuery"
+      :query="offeredOrSearchQuery"
       :empty="!orders.length"
-      :nothing="search ? words.nothingFound : words.nothingToDo"
+      :empty-text="search ? words.nothingFound : words.nothingToDo"
     >
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
         <h2 v-if="group.name">{{ group.name }}</h2>

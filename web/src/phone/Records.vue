@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { readList } from '../api/answers'
+import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
@@ -23,8 +23,8 @@ const UnconfirmedPhone = defineAsyncComponent(() => import('../signin/window/Unc
 const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
-const casesQuery = readList(url('/cases', { mine: true }))
-const latestCase = computed(() => casesQuery.answer.value?.items[0])
+const casesQuery = useListQuery(url('/cases', { mine: true }))
+const latestCase = computed(() => casesQuery.data.value?.items[0])
 /** How long a new report may take to appear in the server's list. */
 const LISTED_WITHIN_MS = 60_000
 /** Outbox entries that the server's list does not show yet. It never shows anonymous reports. */
@@ -36,14 +36,12 @@ const localEntries = computed(() => {
     return mayBeUnlisted && casesQuery.at.value < keptAt + LISTED_WITHIN_MS
   })
 })
-/** Whether the latest report is a danger. An anonymous report's state is unknown, so its danger counts for a day. */
-const hasDanger = computed(
-  () =>
-    (latestCase.value?.mine && isLiveDanger(latestCase.value)) ||
-    localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
-)
+/** Outbox entries have no case state, so a danger among them counts for a day. */
+const hasRecentLocalDanger = computed(() => localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS))
+const isLatestCaseDanger = computed(() => latestCase.value?.mine && isLiveDanger(latestCase.value))
+const hasDanger = computed(() => isLatestCaseDanger.value || hasRecentLocalDanger.value)
 /** Whether any listed case needs safety advice. It is worded so as not to seem a response to the latest report. */
-const hasEarlierDanger = computed(() => casesQuery.answer.value?.items.some(needsAdvice))
+const hasEarlierDanger = computed(() => casesQuery.data.value?.items.some(needsAdvice))
 const unsentReports = computed(() =>
   localEntries.value.filter(({ kind, state }) => kind === 'report' && state !== 'arrived'),
 )
@@ -84,11 +82,11 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
     <OutboxEntries :entries="localEntries" />
     <Offices v-if="entryOverGuestLimit" :place="String(entryOverGuestLimit.body.grid ?? '')" />
     <Listing
-      :reading="casesQuery"
-      :empty="!casesQuery.answer.value?.items.length && !localEntries.length"
-      :nothing="words.nothingYet"
+      :query="casesQuery"
+      :empty="!casesQuery.data.value?.items.length && !localEntries.length"
+      :empty-text="words.nothingYet"
     >
-      <CaseRows :page="casesQuery.answer.value" own />
+      <CaseRows :page="casesQuery.data.value" own />
     </Listing>
     <GuestInfo v-if="account?.guest" :has-reported="!!latestCase" />
     <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />

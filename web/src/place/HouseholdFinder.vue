@@ -27,7 +27,7 @@ if (!cachedHomesQuery)
   })
 
 const homes = computed(
-  () => fetchedHomes.value ?? cachedHomesQuery?.answer.value?.items.filter(each => each.building === building),
+  () => fetchedHomes.value ?? cachedHomesQuery?.data.value?.items.filter(each => each.building === building),
 )
 const items = computed(() => [
   { key: '', name: t.noHousehold, hint: '', home: null },
@@ -37,7 +37,7 @@ const items = computed(() => [
   }),
 ])
 const error = computed(
-  () => loading.error || (cachedHomesQuery?.problem.value ? errorMessage(cachedHomesQuery.problem.value) : ''),
+  () => loading.error || (cachedHomesQuery?.error.value ? errorMessage(cachedHomesQuery.error.value) : ''),
 )
 </script>
 

@@ -29,14 +29,14 @@ const titles = computed(() => ({
 }))
 const selectedPlace = computed(() => findPlace(place.value.grid))
 const hasPin = computed(() => !!place.value.point && !place.value.locatedAt)
-const address = computed({ get: () => place.value.address, set: typed => update({ address: typed }) })
+const address = computed({ get: () => place.value.address, set: typed => updateAndClosePicker({ address: typed }) })
 /** Once shown, the field stays, even if it is emptied. */
 const showsAddress = ref(!props.compact || ownGrids().length > 0)
 watchEffect(() => {
   if (selectedPlace.value || hasPin.value || address.value) showsAddress.value = true
 })
 
-function update(changes: Partial<Place>) {
+function updateAndClosePicker(changes: Partial<Place>) {
   place.value = { ...place.value, ...changes }
   openPicker.value = null
 }
@@ -44,11 +44,11 @@ function update(changes: Partial<Place>) {
 /** Choosing a building or grid removes a pin that lies elsewhere. */
 function choosePlace({ key }: { key: string }) {
   const isElsewhere = hasPin.value && !isPointAt(place.value.point!, findPlace(key)!)
-  update({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
+  updateAndClosePicker({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
 }
 
-const clear = () => update({ grid: null, home: null, ...(hasPin.value && { point: null }) })
-const chooseHome = (home: Home | null) => update({ home })
+const clear = () => updateAndClosePicker({ grid: null, home: null, ...(hasPin.value && { point: null }) })
+const chooseHome = (home: Home | null) => updateAndClosePicker({ home })
 </script>
 
 <template>
@@ -101,7 +101,7 @@ const chooseHome = (home: Home | null) => update({ home })
       :title="titles[openPicker ?? 'building']"
       @update:model-value="openPicker = null"
     >
-      <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="update" />
+      <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="updateAndClosePicker" />
       <HouseholdFinder v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
       <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />
     </Sheet>

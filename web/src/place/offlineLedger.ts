@@ -1,6 +1,6 @@
 /** Limits what is cached of a grid worker's round. Of households that are not due today, only the address is. */
-import { read, type Reading } from '../api/answers'
 import { cachedAddressesUnder, loadCopy } from '../api/copies'
+import { useQuery, type Query } from '../api/query'
 import { url } from '../api/routes'
 import type { DiaryEntryView, DiaryPage, Doorsteps, GridLedger, Round } from '../api/types'
 
@@ -50,7 +50,7 @@ export async function loadCachedDiary(): Promise<DiaryEntryView[]> {
 }
 
 /** Read the households that somebody looks after. */
-export const readHomes = (): Reading<Doorsteps> => read(() => '/round/homes', { stored: redactHomes })
+export const readHomes = (): Query<Doorsteps> => useQuery(() => '/round/homes', { stored: redactHomes })
 
 /** Return the URL of the latest diary entries, optionally for one household. */
 export const latestEntriesUrl = (household: string | null) => url('/diary', { limit: 3, household, withdrawn: false })

@@ -23,6 +23,6 @@ export async function findPlacesInText(body: PlaceQuery): Promise<readonly Place
 /** Search for the places in a report's text whenever typing pauses. */
 export function useNamedPlaces(query: () => PlaceQuery) {
   const serializeQuery = () => JSON.stringify(query())
-  const { answer } = useSearch(serializeQuery, () => findPlacesInText(query()), DEBOUNCE_MS)
-  return computed(() => answer.value ?? [])
+  const { data } = useSearch(serializeQuery, () => findPlacesInText(query()), DEBOUNCE_MS)
+  return computed(() => data.value ?? [])
 }

@@ -56,7 +56,7 @@ async function loadWithRetries(load: () => Promise<unknown>): Promise<void> {
   }
 }
 
-async function loadResidentMethods(): Promise<void> {
+async function setUpResidentSignIn(): Promise<void> {
   const { by_phone: byPhone, wechat_app_id: appId } = await api.get('/sessions/code-delivery')
   canSendCodes.value = byPhone
   if (isStaff.value) return
@@ -68,7 +68,7 @@ async function loadResidentMethods(): Promise<void> {
 
 void loadWithRetries(async () => (demoLogins.value = (await api.get('/sessions/demo')).items))
 void loadWithRetries(async () => (identityProvider.value = (await api.get('/sessions/provider')).name))
-void loadWithRetries(loadResidentMethods)
+void loadWithRetries(setUpResidentSignIn)
 
 /** Run a step, and retry it on a 503, which means that the server has done nothing yet. */
 async function runSignInStep(step: () => Promise<unknown>, attempt = 1): Promise<void> {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../api/answers'
 import { api } from '../api/client'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { useSearch } from '../api/search'
 import type { CaseSummary } from '../api/types'
@@ -12,7 +12,7 @@ import { caseStateLabel } from './caseState'
 import { differences, rankMergeTargets } from './merging'
 import { t } from './words'
 
-/** Searches the other open cases by number or text, and selects one. */
+/** Selects the open case to merge into, by number or text. `except` is the case being merged. */
 const props = defineProps<{ id: string; except: string | undefined }>()
 const selectedId = defineModel<string>({ required: true })
 const emit = defineEmits<{ found: [main: CaseSummary] }>()
@@ -22,12 +22,12 @@ const MAX_SHOWN = 6
 const SEARCH_LIMIT = 100
 
 const query = ref('')
-const { answer: results, error } = useSearch(
+const { data: results, error } = useSearch(
   () => query.value,
   q => api.post('/cases/table', { q, related: true, open: true, limit: SEARCH_LIMIT }),
 )
 const candidates = computed(() => rankMergeTargets(results.value?.items ?? [], props.except).slice(0, MAX_SHOWN))
-const currentCase = read(() => url('/cases/{case_id}', { case_id: props.except! })).answer
+const currentCase = useQuery(() => url('/cases/{case_id}', { case_id: props.except! })).data
 const mismatches = computed(() => {
   const main = candidates.value.find(({ case_id }) => case_id === selectedId.value)
   return main && currentCase.value ? differences(main, [currentCase.value]) : []

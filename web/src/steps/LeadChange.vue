@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { nameOfCode, readNames } from '../district/names'
 import { categories } from '../session/session'
@@ -12,7 +12,7 @@ const props = defineProps<{ caseId: string; lead: string; answers: StepValues }>
 const emit = defineEmits<{ keep: [lead: string] }>()
 
 void readNames()
-const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.caseId })).answer
+const orders = useQuery(() => url('/cases/{case_id}/orders', { case_id: props.caseId })).data
 const isDesignated = computed(() =>
   orders.value?.items.some(order => order.designated && order.department === props.lead),
 )

@@ -2,19 +2,19 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { shallowRef, watchEffect } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { MediaFile } from '../storage/store'
-import { bytesOf } from '../storage/store'
+import { loadFileBytes } from '../storage/store'
 import { t } from './words'
 
 /** Warns about photos that were already submitted in an earlier cycle. Works offline, from the cached file list. */
 const props = defineProps<{ shots: MediaFile[]; orderId: string; cycle: number }>()
-const evidence = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.orderId })).answer
+const evidence = useQuery(() => url('/department/orders/{order_id}/evidence', { order_id: props.orderId })).data
 const warnings = shallowRef<string[]>([])
 
 async function hashPhoto({ key, type, bytes }: MediaFile): Promise<string> {
-  const content = type.startsWith('image/') && (bytes ?? (await bytesOf(key))?.bytes)
+  const content = type.startsWith('image/') && (bytes ?? (await loadFileBytes(key))?.bytes)
   return content ? bytesToHex(sha256(new Uint8Array(content))) : ''
 }
 

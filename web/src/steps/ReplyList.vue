@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
-import { read } from '../api/answers'
 import { api } from '../api/client'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { hasRole } from '../session/session'
 import ErrorMessage from '../ui/ErrorMessage.vue'
@@ -14,8 +14,8 @@ const emit = defineEmits<{ chosen: [reply: string] }>()
 
 const isShared = ref(hasRole('operator'))
 const sending = useAction({ concurrent: true })
-const repliesQuery = read(() => '/replies')
-const savedReplies = computed(() => repliesQuery.answer.value?.items ?? [])
+const repliesQuery = useQuery(() => '/replies')
+const savedReplies = computed(() => repliesQuery.data.value?.items ?? [])
 const isTextNew = computed(
   () => !!props.text.trim() && !savedReplies.value.some(reply => reply.text === props.text.trim()),
 )

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { DepartmentView, Point, WorkItem } from '../api/types'
 import { communities } from '../district/names'
@@ -64,20 +64,20 @@ const codesModel = computed({
 const pointModel = computed({ get: () => model.value as Point | null, set: chosen => (model.value = chosen) })
 
 const needsDepartments = props.field.kind.startsWith('department') || props.field.kind === 'category'
-const departments = needsDepartments ? read(() => '/reference/departments').answer : null
+const departments = needsDepartments ? useQuery(() => '/reference/departments').data : null
 const reassignsCase = ['redirect.department', 'correct_category.lead'].includes(`${props.step}.${props.field.name}`)
 const orders =
   reassignsCase && props.view.case_id
-    ? read(() => url('/cases/{case_id}/orders', { case_id: props.view.case_id! })).answer
+    ? useQuery(() => url('/cases/{case_id}/orders', { case_id: props.view.case_id! })).data
     : null
 const hasReturnedCase = (code: string): boolean =>
   [props.view, ...(orders?.value?.items ?? [])].some(order => order.state === 'returned' && order.department === code)
 const workModel = computed({ get: () => model.value as WorkItem[], set: items => (model.value = items) })
-const rules = props.field.kind === 'rule' ? read(() => '/decision-rules').answer : null
-const subjects = props.field.kind === 'subject' ? read(() => '/topics/subjects').answer : null
+const rules = props.field.kind === 'rule' ? useQuery(() => '/decision-rules').data : null
+const subjects = props.field.kind === 'subject' ? useQuery(() => '/topics/subjects').data : null
 const ownCommunity = account.value?.community
 const topics =
-  props.field.kind === 'topic' ? read(() => url('/topics', { community: ownCommunity, limit: 100 })).answer : null
+  props.field.kind === 'topic' ? useQuery(() => url('/topics', { community: ownCommunity, limit: 100 })).data : null
 /** Only a co-handler whose part is still open can be excused. */
 const excusableDepartments = computed(() =>
   props.view.parts

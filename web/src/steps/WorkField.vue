@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import type { WorkItem } from '../api/types'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
@@ -16,7 +16,7 @@ const props = defineProps<{
 }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
-const departments = read(() => '/reference/departments').answer
+const departments = useQuery(() => '/reference/departments').data
 const gridName = (grid: string): string => nameOf(communityGrids.value.find(({ code }) => code === grid))
 const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const departmentName = (category: string): string => categoryItems.value.find(({ key }) => key === category)?.hint ?? ''

@@ -1,5 +1,5 @@
 import { computed } from 'vue'
-import { read } from '../api/answers'
+import { useQuery } from '../api/query'
 import type { DepartmentView, WorkItem } from '../api/types'
 import { account, categories, isOffered, places } from '../session/session'
 import { likelyCategories } from '../words/likely'
@@ -24,7 +24,7 @@ export function categoryPickerItems(departments: DepartmentView[]): { key: strin
 
 /** Return a function that suggests a task's grid and category from its text and the name of its owner. */
 export function useTaskSuggestion(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {
-  const departments = read(() => '/reference/departments').answer
+  const departments = useQuery(() => '/reference/departments').data
   return (text, owner) => {
     const matchesOwner = (name: string) => !!owner && !!name && (owner.includes(name) || name.includes(owner))
     const ownerDepartments =

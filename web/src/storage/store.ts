@@ -148,7 +148,7 @@ export const loadEntry = (key: string): Promise<Entry | undefined> => get('entri
 export const updateEntry = (key: string, fields: (stored: Entry) => Partial<Entry>): Promise<Entry | undefined> =>
   update<Entry>('entries', key, stored => ({ ...stored, ...fields(stored) }))
 
-export const bytesOf = (key: string): Promise<Bytes | undefined> => get('bytes', key)
+export const loadFileBytes = (key: string): Promise<Bytes | undefined> => get('bytes', key)
 
 /** In one transaction, store entries and new files, and delete the draft and the `replaced` entries. */
 export const saveEntries = (

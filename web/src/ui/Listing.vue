@@ -1,39 +1,39 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { errorMessage } from '../api/action'
-import type { List, Reading } from '../api/answers'
 import { isFinalRefusal, Problem } from '../api/call'
+import type { ListQuery, Query } from '../api/query'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 
 /** Wraps a list with its loading, stale, empty and error states. */
-const { reading } = defineProps<{
+const { query } = defineProps<{
   /** The result of `read()` or `readList()`. */
-  reading: Reading<unknown> & Partial<List<unknown>>
+  query: Query<unknown> & Partial<ListQuery<unknown>>
   empty: boolean
   /** The text to show if the list is `empty`. */
-  nothing: string
+  emptyText: string
 }>()
-const refusal = computed(() => (reading.problem.value instanceof Problem ? errorMessage(reading.problem.value) : ''))
+const refusal = computed(() => (query.error.value instanceof Problem ? errorMessage(query.error.value) : ''))
 </script>
 
 <template>
-  <p v-if="reading.problem.value && reading.at.value" class="soft" role="status">
-    {{ words.asOf(formatDateTime(reading.at.value), refusal) }}
+  <p v-if="query.error.value && query.at.value" class="soft" role="status">
+    {{ words.asOf(formatDateTime(query.at.value), refusal) }}
   </p>
   <slot />
-  <div v-if="!reading.answer.value" class="aside" role="status">
-    <template v-if="reading.problem.value">
+  <div v-if="!query.data.value" class="aside" role="status">
+    <template v-if="query.error.value">
       <p>{{ refusal || words.unreachable }}</p>
-      <button v-if="!isFinalRefusal(reading.problem.value)" type="button" class="button" @click="reading.refresh">
+      <button v-if="!isFinalRefusal(query.error.value)" type="button" class="button" @click="query.refresh">
         {{ words.tryAgain }}
       </button>
     </template>
     <p v-else>{{ words.loading }}</p>
   </div>
-  <p v-else-if="empty" class="aside" data-empty>{{ nothing }}</p>
-  <p v-else-if="reading.hasMore?.()" class="aside more">
-    <button type="button" class="button" @click="reading.more?.()">{{ words.showMore }}</button>
+  <p v-else-if="empty" class="aside" data-empty>{{ emptyText }}</p>
+  <p v-else-if="query.hasMore?.()" class="aside more">
+    <button type="button" class="button" @click="query.more?.()">{{ words.showMore }}</button>
   </p>
 </template>
 

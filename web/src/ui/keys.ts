@@ -5,7 +5,7 @@ export interface Shortcut {
   /** As `KeyboardEvent.key` names them, in lower case; any of them will do. */
   keys: readonly string[]
   name: () => string
-  does: (key: string) => void
+  handler: (key: string) => void
 }
 
 /** The active shortcuts, highest priority first. */
@@ -40,7 +40,7 @@ function onKeydown(event: KeyboardEvent): void {
   const shortcut = activeShortcuts.find(({ keys }) => keys.includes(pressed))
   if (!shortcut) return
   event.preventDefault()
-  shortcut.does(pressed)
+  shortcut.handler(pressed)
 }
 
 addEventListener('keydown', onKeydown)

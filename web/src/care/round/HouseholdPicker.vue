@@ -13,10 +13,10 @@ const household = defineModel<string | null>({ required: true })
 
 const homesQuery = readHomes()
 const isChoosing = ref(false)
-const selectedHome = computed(() => homesQuery.answer.value?.items.find(({ code }) => code === household.value))
+const selectedHome = computed(() => homesQuery.data.value?.items.find(({ code }) => code === household.value))
 const options = computed(() => [
   ...(props.noneLabel ? [{ key: '', name: props.noneLabel, hint: '' }] : []),
-  ...(homesQuery.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+  ...(homesQuery.data.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 ])
 
 function choose({ key }: { key: string }) {
@@ -26,7 +26,7 @@ function choose({ key }: { key: string }) {
 </script>
 
 <template>
-  <div v-if="homesQuery.answer.value?.items.length" class="field">
+  <div v-if="homesQuery.data.value?.items.length" class="field">
     <p class="label">{{ label ?? t.home }}</p>
     <button type="button" class="button" @click="isChoosing = true">{{ nameOf(selectedHome) || t.chooseHome }}</button>
     <Sheet v-model="isChoosing" :title="t.chooseHome">
@@ -38,8 +38,8 @@ function choose({ key }: { key: string }) {
       />
     </Sheet>
   </div>
-  <p v-else-if="homesQuery.answer.value || homesQuery.problem.value" class="card" role="status">
-    {{ homesQuery.answer.value ? t.noHomes : t.homesLater }}
+  <p v-else-if="homesQuery.data.value || homesQuery.error.value" class="card" role="status">
+    {{ homesQuery.data.value ? t.noHomes : t.homesLater }}
   </p>
   <div v-else class="field">
     <p class="label">{{ label ?? t.home }}</p>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { inOneLanguage } from '../../district/title'
@@ -35,13 +35,13 @@ const NOTICE_MS = 15_000
 const EXCERPT_LENGTH = 30
 const UNCLASSIFIED_STATES = ['reported', 'awaiting_reporter']
 
-const dangersQuery = read(() => '/desks/dangers', { isPrivate: true })
+const dangersQuery = useQuery(() => '/desks/dangers', { isPrivate: true })
 /** By case id, the version that was answered here. Only a newer version raises the alarm again. */
 const answeredVersions = shallowReactive(new Map<string, number>())
 const isUnanswered = (danger: OpenDanger): boolean => danger.version > (answeredVersions.get(danger.case_id) ?? 0)
 const isInScope = (danger: OpenDanger): boolean => props.only == null || props.only === danger.case_id
 const unanswered = computed(() =>
-  (dangersQuery.answer.value?.items ?? []).filter(each => isUnanswered(each) && isInScope(each)),
+  (dangersQuery.data.value?.items ?? []).filter(each => isUnanswered(each) && isInScope(each)),
 )
 /** Dangers that guests reported beyond the daily limit. They have a list of their own. */
 const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
@@ -67,7 +67,7 @@ function showNext() {
 /** The number of the response in which each danger first appeared. An addition can make an old report a new danger. */
 const arrivals = shallowRef(new Map<string, number>())
 let responseCount = 0
-watch(dangersQuery.answer, answer => {
+watch(dangersQuery.data, answer => {
   responseCount += 1
   arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? responseCount]))
 })
@@ -98,8 +98,8 @@ watch([() => current.value?.case_id, () => props.selectedIds?.join()], () => (is
 const excerpt = ({ text }: OpenDanger): string =>
   text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords
 /** Names by code, accumulated across responses because the dialog still lists answered dangers. */
-const names = shallowRef(dangersQuery.answer.value?.names)
-watch(dangersQuery.answer, answer => (names.value = { ...names.value, ...answer?.names }))
+const names = shallowRef(dangersQuery.data.value?.names)
+watch(dangersQuery.data, answer => (names.value = { ...names.value, ...answer?.names }))
 const nameOf = (code: string): string => named(names.value, code)
 
 const { isPaused, pause } = usePause()
@@ -204,8 +204,8 @@ const whenReady = (action: () => void) => () => {
 }
 if (!props.only) {
   useKeys([
-    { keys: ['y'], name: () => t.confirm, does: whenReady(confirm) },
-    { keys: ['f'], name: () => t.dismiss, does: whenReady(dismiss) },
+    { keys: ['y'], name: () => t.confirm, handler: whenReady(confirm) },
+    { keys: ['f'], name: () => t.dismiss, handler: whenReady(dismiss) },
   ])
 }
 </script>

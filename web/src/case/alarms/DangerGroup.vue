@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, shallowReactive } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { t } from './words'

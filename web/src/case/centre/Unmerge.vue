@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read, refreshAll } from '../../api/answers'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import ActionForm from '../../steps/ActionForm.vue'
 import Listing from '../../ui/Listing.vue'
@@ -9,8 +9,8 @@ import { t } from './words'
 const props = defineProps<{ caseId: string }>()
 const emit = defineEmits<{ close: [] }>()
 
-const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.caseId }))
-const view = caseQuery.answer
+const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: props.caseId }))
+const view = caseQuery.data
 
 function onDone() {
   emit('close')
@@ -20,7 +20,7 @@ function onDone() {
 
 <template>
   <div>
-    <Listing :reading="caseQuery" :empty="false" nothing="">
+    <Listing :query="caseQuery" :empty="false" empty-text="">
       <p v-if="view?.merged_count" class="notice">{{ t.takesAlong(view.merged_count) }}</p>
       <ActionForm v-if="view" :view="view" step="unmerge" @done="onDone" @cancel="emit('close')" />
     </Listing>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { errorMessage } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { UnmergeCaseLimits } from '../../api/lengths'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { MergedReport } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'

@@ -1,7 +1,7 @@
 import { shallowReactive, watch } from 'vue'
-import { refreshAll } from '../../api/answers'
 import { callerId, signedOut, type Problem, isFinalRefusal } from '../../api/call'
 import { postWithKey } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url, type Body } from '../../api/routes'
 import { uuid } from '../../lib/uuid'
 import { loadLocal, localKeys, saveLocal } from '../../storage/store'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import Emergency from '../../ui/Emergency.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { t } from './words'
 
 /** Shows the duty phone of the department or community that responds to a danger. */
@@ -8,7 +8,7 @@ const props = defineProps<{ department: string; community: string; name: string 
 
 /** The department code that all communities share. */
 const COMMUNITY_DEPARTMENT = 'COM'
-const { answer: dutyPhones } = read(() => '/duty-phones')
+const { data: dutyPhones } = useQuery(() => '/duty-phones')
 const phone = computed(
   () => dutyPhones.value?.phones[props.department === COMMUNITY_DEPARTMENT ? props.community : props.department],
 )

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
 import { ProposeErasureLimits } from '../../api/lengths'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { ErasureView, EvidenceFile } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -22,7 +22,7 @@ const props = defineProps<{ caseId: string; files: EvidenceFile[] }>()
 const CAUSES = ['requested', 'third_party', 'mistake'] as const
 const POLL_INTERVAL_MS = 1000
 const path = url('/cases/{case_id}/erasures', { case_id: props.caseId })
-const { answer: erasures, refresh } = read(() => path, { isPrivate: true, canWait: true })
+const { data: erasures, refresh } = useQuery(() => path, { isPrivate: true, canWait: true })
 const form = useForm({
   draft: `erasure ${props.caseId}`,
   initial: { passage: '', media: '', cause: 'requested' as (typeof CAUSES)[number] },

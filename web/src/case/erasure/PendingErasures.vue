@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { t } from './words'
 
 // Links to the cases with an erasure that awaits the user's decision.
 
-const { answer: erasures } = read(() => '/erasures', { isPrivate: true, canWait: true })
+const { data: erasures } = useQuery(() => '/erasures', { isPrivate: true, canWait: true })
 const caseNumbers = computed(() => new Map(erasures.value?.items.map(erasure => [erasure.case_id, erasure.number])))
 </script>
 

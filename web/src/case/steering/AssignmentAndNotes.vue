@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
 import { callerId } from '../../api/call'
 import { api } from '../../api/client'
 import { AddOrderNoteLimits, AssignOrderLimits } from '../../api/lengths'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -19,8 +19,8 @@ import { t } from './words'
 /** A department's internal section of an order: assignee, crew and notes. */
 const props = defineProps<{ order: OrderView }>()
 
-const colleagues = read(() => '/department/colleagues').answer
-const notesQuery = read(() => url('/department/orders/{order_id}/notes', props.order))
+const colleagues = useQuery(() => '/department/colleagues').data
+const notesQuery = useQuery(() => url('/department/orders/{order_id}/notes', props.order))
 const people = computed(() => colleagues.value?.items ?? [])
 const colleagueName = (id: string | null | undefined) =>
   people.value.find(colleague => colleague.account_id === id)?.name
@@ -60,7 +60,7 @@ async function addNote() {
 </script>
 
 <template>
-  <section v-if="notesQuery.answer.value && colleagues" class="own unprinted" :aria-label="t.inside">
+  <section v-if="notesQuery.data.value && colleagues" class="own unprinted" :aria-label="t.inside">
     <h2>{{ t.inside }}</h2>
     <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
@@ -88,7 +88,7 @@ async function addNote() {
         @change="saveAssignment"
       >
         <datalist id="crews">
-          <option v-for="crew in notesQuery.answer.value.crews" :key="crew" :value="crew" />
+          <option v-for="crew in notesQuery.data.value.crews" :key="crew" :value="crew" />
         </datalist>
       </TextField>
     </div>
@@ -97,7 +97,7 @@ async function addNote() {
     </p>
     <ErrorMessage v-if="assigning.error" :error="assigning.error" />
     <p v-else-if="isSaved" class="soft" role="status">{{ t.assigned }}</p>
-    <div v-for="note in notesQuery.answer.value.items" :key="note.note_id" class="note">
+    <div v-for="note in notesQuery.data.value.items" :key="note.note_id" class="note">
       <p class="soft">{{ colleagueName(note.by) ?? t.left }} · {{ formatDateTime(note.at) }}</p>
       <p>{{ note.text }}</p>
     </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { hasRole } from '../../session/session'
 import { endOfDay } from '../../time/calendar'
@@ -14,9 +14,9 @@ import { t } from './words'
 /** Shows supervision instructions and progress reports from while no department had the case. */
 const props = defineProps<{ caseId: string; hideInstruction: boolean }>()
 
-const supervisions = read(() => url('/cases/{case_id}/supervision', { case_id: props.caseId }), {
+const supervisions = useQuery(() => url('/cases/{case_id}/supervision', { case_id: props.caseId }), {
   canWait: true,
-}).answer
+}).data
 const supervision = computed(() => supervisions.value?.items[0])
 /** Progress reports and instructions, without the current instruction if that is shown separately. */
 const entries = computed(() =>

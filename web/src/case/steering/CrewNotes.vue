@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { formatDateTime } from '../../time/format'
@@ -8,8 +8,8 @@ import { t } from './words'
 /** Shows a department's internal notes to its field crew. */
 const props = defineProps<{ order: OrderView }>()
 
-const colleagues = read(() => '/department/colleagues').answer
-const notes = read(() => url('/department/orders/{order_id}/notes', props.order)).answer
+const colleagues = useQuery(() => '/department/colleagues').data
+const notes = useQuery(() => url('/department/orders/{order_id}/notes', props.order)).data
 const colleagueName = (id: string | null | undefined) =>
   colleagues.value?.items.find(colleague => colleague.account_id === id)?.name
 </script>

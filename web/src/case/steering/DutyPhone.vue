@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read, refreshAll } from '../../api/answers'
 import { SetDutyPhoneLimits } from '../../api/lengths'
+import { useQuery, refreshAll } from '../../api/query'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -10,7 +10,7 @@ import { t } from './words'
 /** 值班电话: a department's or community's duty phone, editable in place. */
 const props = defineProps<{ unit: string; name: string; editable: boolean }>()
 
-const phones = read(() => '/duty-phones').answer
+const phones = useQuery(() => '/duty-phones').data
 const phone = computed(() => phones.value?.phones[props.unit] ?? '')
 const isEditing = ref(false)
 const form = useForm({ draft: `duty-phone ${props.unit}`, initial: () => ({ phone: phone.value }) })

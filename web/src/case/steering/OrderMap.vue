@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView, Point } from '../../api/types'
 import { inOneLanguage } from '../../district/title'
@@ -17,9 +17,9 @@ import { t } from './words'
 const MAX_ORDERS = 100
 /** Degrees within which orders share a mark, since the closest map cannot tell them apart. */
 const CLUSTER_RADIUS_DEG = 0.0003
-const ordersQuery = read(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
-const orders = computed(() => ordersQuery.answer.value?.items ?? [])
-const names = computed(() => ordersQuery.answer.value?.names)
+const ordersQuery = useQuery(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
+const orders = computed(() => ordersQuery.data.value?.items ?? [])
+const names = computed(() => ordersQuery.data.value?.names)
 const orderTitle = (order: OrderView) => inOneLanguage(order.excerpt ?? '') || named(names.value, order.category)
 
 function orderPosition(order: OrderView): Point | null {
@@ -62,8 +62,8 @@ const listedOrders = computed(
 </script>
 
 <template>
-  <Listing :reading="ordersQuery" :empty="!orders.length" :nothing="t.noOrders">
-    <p class="soft">{{ t.mapHow }} {{ ordersQuery.answer.value?.next_cursor && t.mapOfFirst(MAX_ORDERS) }}</p>
+  <Listing :query="ordersQuery" :empty="!orders.length" :empty-text="t.noOrders">
+    <p class="soft">{{ t.mapHow }} {{ ordersQuery.data.value?.next_cursor && t.mapOfFirst(MAX_ORDERS) }}</p>
     <div class="marked"><PlaceMap :marks="marks" @chosen="selectedId = $event" /></div>
     <ul>
       <li v-for="order in listedOrders" :key="order.order_id">

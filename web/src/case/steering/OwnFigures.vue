@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { toLocalMinute } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
@@ -17,11 +17,11 @@ const monthStart = (monthsAgo: number) =>
 
 const monthsAgo = ref(0)
 // `until` is exclusive: the first day of the next month.
-const figuresQuery = read(() =>
+const figuresQuery = useQuery(() =>
   url('/figures', { scope: 'department', since: monthStart(monthsAgo.value), until: monthStart(monthsAgo.value - 1) }),
 )
 const ownFigures = computed(
-  () => figuresQuery.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [],
+  () => figuresQuery.data.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [],
 )
 /** The figures that have a label in `t.rates`, in the order of those labels. */
 const rates = computed(() =>
@@ -35,7 +35,7 @@ const rates = computed(() =>
       {{ monthStart(month - 1).slice(0, 7) }}
     </option>
   </select>
-  <Listing :reading="figuresQuery" :empty="!rates.length" :nothing="t.noFigures">
+  <Listing :query="figuresQuery" :empty="!rates.length" :empty-text="t.noFigures">
     <table>
       <tbody>
         <tr v-for="rate in rates" :key="rate.figure">

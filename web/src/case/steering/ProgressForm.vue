@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { refreshAll } from '../../api/answers'
 import { ReportCentreProgressLimits, ReportProgressLimits } from '../../api/lengths'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { SuperviseOrderLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
@@ -30,9 +30,9 @@ const openParts = computed(() =>
 )
 const canUrge = computed(() => allows(props.view, 'urge'))
 const hasEnded = computed(() => ['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(props.view.state))
-const caseSupervisions = read(() => url('/cases/{case_id}/supervision', { case_id: props.view.case_id }), {
+const caseSupervisions = useQuery(() => url('/cases/{case_id}/supervision', { case_id: props.view.case_id }), {
   canWait: true,
-}).answer
+}).data
 const supervision = computed(
   () => props.order?.supervision ?? caseSupervisions.value?.items.find(item => item.at_centre),
 )
@@ -44,7 +44,7 @@ const form = useForm({
 const { values } = form
 const sending = useAction()
 const checkPrivacy = usePrivacyWarning()
-useKeys([{ keys: ['u'], name: () => t.urge, does: () => void sending.run(urge) }])
+useKeys([{ keys: ['u'], name: () => t.urge, handler: () => void sending.run(urge) }])
 
 async function urge() {
   if (!canUrge.value) return

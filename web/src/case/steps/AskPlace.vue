@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -21,8 +21,8 @@ const isPlaceAnswer = (text: unknown): boolean => PLACE_LABELS.some(label => Str
 const form = useForm({ draft: `place ${props.of}`, initial: { place: '' }, files: ['sounds'] })
 const { values, files } = form
 const submittedPlace = ref('')
-const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
-const home = hasRole('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
+const timeline = useQuery(() => url('/cases/{case_id}/timeline', { case_id: props.of })).data
+const home = hasRole('resident') && !account.value?.guest ? useQuery(() => '/me/home', { isPrivate: true }).data : null
 const ownFlat = computed(() => home?.value?.items[1])
 const queuedAnswers = computed(() =>
   entries.value.filter(

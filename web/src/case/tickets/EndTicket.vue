@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import { errorMessage } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'

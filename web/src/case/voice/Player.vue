@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { refreshAll } from '../../api/answers'
+import { refreshAll } from '../../api/query'
 import type { EvidenceFile } from '../../api/types'
 import { t } from './words'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Player from './Player.vue'
 import SummaryForm from './SummaryForm.vue'
@@ -8,8 +8,8 @@ import SummaryForm from './SummaryForm.vue'
 /** Plays a report's recordings and asks for a summary, on desks that do not show the whole case. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
-const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
-const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
+const view = useQuery(() => url('/cases/{case_id}', { case_id: props.id })).data
+const files = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.id })).data
 const sounds = computed(() => files.value?.items.filter(file => file.kind === 'sound' && file.url) ?? [])
 </script>
 

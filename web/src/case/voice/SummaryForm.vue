@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { refreshAll } from '../../api/answers'
 import { AddTextLimits } from '../../api/lengths'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -12,8 +12,8 @@ import { t } from './words'
 /** A resident's form for answering a consultation. */
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ answered: [] }>()
-const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation))
-const savedOption = computed(() => answersQuery.answer.value?.items[0]?.option ?? null)
+const answersQuery = useQuery(() => url('/consultations/{consultation_id}/answers', props.consultation))
+const savedOption = computed(() => answersQuery.data.value?.items[0]?.option ?? null)
 const form = useForm({ draft: false, initial: () => ({ option: savedOption.value }), keepValues: true })
 const isSaved = computed(() => savedOption.value !== null && savedOption.value === form.values.option)
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watchEffect } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { ConsultationView } from '../../api/types'
 import SelectField from '../../forms/SelectField.vue'
@@ -17,7 +17,7 @@ import { t } from './words'
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ entered: [] }>()
 const { buildings } = readOwnPlaces()
-const answersQuery = read(() => url('/consultations/{consultation_id}/answers', props.consultation), {
+const answersQuery = useQuery(() => url('/consultations/{consultation_id}/answers', props.consultation), {
   isPrivate: true,
 })
 const building = ref('')
@@ -30,7 +30,7 @@ watchEffect(() => {
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
 const savedAnswer = computed(() =>
-  answersQuery.answer.value?.items.find(({ household }) => household === home.value?.code),
+  answersQuery.data.value?.items.find(({ household }) => household === home.value?.code),
 )
 
 /** Record the household's answer by the index of its option. Null deletes the answer. */

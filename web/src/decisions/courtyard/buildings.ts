@@ -1,17 +1,17 @@
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { account, isOffered, places } from '../../session/session'
 
 /** Read the grids and buildings of the user's community. */
 export function readOwnPlaces() {
-  const buildingsQuery = read(() => url('/reference/places', { tier: 'building' }))
+  const buildingsQuery = useQuery(() => url('/reference/places', { tier: 'building' }))
   const grids = computed(() =>
     places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
   )
   const buildings = computed(
     () =>
-      buildingsQuery.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
+      buildingsQuery.data.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
   )
   return { grids, buildings }
 }

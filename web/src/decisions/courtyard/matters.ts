@@ -1,6 +1,6 @@
 import { computed } from 'vue'
-import { readList } from '../../api/answers'
 import { combinePaging } from '../../api/paging'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
 import { account } from '../../session/session'
@@ -9,18 +9,18 @@ import { t } from './words'
 /** Read the consultations and small hearings of the user's community as one list, newest first. */
 export function readMatters() {
   const community = account.value?.community
-  const consultations = readList(url('/consultations', { community }))
-  const hearings = readList(url('/small-hearings', { community }))
+  const consultations = useListQuery(url('/consultations', { community }))
+  const hearings = useListQuery(url('/small-hearings', { community }))
   const lists = [consultations, hearings]
   const matters = computed(() =>
     [
-      ...(consultations.answer.value?.items ?? []).map(view => ({
+      ...(consultations.data.value?.items ?? []).map(view => ({
         id: view.consultation_id,
         at: view.asked_at,
         kind: t.consultation,
         view,
       })),
-      ...(hearings.answer.value?.items ?? []).map(view => ({
+      ...(hearings.data.value?.items ?? []).map(view => ({
         id: view.small_hearing_id,
         at: view.announced_at,
         kind: t.hearing,
@@ -28,8 +28,8 @@ export function readMatters() {
       })),
     ].sort((a, b) => b.at.localeCompare(a.at)),
   )
-  const reading = { ...consultations, ...combinePaging(lists) }
-  return { matters, reading, refresh: reading.refresh }
+  const query = { ...consultations, ...combinePaging(lists) }
+  return { matters, query, refresh: query.refresh }
 }
 
 export const isConsultation = (matter: ConsultationView | SmallHearingView): matter is ConsultationView =>

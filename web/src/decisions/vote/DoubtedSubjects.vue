@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
 /** Warns that a vote filed as an ordinary question may concern subjects with stricter rules. */
 const props = defineProps<{ codes: string[] }>()
 
-const subjects = read(() => '/topics/subjects').answer
+const subjects = useQuery(() => '/topics/subjects').data
 const names = computed(() =>
   props.codes.map(code => nameOf(subjects.value?.items.find(each => each.code === code)) || '…').join(' / '),
 )

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { AnnounceLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { useSearch } from '../../api/search'
 import { communities, nameOfCode, readNames } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
@@ -29,9 +29,9 @@ const form = useForm({
   initial: { places: [] as string[], text: '', danger: false, public: true },
 })
 const { values } = form
-const announcementsQuery = read(() => '/announcements')
+const announcementsQuery = useQuery(() => '/announcements')
 const previewRequest = computed(() => ({ places: values.places, text: values.text, danger: values.danger }))
-const { answer: preview, error: previewError } = useSearch(
+const { data: preview, error: previewError } = useSearch(
   () => (values.places.length ? JSON.stringify(previewRequest.value) : ''),
   loadPreview,
   DEBOUNCE_MS,
@@ -124,13 +124,13 @@ usePageClass('has-sticky-buttons')
       <section class="history">
         <h3>{{ t.earlier }}</h3>
         <Listing
-          :reading="announcementsQuery"
-          :empty="!announcementsQuery.answer.value?.items.length"
-          :nothing="t.none"
+          :query="announcementsQuery"
+          :empty="!announcementsQuery.data.value?.items.length"
+          :empty-text="t.none"
         >
           <ul>
             <AnnouncementCard
-              v-for="announcement in announcementsQuery.answer.value?.items"
+              v-for="announcement in announcementsQuery.data.value?.items"
               :key="announcement.announcement_id"
               :announcement="announcement"
               @ended="announcementsQuery.refresh"

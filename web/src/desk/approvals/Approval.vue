@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
 import CaseHold from '../../case/queue/CaseHold.vue'
@@ -25,8 +25,8 @@ import { t } from './words'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [notice: string] }>()
 
-const orderQuery = read(() => url('/orders/{order_id}', { order_id: props.id }))
-const order = orderQuery.answer
+const orderQuery = useQuery(() => url('/orders/{order_id}', { order_id: props.id }))
+const order = orderQuery.data
 
 /** The action whose form is open, or ''. */
 const step = ref('')
@@ -108,7 +108,7 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
 </script>
 
 <template>
-  <Listing :reading="orderQuery" :empty="false" nothing="">
+  <Listing :query="orderQuery" :empty="false" empty-text="">
     <WorkItem
       v-if="order"
       :number="order.number"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { readList } from '../../api/answers'
 import { combinePaging } from '../../api/paging'
+import { useListQuery } from '../../api/query'
 import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
@@ -27,7 +27,7 @@ const VIEWS = Object.fromEntries(
 )
 const filter = ref<Record<string, string>>({})
 const listsByKind = KINDS.map(waiting =>
-  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), PAGE_SIZE, {
+  useListQuery(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), PAGE_SIZE, {
     first: FIRST_PAGE_SIZE,
   }),
 )
@@ -49,7 +49,7 @@ const justDecidedIds = ref(new Set<string>())
 const rows = computed<QueueRow[]>(() =>
   listsByKind
     .filter((_, index) => !filter.value.waiting || filter.value.waiting === KINDS[index])
-    .flatMap(({ answer }) => (answer.value?.items ?? []).map(order => ({ order, names: answer.value?.names })))
+    .flatMap(({ data }) => (data.value?.items ?? []).map(order => ({ order, names: data.value?.names })))
     .filter(({ order }) => !justDecidedIds.value.has(order.order_id))
     // Dangers first, then the earliest deadline.
     .sort((a, b) => Number(!!b.order.danger) - Number(!!a.order.danger) || sortTime(a.order) - sortTime(b.order))
@@ -67,9 +67,9 @@ const approval = ref<InstanceType<typeof Approval>>()
 const queue = useQueue(
   () => rows.value,
   [
-    { keys: ['y'], name: () => t.grant, does: () => approval.value?.agree() },
-    { keys: ['n'], name: () => t.deny, does: () => approval.value?.deny() },
-    { keys: ['r'], name: () => t.redirect, does: () => approval.value?.redirect() },
+    { keys: ['y'], name: () => t.grant, handler: () => approval.value?.agree() },
+    { keys: ['n'], name: () => t.deny, handler: () => approval.value?.deny() },
+    { keys: ['r'], name: () => t.redirect, handler: () => approval.value?.redirect() },
   ],
 )
 const { selectedKey, notice } = queue
@@ -86,7 +86,7 @@ async function onDone(message: string) {
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="combinedList" :nothing="t.nothing">
+  <Queue :title="t.title" :rows="rows" :queue="queue" :query="combinedList" :empty-text="t.nothing">
     <template #tools><Filters v-model="filter" list="orders" :views="VIEWS" by="community" /></template>
     <Approval v-if="selectedKey" :id="selectedKey" ref="approval" :key="selectedKey" @done="onDone" />
   </Queue>

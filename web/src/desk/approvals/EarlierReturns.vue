@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
@@ -12,7 +12,7 @@ import { t } from './words'
 const props = defineProps<{ order: OrderView }>()
 const emit = defineEmits<{ loaded: [departments: string[]] }>()
 
-const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.order.case_id })).answer
+const orders = useQuery(() => url('/cases/{case_id}/orders', { case_id: props.order.case_id })).data
 const returns = computed(() =>
   orders.value?.items.filter(each => each.state === 'returned' && each.order_id !== props.order.order_id),
 )

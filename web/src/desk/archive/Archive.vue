@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { readList } from '../../api/answers'
 import { api } from '../../api/client'
+import { useListQuery } from '../../api/query'
 import { filteredUrl, type Filter } from '../../api/routes'
 import KeyCap from '../../ui/KeyCap.vue'
 import CasePane from '../queue/CasePane.vue'
@@ -19,10 +19,10 @@ const PAGE_SIZE = 100
 const FILTER = { archivable: 'true', order: 'oldest' } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: t.all, parameters: FILTER } }
 const filter = ref<Record<string, string>>(FILTER)
-const casesQuery = readList(() => filteredUrl('/cases', filter.value), PAGE_SIZE)
-const rows = computed(() => toQueueRows(casesQuery.answer.value))
+const casesQuery = useListQuery(() => filteredUrl('/cases', filter.value), PAGE_SIZE)
+const rows = computed(() => toQueueRows(casesQuery.data.value))
 const sending = useAction()
-const queue = useQueue(() => rows.value, [{ keys: ['a'], name: () => t.archiveIt, does: () => void archive() }], {
+const queue = useQueue(() => rows.value, [{ keys: ['a'], name: () => t.archiveIt, handler: () => void archive() }], {
   canPick: true,
 })
 const { selectedKey, checkedKeys, notice } = queue
@@ -55,7 +55,7 @@ async function archive() {
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.nothing" can-pick>
+  <Queue :title="t.title" :rows="rows" :queue="queue" :query="casesQuery" :empty-text="t.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
     <template #bulk>
       <button type="button" class="button main" :disabled="sending.busy" @click="archive">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { useChoice } from '../../router/choice'
 import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
@@ -15,7 +15,7 @@ import { t } from './words'
 
 const DispatchedCase = defineAsyncComponent(() => import('./DispatchedCase.vue'))
 const SETTINGS_KEY = 'settings'
-const { answer: page, problem } = read(() => '/automatic-dispatch/cases', { isPrivate: true })
+const { data: page, error } = useQuery(() => '/automatic-dispatch/cases', { isPrivate: true })
 const { chosen, choose } = useChoice()
 const items = computed(() => page.value?.items ?? [])
 function correctionLabel(item: { misdirected: boolean; recategorised: boolean }): string {
@@ -33,7 +33,7 @@ const rows = computed(() =>
   })),
 )
 const summary = computed(() => {
-  if (!page.value) return problem.value ? errorMessage(problem.value) : words.loading
+  if (!page.value) return error.value ? errorMessage(error.value) : words.loading
   const total = items.value.length
   const correctlyRouted = items.value.filter(each => !each.misdirected)
   return total
@@ -46,8 +46,8 @@ function moveSelection(by: number) {
   if (row) choose(row.key)
 }
 useKeys([
-  { keys: ['j'], name: () => t.next, does: () => moveSelection(1) },
-  { keys: ['k'], name: () => t.previous, does: () => moveSelection(-1) },
+  { keys: ['j'], name: () => t.next, handler: () => moveSelection(1) },
+  { keys: ['k'], name: () => t.previous, handler: () => moveSelection(-1) },
 ])
 </script>
 

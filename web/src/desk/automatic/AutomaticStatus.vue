@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { t } from './words'
 
 // Tells the triage desk that automatic dispatch is on, or has stopped by itself.
 
-const setting = read(() => '/automatic-dispatch', { canWait: true }).answer
+const setting = useQuery(() => '/automatic-dispatch', { canWait: true }).data
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import Case from '../../case/Case.vue'
@@ -14,10 +14,10 @@ import { t } from './words'
 
 /** One case that was dispatched automatically, and its correction. */
 const props = defineProps<{ id: string }>()
-const { answer: view, problem } = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const { data: view, error } = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
 const canCorrect = computed(() => !!view.value && allows(view.value, 'correct_category'))
 const isCorrecting = ref(false)
-useKeys([{ keys: ['c'], name: () => t.correct, does: () => (isCorrecting.value = true) }])
+useKeys([{ keys: ['c'], name: () => t.correct, handler: () => (isCorrecting.value = true) }])
 
 function finish() {
   isCorrecting.value = false
@@ -35,7 +35,7 @@ function finish() {
       <a class="button plain" :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </Case>
-  <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
+  <p v-else class="aside" role="status">{{ error ? errorMessage(error) : words.loading }}</p>
   <Sheet :model-value="isCorrecting && canCorrect" :title="t.title" @update:model-value="isCorrecting = false">
     <ActionForm
       v-if="view"

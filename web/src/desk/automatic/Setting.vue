@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { AutomaticSetting } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -13,7 +13,7 @@ import { t } from './words'
 // Turns automatic dispatch on or off, and estimates its share of reports at each precision.
 
 const PRECISIONS = [99, 98, 97, 96, 95, 94, 93, 92, 91, 90].map(value => ({ value, label: `${value}%` }))
-const { answer: setting, problem, refresh } = read(() => '/automatic-dispatch')
+const { data: setting, error, refresh } = useQuery(() => '/automatic-dispatch')
 const form = useForm({ draft: false, initial: () => ({ percent: setting.value?.precision_percent ?? 0 }) })
 const { values } = form
 const forecast = computed(() => {
@@ -71,7 +71,7 @@ async function save(enabled: boolean) {
       {{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}
     </p>
   </div>
-  <p v-else class="aside" role="status">{{ problem ? errorMessage(problem) : words.loading }}</p>
+  <p v-else class="aside" role="status">{{ error ? errorMessage(error) : words.loading }}</p>
 </template>
 
 <style scoped>

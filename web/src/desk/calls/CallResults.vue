@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseSummary } from '../../api/types'
 import { t } from '../../case/calls/words'
@@ -18,31 +18,31 @@ const props = defineProps<{ search: string; emptyText: string }>()
 const HighlightedTitle = defineAsyncComponent(() => import('../cases/HighlightedTitle.vue'))
 const LATEST_COUNT = 20
 const MAX_RESULTS = 50
-const callsQuery = read(() => url('/cases', { q: props.search || null, limit: LATEST_COUNT }), {
+const callsQuery = useQuery(() => url('/cases', { q: props.search || null, limit: LATEST_COUNT }), {
   ask: latest => (props.search ? api.post('/calls/search', { q: props.search, related: true }) : api.get(latest)),
   isPrivate: true,
 })
 
 const describeCall = ({ number, reported_at: at, address, grid }: CaseSummary) =>
-  [number, formatDateTime(at), address || named(callsQuery.answer.value?.names, grid)].join(' · ')
+  [number, formatDateTime(at), address || named(callsQuery.data.value?.names, grid)].join(' · ')
 </script>
 
 <template>
-  <Listing :reading="callsQuery" :empty="!!emptyText && !callsQuery.answer.value?.items.length" :nothing="emptyText">
+  <Listing :query="callsQuery" :empty="!!emptyText && !callsQuery.data.value?.items.length" :empty-text="emptyText">
     <ul class="stack">
       <ListRow
-        v-for="call in callsQuery.answer.value?.items"
+        v-for="call in callsQuery.data.value?.items"
         :key="call.case_id"
         :href="`/cases/${call.case_id}`"
         :title="caseTitle(call.excerpt, call.category)"
         :note="describeCall(call)"
-        :state="describeProgress(call, callsQuery.answer.value?.names)"
+        :state="describeProgress(call, callsQuery.data.value?.names)"
         :tone="isPast(call.due_at) ? 'late' : 'done'"
       >
         <template v-if="search" #title><HighlightedTitle :found="call" /></template>
       </ListRow>
     </ul>
-    <p v-if="callsQuery.answer.value?.items.length === MAX_RESULTS" class="soft">{{ t.onlySome(MAX_RESULTS) }}</p>
-    <slot v-if="callsQuery.answer.value?.items.length === 0" name="empty" />
+    <p v-if="callsQuery.data.value?.items.length === MAX_RESULTS" class="soft">{{ t.onlySome(MAX_RESULTS) }}</p>
+    <slot v-if="callsQuery.data.value?.items.length === 0" name="empty" />
   </Listing>
 </template>

@@ -6,17 +6,17 @@ import { describeProgress } from './progress'
 
 /** Shows only the progress of a case that did not come through the hotline. */
 const props = defineProps<{ number: string }>()
-const { answer, error } = useSearch(
+const { data, error } = useSearch(
   () => props.number,
   number => api.post('/calls/progress', { number }),
 )
 </script>
 
 <template>
-  <div v-if="answer?.case" class="card" role="status">
-    <h3>{{ answer.case.number }}</h3>
-    <p>{{ describeProgress(answer.case, answer.names) }}</p>
+  <div v-if="data?.case" class="card" role="status">
+    <h3>{{ data.case.number }}</h3>
+    <p>{{ describeProgress(data.case, data.names) }}</p>
     <p class="soft">{{ t.progressOnly }}</p>
   </div>
-  <p v-else-if="answer || error" role="status">{{ error || t.noProgress }}</p>
+  <p v-else-if="data || error" role="status">{{ error || t.noProgress }}</p>
 </template>

@@ -15,7 +15,7 @@ const results = useSearch(
   () => props.search,
   q => api.post('/questions/search', { q }),
 )
-const questions = computed(() => results.answer.value?.items ?? [])
+const questions = computed(() => results.data.value?.items ?? [])
 const withdrawing = useAction()
 const withdraw = (id: string) =>
   withdrawing.run(async () => {

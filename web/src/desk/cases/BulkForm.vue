@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
 import { AddNoteLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TableRow } from '../../api/types'
 import { departments } from '../../district/names'
@@ -35,7 +35,7 @@ const isHandOver = step === 'handOver'
 const form = useForm({ draft: isHandOver && 'bulk-hand-over', initial: { category: '', lead: '', to: '', note: '' } })
 const { values } = form
 const colleaguesUrl = url('/cases/{case_id}/colleagues', rows[0]!)
-const colleaguesQuery = isHandOver ? read(() => colleaguesUrl, { isPrivate: true }) : undefined
+const colleaguesQuery = isHandOver ? useQuery(() => colleaguesUrl, { isPrivate: true }) : undefined
 /** In a merge, the case that the others are merged into. */
 const mainCase = computed(() => (step === 'merge' ? classifiedFirst(rows, undefined)[0] : undefined))
 const targets = computed(() => rows.filter(row => row !== mainCase.value))
@@ -102,11 +102,11 @@ async function submit() {
       <SelectField
         v-model="values.to"
         :label="t.colleague"
-        :options="colleaguesQuery.answer.value?.items.map(item => ({ value: item.account_id, label: item.name }))"
+        :options="colleaguesQuery.data.value?.items.map(item => ({ value: item.account_id, label: item.name }))"
         required
         autofocus
       />
-      <ErrorMessage v-if="colleaguesQuery.problem.value" :error="errorMessage(colleaguesQuery.problem.value)" />
+      <ErrorMessage v-if="colleaguesQuery.error.value" :error="errorMessage(colleaguesQuery.error.value)" />
       <TextField v-model="values.note" :label="t.note" rows="3" v-bind="AddNoteLimits.text" required />
     </template>
     <p v-if="step === 'archive'" class="soft">{{ t.archiveHow }}</p>

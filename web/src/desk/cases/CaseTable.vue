@@ -41,7 +41,7 @@ const pageQuery = readByPost(
   }),
   body => api.post('/cases/table', body),
 )
-const page = pageQuery.answer
+const page = pageQuery.data
 const rows = computed(() => page.value?.items ?? [])
 const rowCount = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
 const summary = computed(() => {
@@ -98,20 +98,20 @@ onMounted(() => {
   if (!location.hash) searchField.value?.focus()
 })
 useKeys([
-  { keys: ['/'], name: () => t.focus, does: () => searchField.value?.focus() },
-  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveFocus(1) },
-  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveFocus(-1) },
-  { keys: ['enter', 'o'], name: () => t.openCase, does: () => rowLinks()[focusedIndex()]?.click() },
-  { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focusedIndex()]?.case_id) },
+  { keys: ['/'], name: () => t.focus, handler: () => searchField.value?.focus() },
+  { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => moveFocus(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => moveFocus(-1) },
+  { keys: ['enter', 'o'], name: () => t.openCase, handler: () => rowLinks()[focusedIndex()]?.click() },
+  { keys: ['x'], name: () => t.select, handler: () => selection.toggle(rows.value[focusedIndex()]?.case_id) },
   {
     keys: ['v'],
     name: () => t.selectRange,
-    does: () => selection.toggle(rows.value[focusedIndex()]?.case_id, /* asRange */ true),
+    handler: () => selection.toggle(rows.value[focusedIndex()]?.case_id, /* asRange */ true),
   },
-  { keys: ['*'], name: () => t.selectPage, does: () => pageQuery.isCurrent.value && selection.toggleAll() },
-  { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
-  { keys: ['n'], name: () => t.nextPage, does: () => turnPage(1) },
-  { keys: ['p'], name: () => t.previousPage, does: () => turnPage(-1) },
+  { keys: ['*'], name: () => t.selectPage, handler: () => pageQuery.isCurrent.value && selection.toggleAll() },
+  { keys: ['escape'], name: () => t.clear, handler: () => selection.ids.clear() },
+  { keys: ['n'], name: () => t.nextPage, handler: () => turnPage(1) },
+  { keys: ['p'], name: () => t.previousPage, handler: () => turnPage(-1) },
 ])
 </script>
 
@@ -136,7 +136,7 @@ useKeys([
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
-      <Listing :reading="pageQuery" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
+      <Listing :query="pageQuery" :empty="!rows.length" :empty-text="filters.handed_over ? t.noneHandedOver : t.nothing">
         <Rows
           v-if="rows.length"
           v-model="filters"

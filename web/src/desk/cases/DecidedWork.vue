@@ -9,7 +9,7 @@ import { t } from './words'
 const props = defineProps<{ search: string }>()
 const READER_ROLES = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
 const DEBOUNCE_MS = 300
-const { answer: results } = useSearch(
+const { data: results } = useSearch(
   () => (READER_ROLES.some(hasRole) ? props.search : ''),
   q => api.post('/decided-work/search', { q, community: account.value?.community ?? null }),
   DEBOUNCE_MS,

@@ -27,7 +27,7 @@ const start = () =>
   })
 const stop = () => controller.abort()
 onScopeDispose(stop)
-if (canDownload) useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
+if (canDownload) useKeys([{ keys: ['e'], name: () => t.export, handler: () => void start() }])
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -26,9 +26,9 @@ const presets = computed<Record<string, TableFilters>>(() => ({
   ...(!hasRole('department') && { [t.handedOver]: { handed_over: true, sort: 'due' } }),
 }))
 
-const savedViewsQuery = read(() => '/me/filters', { canWait: true })
+const savedViewsQuery = useQuery(() => '/me/filters', { canWait: true })
 const savedViews = computed(
-  () => savedViewsQuery.answer.value?.items.filter(({ list }) => ['table', 'cases'].includes(list)) ?? [],
+  () => savedViewsQuery.data.value?.items.filter(({ list }) => ['table', 'cases'].includes(list)) ?? [],
 )
 /** Return a saved view's filters. Views saved for the `cases` list have `order` in place of `sort`. */
 const toFilters = ({ parameters }: SavedFilter): TableFilters =>
@@ -51,7 +51,7 @@ const deleteView = (name: string) =>
 function applyView(view: SavedFilter | undefined) {
   if (view) filters.value = toFilters(view)
 }
-useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => applyView(savedViews.value[Number(key) - 1]) }])
+useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, handler: key => applyView(savedViews.value[Number(key) - 1]) }])
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
-import { readAddress, type Reading } from '../../api/answers'
+import { useCustomQuery, type Query } from '../../api/query'
 import type { Body } from '../../api/routes'
 import { communities } from '../../district/names'
 import { isOffered } from '../../session/session'
@@ -40,7 +40,7 @@ export function toRequestBody(filters: TableFilters): Body<'/cases/table/ids'> {
 export const toOptions = (items: { code: string; name_zh: string; name_en: string }[]) =>
   items.map(item => ({ value: item.code, label: nameOf(item) }))
 
-export interface PostReading<Value> extends Reading<Value> {
+export interface PostReading<Value> extends Query<Value> {
   /** False while the result of an earlier request is still shown. */
   isCurrent: ComputedRef<boolean>
 }
@@ -52,7 +52,7 @@ export function readByPost<Request, Value>(
 ): PostReading<Value> {
   const currentKey = (): string => JSON.stringify(request())
   const keyByAnswer = new WeakMap<object, string>()
-  const query = readAddress(currentKey, {
+  const query = useCustomQuery(currentKey, {
     isPrivate: true,
     async ask(requestKey) {
       const answer = await ask(request())
@@ -60,5 +60,5 @@ export function readByPost<Request, Value>(
       return answer
     },
   })
-  return { ...query, isCurrent: computed(() => keyByAnswer.get(query.answer.value as object) === currentKey()) }
+  return { ...query, isCurrent: computed(() => keyByAnswer.get(query.data.value as object) === currentKey()) }
 }

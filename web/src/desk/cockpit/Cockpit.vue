@@ -26,7 +26,7 @@ import { t } from './words'
 
 const MAX_COMMUNITIES = 5
 const MAX_HOLDERS = 5
-const { reading: overviewQuery, overview, steps, late, today } = readOverview()
+const { query: overviewQuery, overview, steps, late, today } = readOverview()
 const { outlines, isFictional, hasNoMap } = readMap()
 const hasDutyList = hasRole('inspector') || hasRole('operator') || hasRole('dispatcher')
 void readNames()
@@ -46,7 +46,7 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
           <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
         </div>
       </header>
-      <Listing :reading="overviewQuery" :empty="false" nothing="">
+      <Listing :query="overviewQuery" :empty="false" empty-text="">
         <template v-if="overview">
           <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
           <Steps :steps="steps" class="card whole" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, inject, ref } from 'vue'
 import type { GroupCount, Outlines, Overview } from '../../api/types'
-import { drawDistrict, chooseLabelPosition, DRAWING_WIDTH, type Label } from '../../map/shapes'
+import { projectDistrict, chooseLabelPosition, DRAWING_WIDTH, type Label } from '../../map/shapes'
 import { wideScreen, navigate } from '../../router/router'
 import { inChinese } from '../../words/words'
 import { describeCounts, useCounts } from './grids'
@@ -27,7 +27,7 @@ const isWall = inject(IS_WALL, false)
 /** The wall display and narrow screens show only overdue counts. */
 const showsOpenCounts = !isWall && wideScreen.matches
 
-const drawing = computed(() => drawDistrict(props.outlines))
+const drawing = computed(() => projectDistrict(props.outlines))
 /** A district may have outlines of its communities alone. */
 const isByGrid = computed(() => drawing.value.grids.length > 0)
 const { getCounts, getShade } = useCounts(() => (isByGrid.value ? props.overview.grids : props.overview.communities))

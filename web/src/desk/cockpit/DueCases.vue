@@ -6,7 +6,7 @@ import { countByHolder } from './holders'
 import { currentCasesUrl } from './links'
 import { t } from './words'
 
-/** Counts the cases that are overdue or due today, by who has to act. */
+/** Counts the cases that are overdue or due today, by who has to act. `late` and `today` are the totals. */
 const props = defineProps<{ overview: Overview; late: number; today: number; maxHolders: number }>()
 const sections = computed(() =>
   (['late', 'today'] as const).map(due => ({

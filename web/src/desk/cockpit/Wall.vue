@@ -22,8 +22,8 @@ const MAX_COMMUNITIES = 5
 const MAX_HOLDERS = 3
 const MAX_MONTHS = 6
 const MAX_MOVEMENTS = 3
-const { reading: overviewQuery, overview, steps, late, today } = readOverview()
-const { problem } = overviewQuery
+const { query: overviewQuery, overview, steps, late, today } = readOverview()
+const { error } = overviewQuery
 const { outlines, isFictional, hasNoMap } = readMap()
 const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], MAX_COMMUNITIES))
 const formatDay = (at: string) => formatAs(at, { month: 'long', day: 'numeric', weekday: 'short' })
@@ -40,8 +40,8 @@ onUnmounted(() => delete document.documentElement.dataset.room)
       <h1 :class="{ unseen: overview.dangers?.length }">{{ t.wallTitle }}</h1>
       <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" />
       <p v-else>{{ formatDay(overview.at) }}</p>
-      <p class="as-of" :class="{ stale: problem }" role="status">
-        {{ problem ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}
+      <p class="as-of" :class="{ stale: error }" role="status">
+        {{ error ? t.stale(formatTime(overview.at)) : t.asOf(formatTime(overview.at)) }}
       </p>
     </header>
     <Steps :steps="steps" class="steps" />
@@ -68,7 +68,7 @@ onUnmounted(() => delete document.documentElement.dataset.room)
     <RecentActivity :moved="overview.moved.slice(0, MAX_MOVEMENTS)" is-wall class="moved" />
   </main>
   <main v-else class="waiting">
-    <p role="status">{{ problem ? words.unreachable : words.loading }}</p>
+    <p role="status">{{ error ? words.unreachable : words.loading }}</p>
   </main>
 </template>
 

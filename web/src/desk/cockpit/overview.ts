@@ -1,6 +1,6 @@
 import { computed, onUnmounted } from 'vue'
-import { read } from '../../api/answers'
 import { watchOverview } from '../../api/live'
+import { useQuery } from '../../api/query'
 import type { GroupCount, RankedGroup } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { formatAs } from '../../time/format'
@@ -10,7 +10,7 @@ const STALE_AFTER_MS = 90_000
 
 /** Load the district's figures and keep them up to date while the page is open. */
 export function readOverview() {
-  const overviewQuery = read(() => '/figures/overview', { skipRefreshAll: true })
+  const overviewQuery = useQuery(() => '/figures/overview', { skipRefreshAll: true })
   const unsubscribe = watchOverview(overviewQuery.set)
   const timer = setInterval(() => {
     if (Date.now() - overviewQuery.at.value > STALE_AFTER_MS) void overviewQuery.refresh()
@@ -20,7 +20,7 @@ export function readOverview() {
     clearInterval(timer)
   })
 
-  const overview = overviewQuery.answer
+  const overview = overviewQuery.data
   /** `reached` counts the cases at a step and at all later ones. */
   const steps = computed(() => {
     const counts = overview.value?.steps ?? []
@@ -29,17 +29,17 @@ export function readOverview() {
   })
   const sum = (name: 'late' | 'today' | 'open') =>
     computed(() => (overview.value?.communities ?? []).reduce((total, each) => total + each[name], 0))
-  return { reading: overviewQuery, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
+  return { query: overviewQuery, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
 }
 
 /** Load the map's outlines once; they rarely change. */
 export function readMap() {
-  const { answer, problem } = read(() => '/reference/outlines', { skipRefreshAll: true })
-  const outlines = computed(() => (answer.value?.features.length ? answer.value : null))
+  const { data, error } = useQuery(() => '/reference/outlines', { skipRefreshAll: true })
+  const outlines = computed(() => (data.value?.features.length ? data.value : null))
   return {
     outlines,
     isFictional: computed(() => !!outlines.value?.features.some(({ properties }) => properties.fictional)),
-    hasNoMap: computed(() => !outlines.value && !!(answer.value || problem.value)),
+    hasNoMap: computed(() => !outlines.value && !!(data.value || error.value)),
   }
 }
 

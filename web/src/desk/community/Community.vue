@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CommunityFigure, Listing as Entry } from '../../api/types'
 import { listingDetails } from '../../care/listings'
@@ -31,9 +31,9 @@ const code = computed({
   get: () => selectedCode.value ?? communities.value.find(isOffered)?.code ?? '',
   set: value => (selectedCode.value = value),
 })
-const overviewQuery = read(() => url('/communities/{code}', { code: code.value }), { skipRefreshAll: true })
-const directoryQuery = read(() => '/directory', { skipRefreshAll: true })
-const overview = overviewQuery.answer
+const overviewQuery = useQuery(() => url('/communities/{code}', { code: code.value }), { skipRefreshAll: true })
+const directoryQuery = useQuery(() => '/directory', { skipRefreshAll: true })
+const overview = overviewQuery.data
 const facilityKind = ref('shop')
 const editing = shallowRef<{ sort: (typeof ENTRY_KINDS)[number]; entry: Entry | null } | null>(null)
 
@@ -41,7 +41,7 @@ const editing = shallowRef<{ sort: (typeof ENTRY_KINDS)[number]; entry: Entry | 
 const reach = computed(() => ({
   metres: WALKING_RADIUS_M,
   around:
-    directoryQuery.answer.value?.items.flatMap(({ facility }) =>
+    directoryQuery.data.value?.items.flatMap(({ facility }) =>
       facility?.kind === facilityKind.value ? [facility.point] : [],
     ) ?? [],
   tooFar: overview.value?.coverage.find(each => each.kind === facilityKind.value)?.too_far ?? [],
@@ -73,7 +73,7 @@ function onSaved() {
           </option>
         </select>
       </header>
-      <Listing :reading="overviewQuery" :empty="false" nothing="">
+      <Listing :query="overviewQuery" :empty="false" empty-text="">
         <template v-if="overview">
           <dl class="card">
             <div v-for="figure in overview.figures" :key="figure.name">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
 import { t as officeWords } from '../../district/offices/words'
@@ -12,8 +12,8 @@ import { t } from './words'
 
 /** The phone numbers and office hours shown on residents' home page and on doorway cards. */
 const props = defineProps<{ community: string }>()
-const { answer, refresh } = read(() => url('/offices/{code}', { code: props.community }), { skipRefreshAll: true })
-const offices = computed(() => (answer.value ? [answer.value.centre, ...answer.value.grids] : []))
+const { data, refresh } = useQuery(() => url('/offices/{code}', { code: props.community }), { skipRefreshAll: true })
+const offices = computed(() => (data.value ? [data.value.centre, ...data.value.grids] : []))
 const editedOffice = ref<PublicOffice | null>(null)
 const officeTitle = ({ code, name }: PublicOffice): string =>
   code === props.community ? officeWords.centre : localized(name)

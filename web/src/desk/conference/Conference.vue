@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { MeetingView } from '../../api/types'
 import { readNames } from '../../district/names'
@@ -18,10 +18,10 @@ import { t } from './words'
 
 const WAITING_KEY = 'waiting'
 const { chosen, choose } = useChoice()
-const agendaQuery = read(() => '/conference/agenda')
-const agenda = agendaQuery.answer
-const problemsQuery = read(() => url('/recurring-problems', { view: 'referred', limit: 200 }), { isPrivate: true })
-const problems = computed(() => problemsQuery.answer.value?.items ?? [])
+const agendaQuery = useQuery(() => '/conference/agenda')
+const agenda = agendaQuery.data
+const problemsQuery = useQuery(() => url('/recurring-problems', { view: 'referred', limit: 200 }), { isPrivate: true })
+const problems = computed(() => problemsQuery.data.value?.items ?? [])
 const refresh = () => Promise.all([agendaQuery.refresh(), problemsQuery.refresh()])
 void readNames()
 
@@ -54,7 +54,7 @@ const countDecided = ({ items }: MeetingView): number => items.filter(({ outcome
       <div class="tools">
         <p class="soft">{{ t.why }}</p>
       </div>
-      <Listing :reading="agendaQuery" :empty="false" nothing="">
+      <Listing :query="agendaQuery" :empty="false" empty-text="">
         <Rows v-if="agenda" :rows="rows" :chosen="highlightedKey" @choose="choose" />
       </Listing>
     </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseReceipt, CaseView } from '../../api/types'
@@ -49,7 +49,7 @@ const markConfidential = () =>
 function redactIfConfidential() {
   if (props.view?.confidential) void openRedaction()
 }
-useKeys([{ keys: ['w'], name: () => t.write, does: redactIfConfidential }])
+useKeys([{ keys: ['w'], name: () => t.write, handler: redactIfConfidential }])
 defineExpose({ openRedaction, markConfidential })
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
 import { t } from '../../case/confidential/words'
@@ -13,12 +13,12 @@ import Listing from '../../ui/Listing.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
 const Recordings = defineAsyncComponent(() => import('../../case/voice/Recordings.vue'))
-const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = caseQuery.answer
+const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
+const view = caseQuery.data
 </script>
 
 <template>
-  <Listing :reading="caseQuery" :empty="false" nothing="">
+  <Listing :query="caseQuery" :empty="false" empty-text="">
     <div v-if="view" class="redact stack">
       <blockquote>
         <p

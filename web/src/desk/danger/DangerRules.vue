@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../case/alarms/words'
 import AppForm from '../../forms/AppForm.vue'
@@ -26,18 +26,18 @@ import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from 
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 
 const { chosen, choose } = useChoice()
-const rulesQuery = read(() => '/danger-rules', { isPrivate: true })
+const rulesQuery = useQuery(() => '/danger-rules', { isPrivate: true })
 /** The draft holds the edited rules, if they differ from the saved ones, and the version they are based on. */
 const form = useForm({ draft: 'danger-rules', initial: { typed: null as RulesForm | null, version: 0 } })
 const { values } = form
-const savedRules = computed(() => rulesQuery.answer.value && toRulesForm(rulesQuery.answer.value.rules))
+const savedRules = computed(() => rulesQuery.data.value && toRulesForm(rulesQuery.data.value.rules))
 const edited = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(edited.value) !== JSON.stringify(savedRules.value))
 const canSave = hasRole('dispatcher') || hasRole('operator')
 
 // Edit the draft if there is one, otherwise a copy of the saved rules.
 watch(
-  [() => rulesQuery.answer.value?.version, () => values.typed],
+  [() => rulesQuery.data.value?.version, () => values.typed],
   () => (edited.value = values.typed ?? JSON.parse(JSON.stringify(savedRules.value))),
 )
 // Start a draft at the first change, and drop it once the rules match the saved ones again.
@@ -46,7 +46,7 @@ watch(
   () => {
     if (!savedRules.value || isChanged.value === !!values.typed) return
     values.typed = isChanged.value ? edited.value : null
-    values.version = isChanged.value ? rulesQuery.answer.value!.version : 0
+    values.version = isChanged.value ? rulesQuery.data.value!.version : 0
   },
   { deep: true },
 )
@@ -107,15 +107,15 @@ async function save() {
 }
 
 const statusText = computed(() => {
-  if (isChanged.value || !rulesQuery.answer.value) return t.notSaved
-  const { version, saved_at: savedAt } = rulesQuery.answer.value
+  if (isChanged.value || !rulesQuery.data.value) return t.notSaved
+  const { version, saved_at: savedAt } = rulesQuery.data.value
   return `${isSaved.value ? t.saved : ''} ${t.inForce(t.version(version), savedAt ? formatDateTime(savedAt) : '')}`
 })
 
 const versionToLoad = ref(1)
 async function loadVersion() {
   const { rules } = await api.get(url('/danger-rules', { number: versionToLoad.value }))
-  Object.assign(values, { typed: toRulesForm(rules), version: rulesQuery.answer.value!.version })
+  Object.assign(values, { typed: toRulesForm(rules), version: rulesQuery.data.value!.version })
   return false // Keeps the form's draft.
 }
 </script>
@@ -129,7 +129,7 @@ async function loadVersion() {
         <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
       </div>
       <p v-if="!edited" class="aside" role="status">
-        {{ rulesQuery.problem.value ? errorMessage(rulesQuery.problem.value) : words.loading }}
+        {{ rulesQuery.error.value ? errorMessage(rulesQuery.error.value) : words.loading }}
       </p>
       <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
@@ -191,7 +191,7 @@ async function loadVersion() {
               <PickField id="other" v-model="edited.category" :label="t.otherCategory" :items="categoryOptions" />
             </FormField>
             <SelectField id="earlier" v-model="versionToLoad" :label="t.earlier">
-              <option v-for="version in rulesQuery.answer.value?.latest" :key="version" :value="version">
+              <option v-for="version in rulesQuery.data.value?.latest" :key="version" :value="version">
                 {{ t.version(version) }}
               </option>
             </SelectField>

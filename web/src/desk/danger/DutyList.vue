@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { DutyLevel } from '../../api/types'
 import { t } from '../../case/alarms/words'
 import AppForm from '../../forms/AppForm.vue'
@@ -17,9 +17,9 @@ const MAX_LEVELS = 5
 const MAX_DELAY_MIN = 120
 const LEVEL_GAP_MIN = 15
 
-const dutyListQuery = read(() => '/duty-list', { isPrivate: true })
-const savedLevels = computed(() => dutyListQuery.answer.value?.levels ?? [])
-const candidates = read(() => '/duty-list/candidates', { isPrivate: true }).answer
+const dutyListQuery = useQuery(() => '/duty-list', { isPrivate: true })
+const savedLevels = computed(() => dutyListQuery.data.value?.levels ?? [])
+const candidates = useQuery(() => '/duty-list/candidates', { isPrivate: true }).data
 const staffOptions = computed(() =>
   candidates.value?.items.map(({ account_id, name }) => ({ value: account_id, label: name })),
 )
@@ -52,7 +52,7 @@ async function save() {
     <AppForm :form="form" :action="save">
       <h2>{{ t.dutyList }}</h2>
       <p class="soft">{{ t.dutyHow }} {{ canSave ? '' : t.dutyEditors }}</p>
-      <Listing :reading="dutyListQuery" :empty="false" nothing="">
+      <Listing :query="dutyListQuery" :empty="false" empty-text="">
         <fieldset
           v-for="(level, index) in values.levels"
           :key="index"
@@ -84,7 +84,7 @@ async function save() {
           </div>
         </fieldset>
       </Listing>
-      <template v-if="canSave && dutyListQuery.answer.value" #buttons>
+      <template v-if="canSave && dutyListQuery.data.value" #buttons>
         <button class="button main" :disabled="!isChanged || form.busy">{{ t.save }}</button>
         <button v-if="values.levels.length < MAX_LEVELS" type="button" class="button" @click="addLevel">
           {{ t.addLevel }}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { readList, type Reading } from '../../api/answers'
 import { combinePaging, loadMoreWhile } from '../../api/paging'
+import { useListQuery, type Query } from '../../api/query'
 import { url } from '../../api/routes'
 import type { HearingReceipt, TopicView } from '../../api/types'
 import { t as assemblyWords } from '../../decisions/assembly/words'
@@ -37,13 +37,13 @@ const NEW_MATTER_KEY = 'new'
 const REPRESENTATIVES_KEY = 'representatives'
 const { chosen, choose } = useChoice()
 const community = account.value?.community
-const votesQuery = readList(url('/votes', { community: community }))
-const hearingsQuery = readList(url('/hearings', { community: community }))
-const hearingDraftsQuery = readList('/hearings/drafts')
-const topicsQuery = readList(url('/topics/raised', { community: community! }))
-const assembliesQuery = readList(url('/assemblies', { community: community }))
+const votesQuery = useListQuery(url('/votes', { community: community }))
+const hearingsQuery = useListQuery(url('/hearings', { community: community }))
+const hearingDraftsQuery = useListQuery('/hearings/drafts')
+const topicsQuery = useListQuery(url('/topics/raised', { community: community! }))
+const assembliesQuery = useListQuery(url('/assemblies', { community: community }))
 const courtyard = readMatters()
-const lists = [assembliesQuery, votesQuery, hearingsQuery, hearingDraftsQuery, topicsQuery, courtyard.reading]
+const lists = [assembliesQuery, votesQuery, hearingsQuery, hearingDraftsQuery, topicsQuery, courtyard.query]
 const paging = combinePaging(lists)
 const search = ref('')
 for (const list of lists) loadMoreWhile(list, () => !!search.value)
@@ -87,7 +87,7 @@ function rank({ state, isRunning }: Matter): number {
   if (ENDED_STATES.has(state)) return 2
   return isRunning ? 1 : 0
 }
-const itemsIn = <Item,>(list: Reading<{ items: Item[] }>): Item[] => list.answer.value?.items ?? []
+const itemsIn = <Item,>(list: Query<{ items: Item[] }>): Item[] => list.data.value?.items ?? []
 const allHearings = computed(() => [...itemsIn(hearingDraftsQuery), ...itemsIn(hearingsQuery)])
 
 /** Return whether a topic is admitted and has no hearing left for the committee to draft. */
@@ -158,13 +158,13 @@ const allRows = computed(() =>
 const rows = computed(() => allRows.value.filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase())))
 /** The matters that wait for the committee, oldest first. */
 const tasks = computed(() => allRows.value.filter(row => row.waits).reverse())
-const unloadedList = computed(() => lists.find(list => !list.answer.value))
+const unloadedList = computed(() => lists.find(list => !list.data.value))
 
 const selectedTopic = computed(() => itemsIn(topicsQuery).find(each => TOPIC_PREFIX + each.topic_id === chosen.value))
 const selectedSmallMatter = computed(() => courtyard.matters.value.find(({ id }) => SMALL_PREFIX + id === chosen.value))
 // The URL may name a matter on a page that is not loaded yet.
 loadMoreWhile(topicsQuery, () => chosen.value.startsWith(TOPIC_PREFIX) && !selectedTopic.value)
-loadMoreWhile(courtyard.reading, () => chosen.value.startsWith(SMALL_PREFIX) && !selectedSmallMatter.value)
+loadMoreWhile(courtyard.query, () => chosen.value.startsWith(SMALL_PREFIX) && !selectedSmallMatter.value)
 const refresh = () => Promise.all(lists.map(each => each.refresh()))
 
 async function openHearing(receipt: unknown) {
@@ -203,16 +203,16 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </div>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
-      <Listing :reading="{ ...votesQuery, ...paging }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing">
+      <Listing :query="{ ...votesQuery, ...paging }" :empty="!rows.length" :empty-text="search ? t.notFound : t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>
     <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
       <h2>{{ t.toDo }}</h2>
       <Listing
-        :reading="{ ...(unloadedList ?? votesQuery), ...paging }"
+        :query="{ ...(unloadedList ?? votesQuery), ...paging }"
         :empty="!tasks.length"
-        :nothing="t.nothingToDo"
+        :empty-text="t.nothingToDo"
       >
         <ul v-if="tasks.length" class="ruled-list">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">

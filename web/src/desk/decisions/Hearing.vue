@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
 import Actions from '../../steps/Actions.vue'
@@ -29,11 +29,11 @@ import WorkLine from './WorkLine.vue'
 const props = defineProps<{ hearingId: string }>()
 const emit = defineEmits<{ changed: []; topic: [id: string] }>()
 
-const workflowQuery = read(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
-const workflow = workflowQuery.answer
+const workflowQuery = useQuery(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
+const workflow = workflowQuery.data
 /** The hearing's public view, which a draft does not have yet. */
-const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
-const hearing = hearingQuery.answer
+const hearingQuery = useQuery(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
+const hearing = hearingQuery.data
 /** Only those who run a hearing see who takes part. */
 const { people, reveal, refresh: readPeople } = useParticipants(props.hearingId, () => hearing.value?.state)
 const selectedStep = ref('')
@@ -125,7 +125,7 @@ const startFollowUp = () =>
 </script>
 
 <template>
-  <Listing v-if="!workflow" :reading="workflowQuery" :empty="false" nothing="" />
+  <Listing v-if="!workflow" :query="workflowQuery" :empty="false" empty-text="" />
   <article v-else class="decision">
     <header>
       <p class="soft">{{ t.hearing }} · {{ t.hearingStates[workflow.state] }}</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { hasRole } from '../../session/session'
@@ -14,7 +14,7 @@ import { t } from './words'
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
 const props = defineProps<{ vote: VoteView; version?: number | undefined }>()
 const emit = defineEmits<{ answered: [] }>()
-const objectionsQuery = read(() => url('/votes/{vote_id}/objections', props.vote))
+const objectionsQuery = useQuery(() => url('/votes/{vote_id}/objections', props.vote))
 const answeringId = ref('')
 watch(
   () => props.vote.objections.length,
@@ -29,10 +29,10 @@ async function onAnswered() {
 </script>
 
 <template>
-  <section class="stack" v-if="objectionsQuery.answer.value?.items.length">
+  <section class="stack" v-if="objectionsQuery.data.value?.items.length">
     <h3 class="subheading">{{ t.objections }}</h3>
     <ul class="ruled-list">
-      <li v-for="each in objectionsQuery.answer.value?.items" :key="each.objection_id">
+      <li v-for="each in objectionsQuery.data.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
         <p class="soft">
           {{ t.about[each.about] }} · {{ formatDateTime(each.raised_at) }}

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 
 /** Shows an objector's masked name, linked to their record. */
 const props = defineProps<{ id: string }>()
-const person = read(() => url('/people/{person_id}', { person_id: props.id })).answer
+const person = useQuery(() => url('/people/{person_id}', { person_id: props.id })).data
 </script>
 
 <template>

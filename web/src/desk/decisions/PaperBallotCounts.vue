@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Counts from './papers/Counts.vue'
 import { t } from './words'
 
 /** The paper ballots of a vote, if there are any. */
 const props = defineProps<{ voteId: string }>()
-const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId })).answer
+const slips = useQuery(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId })).data
 </script>
 
 <template>

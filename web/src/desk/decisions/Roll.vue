@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { HomeSearchLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -24,7 +24,7 @@ const rows = ref<RollRow[] | null>(null)
 const hasMore = ref(false)
 const loading = useAction({ concurrent: true })
 
-const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
+const mandates = props.vote.candidates.length ? useQuery(() => url('/votes/{vote_id}/mandates', props.vote)).data : null
 /** A roll up to this size is shown in full. */
 const SHORT_ROLL_SIZE = 50
 const isShort = (props.vote.roll!.count ?? 0) <= SHORT_ROLL_SIZE

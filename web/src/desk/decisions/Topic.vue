@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
 import { hasRole } from '../../session/session'
@@ -19,11 +19,11 @@ const props = defineProps<{ topic: TopicView }>()
 const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; started: [procedure: Procedure, id: string] }>()
 const selectedStep = ref('')
 const selectedCorrection = ref('')
-const actionsQuery = read(() => url('/topics/{topic_id}/actions', props.topic))
+const actionsQuery = useQuery(() => url('/topics/{topic_id}/actions', props.topic))
 const isAdmitted = computed(() => props.topic.state === 'admitted')
 /** The steps that move the topic on. Once it is admitted, declining it counts as a correction instead. */
 const nextSteps = computed(() =>
-  (actionsQuery.answer.value?.actions ?? [])
+  (actionsQuery.data.value?.actions ?? [])
     .map(({ step }) => step)
     .filter(step => !isAdmitted.value || step !== 'decline'),
 )

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { t as topicWords } from '../../decisions/topics/words'
@@ -11,7 +11,7 @@ import WorkLine from './WorkLine.vue'
 
 /** Lists the proceedings and the work that followed from a topic, except those of `excludeId`. */
 const props = defineProps<{ topicId: string; excludeId?: string }>()
-const course = read(() => url('/topics/{topic_id}/course', { topic_id: props.topicId })).answer
+const course = useQuery(() => url('/topics/{topic_id}/course', { topic_id: props.topicId })).data
 const proceedings = computed(() => course.value?.proceedings.filter(({ about }) => about !== props.excludeId) ?? [])
 const work = computed(() => course.value?.work.filter(({ origin_id }) => origin_id !== props.excludeId) ?? [])
 /** By kind of proceeding, what precedes its id in the URL hash that selects it. */

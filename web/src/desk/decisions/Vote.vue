@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onScopeDispose, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
 import VoteScope from '../../decisions/result/VoteScope.vue'
@@ -34,10 +34,10 @@ const DoubtedSubjects = defineAsyncComponent(() => import('../../decisions/vote/
 const RepeatVote = defineAsyncComponent(() => import('./vote/RepeatVote.vue'))
 const Election = defineAsyncComponent(() => import('./election/Election.vue'))
 
-const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const workflowQuery = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
-const vote = voteQuery.answer
-const workflow = workflowQuery.answer
+const voteQuery = useQuery(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const workflowQuery = useQuery(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
+const vote = voteQuery.data
+const workflow = workflowQuery.data
 const selectedStep = ref('')
 const hasEndedEarly = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
@@ -110,7 +110,7 @@ async function refresh() {
 </script>
 
 <template>
-  <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
+  <Listing v-if="!vote" :query="voteQuery" :empty="false" empty-text="" />
   <article v-else class="decision">
     <header>
       <p class="soft">{{ voteKindLabel(vote) }} · {{ voteStateLabel(vote) }}</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { formatDateTime } from '../../time/format'
@@ -11,15 +11,15 @@ import { objectionPeriodEnd } from './vote/publication'
 
 /** A vote at the service counter ("window"): the objection form, and the objections that this clerk has recorded. */
 const props = defineProps<{ voteId: string }>()
-const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const vote = voteQuery.answer
+const voteQuery = useQuery(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const vote = voteQuery.data
 const objectionDeadline = computed(() =>
   vote.value?.published_at ? objectionPeriodEnd(vote.value) : vote.value?.roll_objections_until,
 )
 </script>
 
 <template>
-  <Listing v-if="!vote" :reading="voteQuery" :empty="false" nothing="" />
+  <Listing v-if="!vote" :query="voteQuery" :empty="false" empty-text="" />
   <article v-else class="stack">
     <h2>{{ vote.title }}</h2>
     <p v-if="objectionDeadline">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { unreadCount } from '../../notifications/unread'
 import { t } from './words'
@@ -8,7 +8,7 @@ import { t } from './words'
 // A link to the user's messages, with the unread count.
 
 const MAX_SHOWN_COUNT = 99
-const { answer: messagePage } = read(() => url('/messages', { everything: true, limit: 1 }), {
+const { data: messagePage } = useQuery(() => url('/messages', { everything: true, limit: 1 }), {
   canWait: true,
   isPrivate: true,
 })

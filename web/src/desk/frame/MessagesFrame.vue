@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { MessagePage } from '../../api/types'
 import { unreadCount } from '../../notifications/unread'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { GridView, InCharge } from '../../api/types'
 import { communities, nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { account, hasRole } from '../../session/session'
@@ -16,8 +16,8 @@ import { t } from './words'
 
 // 网格: lists each grid with its workers and their stand-ins.
 
-const gridsQuery = read(() => '/grids')
-const allGrids = computed(() => gridsQuery.answer.value?.items ?? [])
+const gridsQuery = useQuery(() => '/grids')
+const allGrids = computed(() => gridsQuery.data.value?.items ?? [])
 void readNames()
 
 const searchText = ref('')
@@ -27,7 +27,7 @@ const onlyVacant = ref(false)
 const gridToCover = ref<GridView>()
 const notice = ref('')
 const searchField = ref<InstanceType<typeof SearchField>>()
-useKeys([{ keys: ['f'], name: () => t.find, does: () => searchField.value?.$el.focus() }])
+useKeys([{ keys: ['f'], name: () => t.find, handler: () => searchField.value?.$el.focus() }])
 
 const regularWorkers = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
 const isVacant = (grid: GridView) => regularWorkers(grid).length === 0
@@ -83,7 +83,7 @@ function onStandInSaved(message: string) {
           }}
         </p>
       </div>
-      <Listing :reading="gridsQuery" :empty="!filteredGrids.length" :nothing="t.nothing">
+      <Listing :query="gridsQuery" :empty="!filteredGrids.length" :empty-text="t.nothing">
         <table v-if="filteredGrids.length" class="table">
           <thead>
             <tr>

@@ -18,7 +18,7 @@ import { t } from './words'
 // 运行: the system health page.
 
 const operationsQuery = readOperations()
-const state = operationsQuery.answer
+const state = operationsQuery.data
 /** Leaves out early warnings, which the server lists among the problems. */
 const problemCount = computed(() => state.value?.problems.filter(({ urgency }) => urgency !== 'early').length ?? 0)
 const warningCount = computed(() => (state.value?.problems.length ?? 0) - problemCount.value)
@@ -35,7 +35,7 @@ const runbookPage = ref('')
   <Frame :title="t.title">
     <div class="operations">
       <p v-if="operationsQuery.outageMessage()" role="alert" class="card away">{{ operationsQuery.outageMessage() }}</p>
-      <Listing :reading="operationsQuery" :empty="false" nothing="">
+      <Listing :query="operationsQuery" :empty="false" empty-text="">
         <template v-if="state">
           <header>
             <h2 :class="highestUrgency">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { Operations, ParkedView } from '../../api/types'
 import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
@@ -12,9 +12,9 @@ import { t } from './words'
 /** 搁置的消息: lists messages that a service failed to handle, and lets the operator replay them. */
 const { state } = defineProps<{ state: Operations }>()
 const REFRESH_MS = 5000
-const parkedQuery = read(() => '/operations/parked')
+const parkedQuery = useQuery(() => '/operations/parked')
 const unreachableServices = computed(() =>
-  (parkedQuery.answer.value?.silent ?? []).map(service => named(state.names, service)),
+  (parkedQuery.data.value?.silent ?? []).map(service => named(state.names, service)),
 )
 const timer = setInterval(() => void parkedQuery.refresh(), REFRESH_MS)
 onScopeDispose(() => clearInterval(timer))
@@ -39,9 +39,9 @@ function onReplayed() {
     <h2>{{ t.parkedMessages }}</h2>
     <p class="soft">{{ t.parkedHow }}</p>
     <p v-if="notice" role="status">{{ notice }}</p>
-    <Listing :reading="parkedQuery" :empty="false" nothing="">
+    <Listing :query="parkedQuery" :empty="false" empty-text="">
       <ul>
-        <li v-for="message in parkedQuery.answer.value?.items" :key="message.service + message.key">
+        <li v-for="message in parkedQuery.data.value?.items" :key="message.service + message.key">
           <div>
             <strong>{{ named(state.names, message.service) }}</strong>
             {{ localized(message.title) }}

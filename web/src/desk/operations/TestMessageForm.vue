@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { VendorAnswer } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
@@ -11,8 +11,8 @@ import { t } from './words'
 
 // Sends a test message on a channel that is set up, and shows what its vendor answers.
 
-const contactsQuery = read(() => '/me/contacts')
-const channels = computed(() => contactsQuery.answer.value?.connected ?? [])
+const contactsQuery = useQuery(() => '/me/contacts')
+const channels = computed(() => contactsQuery.data.value?.connected ?? [])
 const form = useForm({
   draft: 'test-message',
   initial: () => ({ channel: channels.value[0], to: '', asWarning: false }),

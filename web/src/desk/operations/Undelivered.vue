@@ -1,20 +1,20 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
 // Notifications that did not arrive, with the vendor's own code: it is what their support asks for.
 
-const undeliveredQuery = read(() => '/operations/undelivered')
+const undeliveredQuery = useQuery(() => '/operations/undelivered')
 </script>
 
 <template>
-  <section v-if="undeliveredQuery.answer.value?.items.length" class="card">
+  <section v-if="undeliveredQuery.data.value?.items.length" class="card">
     <h2>{{ t.undelivered }}</h2>
     <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
       <li
-        v-for="failure in undeliveredQuery.answer.value.items"
+        v-for="failure in undeliveredQuery.data.value.items"
         :key="failure.channel + failure.state + failure.reason"
       >
         <strong class="count">{{ t.times(failure.count) }}</strong>

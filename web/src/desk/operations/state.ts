@@ -1,17 +1,17 @@
 import { onScopeDispose, ref, watch } from 'vue'
-import { read, type Reading } from '../../api/answers'
 import { Problem } from '../../api/call'
 import { getResponse } from '../../api/client'
+import { useQuery, type Query } from '../../api/query'
 import type { Operations } from '../../api/types'
 import { t } from './words'
 
 const REFRESH_MS = 3000
 
 /** Poll the system's health while the page is visible. `outageMessage` explains a failed poll. */
-export function readOperations(): Reading<Operations> & { outageMessage: () => string } {
-  const operationsQuery = read(() => '/operations')
+export function readOperations(): Query<Operations> & { outageMessage: () => string } {
+  const operationsQuery = useQuery(() => '/operations')
   const outage = ref<keyof typeof t.away | null>(null)
-  watch(operationsQuery.problem, async problem => {
+  watch(operationsQuery.error, async problem => {
     outage.value = problem && (await diagnoseOutage(problem))
   })
   const timer = setInterval(() => {

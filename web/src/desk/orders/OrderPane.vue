@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { read, refreshAll } from '../../api/answers'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { OrderReceipt } from '../../api/types'
@@ -23,8 +23,8 @@ const Case = preloadComponent(() => import('../../case/Case.vue'))
 /** Only visible in print, so it is loaded lazily. */
 const OrderSlip = defineAsyncComponent(() => import('./OrderSlip.vue'))
 
-const orderQuery = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
-const order = orderQuery.answer
+const orderQuery = useQuery(() => url('/department/orders/{order_id}', { order_id: props.id }))
+const order = orderQuery.data
 
 const place = computed(() =>
   [nameOfCode(order.value?.community), nameOfCode(order.value?.grid), order.value?.case?.address]
@@ -41,7 +41,7 @@ async function onStepDone(receipt: unknown) {
 </script>
 
 <template>
-  <Listing :reading="orderQuery" :empty="false" nothing="">
+  <Listing :query="orderQuery" :empty="false" empty-text="">
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
         <CaseHold v-if="isActive" :id="order.case_id" />

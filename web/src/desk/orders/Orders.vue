@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read, readList } from '../../api/answers'
 import { callerId } from '../../api/call'
 import { api } from '../../api/client'
+import { useQuery, useListQuery } from '../../api/query'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import { describeDue } from '../../case/queue/due'
 import DepartmentTools from '../../case/steering/DepartmentTools.vue'
@@ -34,7 +34,7 @@ const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, stri
   returned: { state: 'returned' },
 }
 const MissingTexts = defineAsyncComponent(() => import('../../case/steering/MissingTexts.vue'))
-const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
+const colleagues = useQuery(() => '/department/colleagues', { canWait: true }).data
 const views = computed(() => {
   const standardViews = Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }])
   const colleagueViews = (colleagues.value?.items ?? [])
@@ -47,8 +47,8 @@ const search = ref('')
 const searchField = ref<InstanceType<typeof SearchField>>()
 const PAGE_SIZE = 50
 const ordersUrl = () => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value)
-const ordersQuery = readList(ordersUrl, PAGE_SIZE)
-const page = ordersQuery.answer
+const ordersQuery = useListQuery(ordersUrl, PAGE_SIZE)
+const page = ordersQuery.data
 const items = computed(() => page.value?.items ?? [])
 const needsSignature = (key: string) =>
   items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
@@ -75,10 +75,10 @@ const rows = computed<QueueRow[]>(() =>
 const queue = useQueue(
   () => rows.value,
   [
-    { keys: ['s'], name: () => t.sign, does: () => void sign() },
-    { keys: ['e'], name: () => t.complete, does: (): void => void (step.value = 'complete') },
-    { keys: ['p'], name: () => t.print, does: printPage },
-    { keys: ['/'], name: () => t.find, does: () => (searchField.value?.$el as HTMLElement).focus() },
+    { keys: ['s'], name: () => t.sign, handler: () => void sign() },
+    { keys: ['e'], name: () => t.complete, handler: (): void => void (step.value = 'complete') },
+    { keys: ['p'], name: () => t.print, handler: printPage },
+    { keys: ['/'], name: () => t.find, handler: () => (searchField.value?.$el as HTMLElement).focus() },
   ],
   { canPick: true },
 )
@@ -123,8 +123,8 @@ function onDone(message: string) {
     :title="t.title"
     :rows="rows"
     :queue="queue"
-    :reading="ordersQuery"
-    :nothing="search ? t.notFound : t.nothing"
+    :query="ordersQuery"
+    :empty-text="search ? t.notFound : t.nothing"
     can-pick
   >
     <template #tools>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url, type Url } from '../../api/routes'
 import type { AgreementView, PledgeView } from '../../api/types'
 import { hasRole } from '../../session/session'
@@ -13,8 +13,8 @@ import { t } from './words'
 
 // 共驻共建: the agreements between the user's community and its partner organisations.
 
-const agreementsQuery = read(() => '/agreements')
-const agreements = agreementsQuery.answer
+const agreementsQuery = useQuery(() => '/agreements')
+const agreements = agreementsQuery.data
 /** The open form, or null. `renews` is null for a new agreement. */
 const editor = shallowRef<{ renews: AgreementView | null } | null>(null)
 const { openStep, sendStep } = useStepDialog()
@@ -42,7 +42,7 @@ function onSaved() {
         {{ t.draftAgreement }}
       </button>
     </header>
-    <Listing :reading="agreementsQuery" :empty="!agreements?.items.length" :nothing="t.noAgreements">
+    <Listing :query="agreementsQuery" :empty="!agreements?.items.length" :empty-text="t.noAgreements">
       <ul class="stack">
         <li v-for="agreement in agreements?.items" :key="agreement.agreement_id" class="card">
           <header class="wrap apart">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { nameOfCode } from '../../district/names'
 import { account, hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
@@ -16,12 +16,12 @@ import { t } from './words'
 // 一委一居一中心: lists each community with its three bodies, the user's own first.
 
 const MIN_CENTRE_HUNDREDTHS_M2 = 100 * 100
-const organisationQuery = read(() => '/organisation')
+const organisationQuery = useQuery(() => '/organisation')
 const search = ref('')
 const visibleCommunities = computed(() => {
   const rank = (code: string): number => (code === account.value?.community ? 0 : 1)
   const matches =
-    organisationQuery.answer.value?.items.filter(({ name }) =>
+    organisationQuery.data.value?.items.filter(({ name }) =>
       localized(name).toLowerCase().includes(search.value.toLowerCase()),
     ) ?? []
   return matches.sort((a, b) => rank(a.code) - rank(b.code))
@@ -50,7 +50,7 @@ const appointSecretary = () =>
   <div class="stack">
     <header class="wrap apart">
       <div>
-        <h2>{{ localized(organisationQuery.answer.value?.district) || t.parts.chart }}</h2>
+        <h2>{{ localized(organisationQuery.data.value?.district) || t.parts.chart }}</h2>
         <p class="soft">{{ t.chartHow }}</p>
       </div>
       <div class="wrap">
@@ -61,7 +61,7 @@ const appointSecretary = () =>
       </div>
     </header>
     <PlaceTimeline />
-    <Listing :reading="organisationQuery" :empty="false" nothing="">
+    <Listing :query="organisationQuery" :empty="false" empty-text="">
       <ul class="columns">
         <li v-for="community in visibleCommunities" :key="community.code" class="card">
           <header class="wrap apart">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { t as careWords } from '../../care/words'
@@ -16,7 +16,7 @@ const { file, effects, nameOf } = defineProps<{
 }>()
 type Phase = 'before' | 'after'
 // Only the district sees the plan, and the cases and money behind it.
-const preview = file.plan ? read(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).answer : null
+const preview = file.plan ? useQuery(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).data : null
 
 // Indexes into the result of `rowValues`.
 const STAFF_COLUMN = 2

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { LedgerLine, TaskMoney } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
@@ -28,8 +28,8 @@ const isBookkeeper = computed(() => hasRole('committee') && communityCode.value 
 const ledgerEndpoint = computed(() => (isBookkeeper.value || hasRole('inspector') ? 'books' : 'accounts'))
 const ledgerUrl = () =>
   url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
-const ledgerQuery = readList(ledgerUrl, PAGE_SIZE, { isPrivate: true })
-const ledger = ledgerQuery.answer
+const ledgerQuery = useListQuery(ledgerUrl, PAGE_SIZE, { isPrivate: true })
+const ledger = ledgerQuery.data
 const { openStep, sendStep } = useStepDialog()
 
 const amountField = (fen?: number): Field<'amount_fen'> => ({
@@ -134,7 +134,7 @@ const describeLine = (line: LedgerLine): string =>
         </button>
       </div>
     </header>
-    <Listing :reading="ledgerQuery" :empty="!ledger?.items.length" :nothing="t.noLines">
+    <Listing :query="ledgerQuery" :empty="!ledger?.items.length" :empty-text="t.noLines">
       <template v-if="ledger">
         <div class="both">
           <dl class="card figures">

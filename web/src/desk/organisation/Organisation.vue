@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, type Component } from 'vue'
-import { refreshAll } from '../../api/answers'
+import { refreshAll } from '../../api/query'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
 import { hasRole } from '../../session/session'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { BranchView, OfferView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
@@ -15,10 +15,10 @@ import { t } from './words'
 
 // For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device.
 
-const partyQuery = read(() => '/party', { isPrivate: true })
-const party = partyQuery.answer
+const partyQuery = useQuery(() => '/party', { isPrivate: true })
+const party = partyQuery.data
 const isForbidden = computed(
-  () => partyQuery.problem.value instanceof Problem && partyQuery.problem.value.status === 403,
+  () => partyQuery.error.value instanceof Problem && partyQuery.error.value.status === 403,
 )
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const
@@ -68,7 +68,7 @@ const recordService = ({ offer_id }: OfferView) =>
       <p class="soft">{{ t.partyHow }}</p>
     </header>
     <p v-if="isForbidden" class="aside">{{ t.notSecretary }}</p>
-    <Listing v-else :reading="partyQuery" :empty="false" nothing="">
+    <Listing v-else :query="partyQuery" :empty="false" empty-text="">
       <template v-if="party">
         <section class="card">
           <h3>{{ t.offers(party.used, party.offers.length) }}</h3>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { nameOfCode, readNames } from '../../district/names'
 import { hasRole } from '../../session/session'
@@ -19,8 +19,8 @@ const emit = defineEmits<{ edit: []; drafted: [id: string] }>()
 const STAGES = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
 const REFRESH_MS = 5000
 const pathParams = { reorganisation_id: id }
-const fileQuery = read(() => url('/reorganisations/{reorganisation_id}/file', pathParams))
-const file = fileQuery.answer
+const fileQuery = useQuery(() => url('/reorganisations/{reorganisation_id}/file', pathParams))
+const file = fileQuery.data
 const reorganisation = computed(() => file.value!.public)
 const allowsStep = (step: string): boolean => file.value!.steps.includes(step)
 const placeName = (code: string): string => {
@@ -82,7 +82,7 @@ watch(file, (current, before, onCleanup) => {
 </script>
 
 <template>
-  <Listing :reading="fileQuery" :empty="false" nothing="">
+  <Listing :query="fileQuery" :empty="false" empty-text="">
     <article v-if="file" class="stack">
       <header>
         <h2>{{ reorganisation.title }}</h2>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
@@ -12,7 +12,7 @@ import { t } from './words'
 const { chosen } = defineProps<{ chosen: string[] }>()
 const emit = defineEmits<{ choose: [segments: string[]] }>()
 const NEW = 'new'
-const reorganisationsQuery = read(() => '/reorganisations/files')
+const reorganisationsQuery = useQuery(() => '/reorganisations/files')
 const id = computed(() => chosen[0] ?? '')
 
 function show(selectedId: string) {
@@ -32,12 +32,12 @@ function show(selectedId: string) {
       </button>
     </header>
     <Listing
-      :reading="reorganisationsQuery"
-      :empty="!reorganisationsQuery.answer.value?.items.length"
-      :nothing="t.none"
+      :query="reorganisationsQuery"
+      :empty="!reorganisationsQuery.data.value?.items.length"
+      :empty-text="t.none"
     >
       <ul class="stack">
-        <li v-for="item in reorganisationsQuery.answer.value?.items" :key="item.reorganisation_id" class="card">
+        <li v-for="item in reorganisationsQuery.data.value?.items" :key="item.reorganisation_id" class="card">
           <div class="wrap apart">
             <button type="button" class="button plain" @click="show(item.reorganisation_id)">{{ item.title }}</button>
             <p class="wrap">

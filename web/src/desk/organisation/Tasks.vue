@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OwnTask } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
@@ -16,8 +16,8 @@ import { t } from './words'
 // 费随事转: tasks delegated by the user's department or to the user's community, with their funding.
 
 const ownDepartment = account.value?.department ?? ''
-const catalogue = read(() => '/tasks/entry-list').answer
-const tasksQuery = read(() => '/tasks/own', { isPrivate: true })
+const catalogue = useQuery(() => '/tasks/entry-list').data
+const tasksQuery = useQuery(() => '/tasks/own', { isPrivate: true })
 const delegableItems = computed(
   () => catalogue.value?.items.filter(({ departments }) => departments.includes(ownDepartment)) ?? [],
 )
@@ -68,9 +68,9 @@ const reopen = (task: OwnTask) =>
       </div>
       <button v-if="delegableItems.length" type="button" class="button main" @click="propose">{{ t.propose }}</button>
     </header>
-    <Listing :reading="tasksQuery" :empty="!tasksQuery.answer.value?.items.length" :nothing="t.noTasks">
+    <Listing :query="tasksQuery" :empty="!tasksQuery.data.value?.items.length" :empty-text="t.noTasks">
       <ul class="stack">
-        <li v-for="task in tasksQuery.answer.value?.items" :key="task.task_id" class="card">
+        <li v-for="task in tasksQuery.data.value?.items" :key="task.task_id" class="card">
           <div class="wrap apart">
             <p class="text">
               {{ task.text }}

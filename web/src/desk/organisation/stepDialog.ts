@@ -1,7 +1,7 @@
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
 import { useAction, type Action } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import type { Answer, Body, Target } from '../../api/routes'
 import type { Option } from '../../forms/field'
 

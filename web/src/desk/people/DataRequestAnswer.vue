@@ -21,12 +21,12 @@ const form = useForm({
 })
 const { values } = form
 const isDeletion = computed(() => props.request.kind === 'deletion')
-const isCheckedByMe = computed(() => props.request.checked_by === account.value?.account_id)
-const canApproveDeletion = computed(() => !isCheckedByMe.value && !props.request.still_needed.length)
+const isApprovedByMe = computed(() => props.request.checked_by === account.value?.account_id)
+const canApproveDeletion = computed(() => !isApprovedByMe.value && !props.request.still_needed.length)
 const isSecondApproval = computed(() => props.request.state === 'checked')
 const deletionHint = computed(() => {
-  if (isCheckedByMe.value) return t.otherConfirms
-  return isSecondApproval.value ? t.confirmHow : t.deletionHow
+  if (isApprovedByMe.value) return t.awaitsSecondApprover
+  return isSecondApproval.value ? t.secondApprovalHint : t.firstApprovalHint
 })
 
 async function sendAnswer({ agreed }: { agreed: boolean }) {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { readPages } from '../../api/answers'
 import { api } from '../../api/client'
+import { readPages } from '../../api/query'
 import { url } from '../../api/routes'
 import type { HomeView, PersonView, UnitView } from '../../api/types'
 import { nameOf, words } from '../../words/words'

@@ -156,9 +156,9 @@ function moveSelection(offset: number) {
   void nextTick(() => document.querySelector('.found [aria-current=true]')?.scrollIntoView({ block: 'nearest' }))
 }
 useKeys([
-  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveSelection(1) },
-  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveSelection(-1) },
-  ...(canEdit ? [{ keys: ['f'], name: () => t.search, does: () => searchField.value?.focus() }] : []),
+  { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => moveSelection(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => moveSelection(-1) },
+  ...(canEdit ? [{ keys: ['f'], name: () => t.search, handler: () => searchField.value?.focus() }] : []),
 ])
 </script>
 

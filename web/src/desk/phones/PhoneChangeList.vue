@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import HolderLink from './HolderLink.vue'
@@ -8,7 +8,7 @@ import { t } from './words'
 
 /** Lists the district's phone number changes that await confirmation, or were made close to a vote. */
 const { only } = defineProps<{ only: 'pending' | 'near_vote' }>()
-const changesQuery = readList(
+const changesQuery = useListQuery(
   () => url('/phones/changes', { pending: only === 'pending', near_vote: only === 'near_vote' }),
   undefined,
   { isPrivate: true },
@@ -16,9 +16,9 @@ const changesQuery = readList(
 </script>
 
 <template>
-  <Listing :reading="changesQuery" :empty="!changesQuery.answer.value?.items.length" :nothing="t.nothing">
+  <Listing :query="changesQuery" :empty="!changesQuery.data.value?.items.length" :empty-text="t.nothing">
     <ol>
-      <li v-for="change in changesQuery.answer.value?.items" :key="change.change_id">
+      <li v-for="change in changesQuery.data.value?.items" :key="change.change_id">
         <HolderLink :person="change.person" />
         <PhoneChange :change="change" />
       </li>

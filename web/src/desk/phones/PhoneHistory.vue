@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { read } from '../../api/answers'
 import { ConfirmPhoneLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -14,10 +14,10 @@ import { t } from './words'
 
 /** Lists the changes of a resident's phone number. The guidance centre confirms the latest one here. */
 const { person } = defineProps<{ person: PersonView }>()
-const changesQuery = read(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), {
+const changesQuery = useQuery(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), {
   isPrivate: true,
 })
-const changes = computed(() => changesQuery.answer.value?.items ?? [])
+const changes = computed(() => changesQuery.data.value?.items ?? [])
 const canConfirm = computed(() => changes.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
 const form = useForm({
   draft: `confirm-phone ${person.person_id}`,

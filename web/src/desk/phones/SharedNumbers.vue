@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import HolderLink from './HolderLink.vue'
@@ -7,13 +7,13 @@ import { t } from './words'
 
 // Lists phone numbers that several households share.
 
-const sharedNumbersQuery = readList(() => url('/phones/shared', {}), undefined, { isPrivate: true })
+const sharedNumbersQuery = useListQuery(() => url('/phones/shared', {}), undefined, { isPrivate: true })
 </script>
 
 <template>
-  <Listing :reading="sharedNumbersQuery" :empty="!sharedNumbersQuery.answer.value?.items.length" :nothing="t.nothing">
+  <Listing :query="sharedNumbersQuery" :empty="!sharedNumbersQuery.data.value?.items.length" :empty-text="t.nothing">
     <ol>
-      <li v-for="number in sharedNumbersQuery.answer.value?.items" :key="number.holders[0]?.person_id">
+      <li v-for="number in sharedNumbersQuery.data.value?.items" :key="number.holders[0]?.person_id">
         <p>
           <b>{{ number.phone }}</b>
           · {{ t.households(number.households) }}

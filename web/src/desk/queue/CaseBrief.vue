@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Pictures from '../../case/Pictures.vue'
 import { nameOfCode } from '../../district/names'
@@ -11,8 +11,8 @@ import { t } from './words'
 
 /** A summary of the case behind an order or agenda item. With `short`, only its title. */
 const props = defineProps<{ id: string; short?: boolean }>()
-const caseView = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
-const evidence = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
+const caseView = useQuery(() => url('/cases/{case_id}', { case_id: props.id })).data
+const evidence = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.id })).data
 const place = computed(() =>
   [nameOfCode(caseView.value?.community), nameOfCode(caseView.value?.grid), caseView.value?.address]
     .filter(Boolean)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import Case from '../../case/Case.vue'
@@ -15,14 +15,14 @@ defineSlots<{
   default?(props: { view: CaseView }): unknown
 }>()
 
-const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = caseQuery.answer
+const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
+const view = caseQuery.data
 
 defineExpose({ view })
 </script>
 
 <template>
-  <Listing :reading="caseQuery" :empty="false" nothing="">
+  <Listing :query="caseQuery" :empty="false" empty-text="">
     <slot v-if="view" name="top" />
     <Case v-if="view" :view="view" layout="pane">
       <template #now>

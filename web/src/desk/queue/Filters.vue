@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { afterPageLoads } from '../../api/answers'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
+import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'

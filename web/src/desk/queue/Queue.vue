@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { List, Reading } from '../../api/answers'
+import type { ListQuery, Query } from '../../api/query'
 import { readNames } from '../../district/names'
 import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
@@ -13,9 +13,9 @@ const props = defineProps<{
   rows: QueueRow[]
   queue: QueueState
   /** The query that loads the rows. */
-  reading: Reading<unknown> & Partial<List<unknown>>
+  query: Query<unknown> & Partial<ListQuery<unknown>>
   /** The text for an empty queue. */
-  nothing?: string
+  emptyText?: string
   /** Rows can be ticked for a bulk action. */
   canPick?: boolean
 }>()
@@ -38,14 +38,14 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
             {{ t.pickAll }}
           </label>
           <span class="soft" role="status">
-            {{ reading.answer.value ? t.count(rows.length, !!reading.hasMore?.()) : '' }}
+            {{ query.data.value ? t.count(rows.length, !!query.hasMore?.()) : '' }}
             <b v-if="lateCount" class="late">· {{ t.lateCount(lateCount) }}</b>
           </span>
         </div>
       </div>
       <div class="queue">
         <div class="rows">
-          <Listing :reading="reading" :empty="!rows.length" :nothing="nothing ?? t.allDone">
+          <Listing :query="query" :empty="!rows.length" :empty-text="emptyText ?? t.allDone">
             <ol>
               <li v-for="row in rows" :key="row.key" :class="{ canPick, current: row.key === selectedKey }">
                 <label v-if="canPick" class="pick">

@@ -95,10 +95,10 @@ export function useQueue(rows: () => QueueRow[], pageShortcuts: Shortcut[] = [],
   onMounted(selectFirst)
   useKeys([
     ...pageShortcuts,
-    { keys: ['j', 'arrowdown'], name: () => t.next, does: () => moveSelection(1) },
-    { keys: ['k', 'arrowup'], name: () => t.previous, does: () => moveSelection(-1) },
+    { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => moveSelection(1) },
+    { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => moveSelection(-1) },
     ...(canPick
-      ? [{ keys: ['x'], name: () => t.pickIt, does: () => selectedKey.value && toggleChecked(selectedKey.value) }]
+      ? [{ keys: ['x'], name: () => t.pickIt, handler: () => selectedKey.value && toggleChecked(selectedKey.value) }]
       : []),
   ] as Shortcut[])
   return { selectedKey, checkedKeys, notice, step, choose, toggleChecked, advance, resetOnChange }

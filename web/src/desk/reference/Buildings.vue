@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
@@ -13,11 +13,11 @@ import { t } from './words'
 // Finds a building by its name or grid, renames it, or removes it if it is empty.
 
 const MAX_SHOWN = 30
-const buildingsQuery = read(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
+const buildingsQuery = useQuery(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
 const search = ref('')
 const gridName = ({ parent }: PlaceView) => itemName('place', parent!)
 const matches = computed(() =>
-  (buildingsQuery.answer.value?.items ?? []).filter(each =>
+  (buildingsQuery.data.value?.items ?? []).filter(each =>
     `${nameOf(each)} ${gridName(each)}`.includes(search.value.trim()),
   ),
 )
@@ -51,7 +51,7 @@ function onRenamed(name: string) {
     <section>
       <SearchField v-model="search" :label="t.findBuilding" is-local />
       <p role="status">{{ statusMessage }}</p>
-      <Listing :reading="buildingsQuery" :empty="!matches.length" :nothing="t.nothingFound">
+      <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
         <ul>
           <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
             <BuildingForm

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
 import { Letterhead } from '../../district/lazyLetterhead'
@@ -45,31 +45,31 @@ const beforeQuery = readReview(() => ranges.value.before)
 const lastYearQuery = readReview(() => ranges.value.lastYear)
 const reviews = computed(
   () =>
-    shownQuery.answer.value && {
-      shown: shownQuery.answer.value,
-      before: beforeQuery.answer.value,
-      lastYear: lastYearQuery.answer.value,
+    shownQuery.data.value && {
+      shown: shownQuery.data.value,
+      before: beforeQuery.data.value,
+      lastYear: lastYearQuery.data.value,
     },
 )
-const failedQueries = computed(() => [shownQuery, beforeQuery, lastYearQuery].filter(({ problem }) => problem.value))
+const failedQueries = computed(() => [shownQuery, beforeQuery, lastYearQuery].filter(({ error }) => error.value))
 const workloadQuery = readWorkload(() => period.value)
-const previousWorkload = readWorkload(() => ranges.value.before, { canWait: true }).answer
+const previousWorkload = readWorkload(() => ranges.value.before, { canWait: true }).data
 const isPast = computed(() => period.value.until <= today)
-const loadedFigures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
+const loadedFigures = useQuery(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
   canWait: true,
-}).answer
+}).data
 const figures = computed(() => {
   const loaded = loadedFigures.value
   // A current period ends on the server's date, which is later than `today` if the page was left open overnight.
   const matchesPeriod = loaded && (isPast.value ? loaded.until === period.value.until : loaded.until > today)
   return matchesPeriod ? loaded : null
 })
-const overdueOrders = read(() => url('/orders', { overdue: true, order: 'due', limit: MAX_OVERDUE_FETCHED }), {
+const overdueOrders = useQuery(() => url('/orders', { overdue: true, order: 'due', limit: MAX_OVERDUE_FETCHED }), {
   canWait: true,
-}).answer
+}).data
 void readNames()
 
-const workload = workloadQuery.answer
+const workload = workloadQuery.data
 const casesUrl = (count: TableFilters['work']): string => caseTableUrl({ ...period.value, work: count })
 /** Sum the communities of the whole district, or of one street office. */
 const sumWorkload = (source: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
@@ -168,14 +168,14 @@ usePageClass('has-report')
         </div>
       </header>
       <ErrorMessage :error="exporting.error" />
-      <Listing v-if="failedQueries[0]" :reading="failedQueries[0]" :empty="false" nothing="" />
+      <Listing v-if="failedQueries[0]" :query="failedQueries[0]" :empty="false" empty-text="" />
       <NotableChanges
         v-if="reviews?.before"
         :shown="reviews.shown"
         :before="reviews.before"
         :last-year="reviews.lastYear"
       />
-      <Listing :reading="workloadQuery" :empty="false" nothing="">
+      <Listing :query="workloadQuery" :empty="false" empty-text="">
         <template v-if="workload">
           <dl class="numbers">
             <div>

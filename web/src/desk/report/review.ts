@@ -1,5 +1,5 @@
 import { computed } from 'vue'
-import { read, type Reading } from '../../api/answers'
+import { useQuery, type Query } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
 import { addDays } from '../../time/calendar'
@@ -16,23 +16,23 @@ export interface Reviews {
 }
 
 /** Hide the previous answer while another range loads, so that no number appears under the wrong heading. */
-function onlyForRange<Value extends DateRange>(query: Reading<Value>, days: () => DateRange): Reading<Value> {
-  const answer = computed(() => {
-    const loaded = query.answer.value
+function onlyForRange<Value extends DateRange>(query: Query<Value>, days: () => DateRange): Query<Value> {
+  const data = computed(() => {
+    const loaded = query.data.value
     return loaded?.since === days().since && loaded.until === days().until ? loaded : null
   })
-  return { ...query, answer }
+  return { ...query, data }
 }
 
 export const readReview = (days: () => DateRange) =>
   onlyForRange(
-    read(() => url('/figures/review', days()), { skipRefreshAll: true }),
+    useQuery(() => url('/figures/review', days()), { skipRefreshAll: true }),
     days,
   )
 
 export const readWorkload = (days: () => DateRange, { canWait = false } = {}) =>
   onlyForRange(
-    read(() => url('/figures/workload', days()), { skipRefreshAll: true, canWait }),
+    useQuery(() => url('/figures/workload', days()), { skipRefreshAll: true, canWait }),
     days,
   )
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Setup } from '../../api/types'
 import { overviewTexts, type Step } from './steps'
@@ -12,8 +12,8 @@ import { t } from './words'
 const props = defineProps<{ setup: Setup; next: Step | null }>()
 const emit = defineEmits<{ open: [step: Step] }>()
 
-const anyCaseQuery = read(() => url('/cases', { limit: 1 }), { isPrivate: true })
-const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.answer.value?.items.length))
+const anyCaseQuery = useQuery(() => url('/cases', { limit: 1 }), { isPrivate: true })
+const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.data.value?.items.length))
 </script>
 
 <template>

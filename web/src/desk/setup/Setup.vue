@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch, type Component } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { useChoice } from '../../router/choice'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
@@ -34,8 +34,8 @@ const LINKS: Partial<Record<Step, { href: string; label: () => string }>> = {
 }
 
 const { chosen, choose } = useChoice()
-const setupQuery = read(() => '/setup', { isPrivate: true })
-const districtQuery = read(() => '/district')
+const setupQuery = useQuery(() => '/setup', { isPrivate: true })
+const districtQuery = useQuery(() => '/district')
 const operationsQuery = readOperations()
 const isUnsaved = ref(false)
 watch(chosen, () => (isUnsaved.value = false))
@@ -43,11 +43,11 @@ const refresh = () => Promise.all([setupQuery.refresh(), districtQuery.refresh()
 
 const setupState = computed(
   () =>
-    setupQuery.answer.value &&
-    districtQuery.answer.value && {
-      setup: setupQuery.answer.value,
-      district: nameOf(districtQuery.answer.value),
-      backedUpAt: operationsQuery.answer.value?.backed_up_at ?? null,
+    setupQuery.data.value &&
+    districtQuery.data.value && {
+      setup: setupQuery.data.value,
+      district: nameOf(districtQuery.data.value),
+      backedUpAt: operationsQuery.data.value?.backed_up_at ?? null,
     },
 )
 const progress = computed(() => (setupState.value ? checklistProgress(setupState.value) : []))
@@ -79,7 +79,7 @@ function openStep(step: string) {
         <progress :value="doneCount" :max="progress.length" :aria-label="t.title" />
       </div>
       <Rows v-if="setupState" :rows="rows" :chosen="chosen" @choose="openStep" />
-      <Listing v-else :reading="setupQuery.answer.value ? districtQuery : setupQuery" :empty="false" nothing="" />
+      <Listing v-else :query="setupQuery.data.value ? districtQuery : setupQuery" :empty="false" empty-text="" />
     </template>
 
     <template v-if="setupState">

@@ -10,7 +10,7 @@ import { hasRole } from '../../session/session'
 const props = defineProps<{ search: string; emptyText?: string }>()
 const READER_ROLES = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'committee']
 const DEBOUNCE_MS = 300
-const { answer: results, error } = useSearch(
+const { data: results, error } = useSearch(
   () => (READER_ROLES.some(hasRole) ? props.search : ''),
   q => api.post('/history/search', { q }),
   DEBOUNCE_MS,

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { HistoryImport } from '../../api/types'
 import { t } from '../../case/tickets/words'
@@ -15,7 +15,7 @@ import SheetImport from './SheetImport.vue'
 
 // Lets an operator import a previous system's closed cases, and undo a faulty import.
 
-const importsQuery = read(() => '/history/imports')
+const importsQuery = useQuery(() => '/history/imports')
 const search = ref('')
 const removing = useAction()
 const removeImport = ({ import_id: id, cases }: HistoryImport) =>
@@ -34,10 +34,10 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
         <p class="soft">{{ t.historyHow }}</p>
       </header>
       <SheetImport kind="history" @imported="importsQuery.refresh" />
-      <section v-if="importsQuery.answer.value?.items.length" class="wide">
+      <section v-if="importsQuery.data.value?.items.length" class="wide">
         <h3>{{ t.imports }}</h3>
         <ul>
-          <li v-for="batch in importsQuery.answer.value.items" :key="batch.import_id">
+          <li v-for="batch in importsQuery.data.value.items" :key="batch.import_id">
             {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
             <span v-if="batch.removed_at" class="soft">{{ t.removed(formatFullDateTime(batch.removed_at)) }}</span>
             <button v-else type="button" class="button plain" :disabled="removing.busy" @click="removeImport(batch)">

@@ -73,7 +73,9 @@ const onColumnChange = (field: string, event: Event) =>
   importing.run(() => mapColumn(field, (event.target as HTMLSelectElement).value))
 const startImport = () => importing.run(() => importAll().finally(() => emit('imported')), onImportError)
 function onImportError(error: unknown) {
-  if (!isFinalRefusal(error) && !report.value?.left) importing.error = t.unanswered
+  const isPartlyImported = !!report.value?.left
+  const hasOwnMessage = isFinalRefusal(error) || isPartlyImported
+  if (!hasOwnMessage) importing.error = t.unanswered
 }
 const exportResults = () => importing.run(() => downloadResults(file.value!, report.value!.columns))
 </script>

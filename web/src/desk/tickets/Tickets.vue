@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { TicketCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { inOneLanguage } from '../../district/title'
@@ -20,12 +20,12 @@ import SheetImport from './SheetImport.vue'
 
 // Tickets from the city's 12345 platform: import them, export results, and list those still open.
 
-const openTicketsQuery = read(() => '/city-tickets', { isPrivate: true })
+const openTicketsQuery = useQuery(() => '/city-tickets', { isPrivate: true })
 const ticketsDangerFirst = computed(() =>
-  [...(openTicketsQuery.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
+  [...(openTicketsQuery.data.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
 )
 const describeState = ({ state, lead, danger }: TicketCase): string =>
-  [danger && words.danger, words.states[state], lead && named(openTicketsQuery.answer.value?.names, lead)]
+  [danger && words.danger, words.states[state], lead && named(openTicketsQuery.data.value?.names, lead)]
     .filter(Boolean)
     .join(' · ')
 const formatDeadline = (dueAt: string) => (isPast(dueAt) ? t.wasDue : t.dueBy)(formatDateTime(dueAt))
@@ -63,9 +63,9 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
       <section class="open">
         <h3>{{ t.waiting }}</h3>
         <Listing
-          :reading="openTicketsQuery"
-          :empty="!openTicketsQuery.answer.value?.items.length"
-          :nothing="t.noneWaiting"
+          :query="openTicketsQuery"
+          :empty="!openTicketsQuery.data.value?.items.length"
+          :empty-text="t.noneWaiting"
         >
           <ul>
             <li v-for="ticket in ticketsDangerFirst" :key="ticket.case_id">

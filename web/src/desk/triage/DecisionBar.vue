@@ -53,14 +53,14 @@ function startMerge() {
 }
 
 useKeys([
-  { keys: ['1', '2', '3'], name: () => t.takeSuggestion, does: acceptSuggestion },
-  { keys: ['enter', 'c'], name: () => t.more, does: () => openDialog('category') },
-  { keys: ['m'], name: () => t.merge, does: startMerge },
-  { keys: ['n'], name: () => t.nextSimilar, does: merge.nextSimilar },
-  { keys: ['a'], name: () => t.ask, does: () => openDialog('question', canAsk.value) },
-  { keys: ['r'], name: () => t.refuse, does: () => openDialog('refusal') },
-  { keys: ['s'], name: () => t.split, does: () => openDialog('split', canSplit.value) },
-  { keys: ['l'], name: () => t.chooseLead, does: () => openDialog('lead') },
+  { keys: ['1', '2', '3'], name: () => t.takeSuggestion, handler: acceptSuggestion },
+  { keys: ['enter', 'c'], name: () => t.more, handler: () => openDialog('category') },
+  { keys: ['m'], name: () => t.merge, handler: startMerge },
+  { keys: ['n'], name: () => t.nextSimilar, handler: merge.nextSimilar },
+  { keys: ['a'], name: () => t.ask, handler: () => openDialog('question', canAsk.value) },
+  { keys: ['r'], name: () => t.refuse, handler: () => openDialog('refusal') },
+  { keys: ['s'], name: () => t.split, handler: () => openDialog('split', canSplit.value) },
+  { keys: ['l'], name: () => t.chooseLead, handler: () => openDialog('lead') },
 ])
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read, refreshAll } from '../../api/answers'
+import { useQuery, refreshAll } from '../../api/query'
 import type { CaseSummary, CaseView, RefuseCase } from '../../api/types'
 import { ActionForm } from '../../steps/lazyForm'
 import { categoryPickerItems, selectableCategories } from '../../steps/work'
@@ -26,7 +26,7 @@ const dialog = defineModel<DialogName | null>({ required: true })
 const emit = defineEmits<{ classify: [category: string] }>()
 const { queue, decisions, merge } = useTriage()
 
-const departments = read(() => '/reference/departments').answer
+const departments = useQuery(() => '/reference/departments').data
 const firstTarget = computed(() => decisions.targets[0])
 const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))

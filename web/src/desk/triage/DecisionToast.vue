@@ -8,7 +8,7 @@ import { t } from './words'
 // Confirms the last triage decision, and offers to undo it until it is sent.
 
 const { queue, decisions } = useTriage()
-useKeys([{ keys: ['z'], name: () => t.undo, does: decisions.undoLast }])
+useKeys([{ keys: ['z'], name: () => t.undo, handler: decisions.undoLast }])
 </script>
 
 <template>

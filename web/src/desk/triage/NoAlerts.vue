@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { channelAdvice, isReachable } from '../../notifications/advice'
 import { t } from '../../notifications/words'
 
 // Warns a dispatcher who has no notification channel. Loaded once, since case updates do not affect it.
 
 const ONCE = { canWait: true, skipRefreshAll: true }
-const contacts = read(() => '/me/contacts', ONCE).answer
-const settings = read(() => '/me/notifications', ONCE).answer
+const contacts = useQuery(() => '/me/contacts', ONCE).data
+const settings = useQuery(() => '/me/notifications', ONCE).data
 const advice = computed(() => contacts.value && channelAdvice(/* isResident */ false, contacts.value))
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import CallToAsk from '../../case/centre/CallToAsk.vue'
 import { caseTitle } from '../../district/title'
@@ -12,7 +12,7 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 
 const STEPS = ['answer_question', 'resume_triage']
-const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
+const view = useQuery(() => url('/cases/{case_id}', { case_id: props.id })).data
 const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.includes(step)))
 </script>
 

@@ -31,8 +31,8 @@ watch(areFiltersShown, () => void readNames())
 
 const searchField = ref<InstanceType<typeof CaseSearch>>()
 useKeys([
-  { keys: ['q'], name: () => t.filter, does: () => searchField.value?.focus() },
-  { keys: ['t'], name: () => t.inTable, does: () => navigate(caseTableUrl(filters.value)) },
+  { keys: ['q'], name: () => t.filter, handler: () => searchField.value?.focus() },
+  { keys: ['t'], name: () => t.inTable, handler: () => navigate(caseTableUrl(filters.value)) },
 ])
 </script>
 

@@ -37,12 +37,12 @@ watch(selection.ids, ([firstId]) => {
 })
 
 useKeys([
-  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => queue.move(1) },
-  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => queue.move(-1) },
-  { keys: ['x'], name: () => t.select, does: () => selection.toggle(queue.currentReport?.case_id) },
-  { keys: ['v'], name: () => tableWords.selectRange, does: () => selection.toggle(queue.currentReport?.case_id, true) },
-  { keys: ['*'], name: () => t.selectAll, does: selection.toggleAll },
-  { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
+  { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => queue.move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => queue.move(-1) },
+  { keys: ['x'], name: () => t.select, handler: () => selection.toggle(queue.currentReport?.case_id) },
+  { keys: ['v'], name: () => tableWords.selectRange, handler: () => selection.toggle(queue.currentReport?.case_id, true) },
+  { keys: ['*'], name: () => t.selectAll, handler: selection.toggleAll },
+  { keys: ['escape'], name: () => t.clear, handler: () => selection.ids.clear() },
 ])
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { refreshAll } from '../../api/answers'
+import { refreshAll } from '../../api/query'
 import { allows } from '../../api/steps'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { formatRelative, formatDateTime } from '../../time/format'

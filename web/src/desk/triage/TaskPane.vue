@@ -19,8 +19,8 @@ const isVisit = task.kind === 'visit' || task.kind === 'check'
 const visit = ref<InstanceType<typeof Visit>>()
 if (isVisit)
   useKeys([
-    { keys: ['t'], name: () => t.showPhone, does: () => visit.value?.reveal() },
-    { keys: [...'012345n'], name: () => t.recordVisit, does: key => visit.value?.press(key) },
+    { keys: ['t'], name: () => t.showPhone, handler: () => visit.value?.reveal() },
+    { keys: [...'012345n'], name: () => t.recordVisit, handler: key => visit.value?.press(key) },
   ])
 </script>
 

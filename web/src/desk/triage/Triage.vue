@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, watchEffect } from 'vue'
-import { refreshAll } from '../../api/answers'
+import { refreshAll } from '../../api/query'
 import DangerAlarm from '../../case/alarms/DangerAlarm.vue'
 import { resumeDecisions } from '../../case/centre/triageDecisions'
 import { navigate } from '../../router/router'
@@ -52,7 +52,7 @@ function openCasePage() {
   const caseId = currentTask.value?.caseId ?? queue.currentReport?.case_id
   if (caseId) navigate(`/cases/${caseId}`)
 }
-useKeys([{ keys: ['o'], name: () => t.openCase, does: openCasePage }])
+useKeys([{ keys: ['o'], name: () => t.openCase, handler: openCasePage }])
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 import { computed, onScopeDispose, proxyRefs, shallowRef, watch, type Ref } from 'vue'
-import { readAddress, REST_OF_LIST_DELAY_MS } from '../../api/answers'
 import { api } from '../../api/client'
+import { useCustomQuery, REST_OF_LIST_DELAY_MS } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TriagePage } from '../../api/types'
 import { decidedVersions, refusals, pendingDecisions } from '../../case/centre/triageDecisions'
@@ -29,7 +29,7 @@ function useReports(filters: Ref<TableFilters>) {
   const searchKeyByPage = new WeakMap<TriagePage, string>()
   // A report whose decision failed may lie beyond the short page.
   let limit = refusals.size ? PAGE_SIZE : FIRST_PAGE_SIZE
-  const reportsQuery = readAddress(() => searchKey.value ?? url('/desks/triage', { order: 'due' }), {
+  const reportsQuery = useCustomQuery(() => searchKey.value ?? url('/desks/triage', { order: 'due' }), {
     // Search words may name somebody, so filtered results are not stored.
     isPrivate: () => !!searchKey.value,
     async ask(key) {
@@ -48,7 +48,7 @@ function useReports(filters: Ref<TableFilters>) {
 
   /** Null while new filters are loading, so that no shortcut acts on the old results. */
   const page = computed(() => {
-    const result = reportsQuery.answer.value
+    const result = reportsQuery.data.value
     return result && searchKeyByPage.get(result) === searchKey.value ? result : null
   })
   const undecided = computed(() => {
@@ -59,8 +59,8 @@ function useReports(filters: Ref<TableFilters>) {
   })
 
   let refillTimer: ReturnType<typeof setTimeout> | undefined
-  watch([undecided, reportsQuery.answer], () => {
-    if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reportsQuery.answer.value?.next_cursor) return
+  watch([undecided, reportsQuery.data], () => {
+    if (refillTimer || undecided.value.length >= REFILL_THRESHOLD || !reportsQuery.data.value?.next_cursor) return
     refillTimer = setTimeout(
       () => void reportsQuery.refresh().finally(() => (refillTimer = undefined)),
       REST_OF_LIST_DELAY_MS,
@@ -120,8 +120,8 @@ export function useQueue(filters: Ref<TableFilters>) {
   return proxyRefs({
     page,
     loadedAt: reportsQuery.at,
-    error: reportsQuery.problem,
-    names: computed(() => reportsQuery.answer.value?.names ?? {}),
+    error: reportsQuery.error,
+    names: computed(() => reportsQuery.data.value?.names ?? {}),
     isFiltered: computed(() => !!searchKey.value),
     rows,
     reports: computed(() => rows.value.flatMap(row => row.report ?? [])),

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
@@ -27,8 +27,8 @@ function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
 }
 
 function useOverdueTasks(): ComputedRef<Task[]> {
-  const pages = [UNSIGNED, OVERDUE].map(filter => read(() => url('/orders', { ...filter, limit: 10 }), DEFERRED).answer)
-  const dutyPhones = read(() => '/duty-phones', DEFERRED).answer
+  const pages = [UNSIGNED, OVERDUE].map(filter => useQuery(() => url('/orders', { ...filter, limit: 10 }), DEFERRED).data)
+  const dutyPhones = useQuery(() => '/duty-phones', DEFERRED).data
   return computed(() => {
     const names = Object.assign({}, ...pages.map(page => page.value?.names))
     return mergeOrderPages(pages.map(page => page.value))
@@ -48,13 +48,13 @@ function useOverdueTasks(): ComputedRef<Task[]> {
 
 /** Load the dispatcher's tasks, after the reports have been shown. */
 export function useTasks(): ComputedRef<Task[]> {
-  const unheard = read(() => url('/cases', { unheard: true, order: 'due' }), DEFERRED).answer
-  const redactions = read(() => url('/cases', { to_redact: true, order: 'due' }), DEFERRED).answer
-  const visits = read(() => url('/cases', { follow_up: true, order: 'due' }), DEFERRED).answer
-  const timeClaims = read(() => url('/cases', { time_claimed: true, order: 'oldest' }), DEFERRED).answer
-  const questions = read(() => url('/cases', { state: 'awaiting_reporter', order: 'due' }), DEFERRED).answer
-  const supervisions = read(() => '/centre-supervisions', DEFERRED).answer
-  const erasures = read(() => '/erasures', { ...DEFERRED, isPrivate: true }).answer
+  const unheard = useQuery(() => url('/cases', { unheard: true, order: 'due' }), DEFERRED).data
+  const redactions = useQuery(() => url('/cases', { to_redact: true, order: 'due' }), DEFERRED).data
+  const visits = useQuery(() => url('/cases', { follow_up: true, order: 'due' }), DEFERRED).data
+  const timeClaims = useQuery(() => url('/cases', { time_claimed: true, order: 'oldest' }), DEFERRED).data
+  const questions = useQuery(() => url('/cases', { state: 'awaiting_reporter', order: 'due' }), DEFERRED).data
+  const supervisions = useQuery(() => '/centre-supervisions', DEFERRED).data
+  const erasures = useQuery(() => '/erasures', { ...DEFERRED, isPrivate: true }).data
   const overdueTasks = useOverdueTasks()
   return computed(() => [
     ...caseTasks('unheard', unheard.value),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Case from '../../case/Case.vue'
 import Listing from '../../ui/Listing.vue'
@@ -7,12 +7,12 @@ import { t } from './words'
 
 /** One case beside the list of overdue and supervised orders. */
 const props = defineProps<{ id: string }>()
-const caseQuery = read(() => url('/cases/{case_id}', { case_id: props.id }))
+const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
 </script>
 
 <template>
-  <Listing :reading="caseQuery" :empty="false" nothing="">
-    <Case v-if="caseQuery.answer.value" :view="caseQuery.answer.value" layout="pane">
+  <Listing :query="caseQuery" :empty="false" empty-text="">
+    <Case v-if="caseQuery.data.value" :view="caseQuery.data.value" layout="pane">
       <template #now>
         <a :href="`/cases/${id}`">{{ t.openCase }}</a>
       </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { read, readList } from '../../api/answers'
+import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
@@ -25,10 +25,10 @@ const FILTERS = {
   offered: { state: 'offered', order: 'due' },
   supervised: { supervised: true },
 } as const
-const viewOrdersQuery = readList(() => url('/orders', FILTERS[view.value]), 50)
-const unsignedOrdersQuery = readList(() => url('/orders', UNSIGNED), 50)
-const dutyPhones = read(() => '/duty-phones').answer
-const centreCases = read(() => '/centre-supervisions').answer
+const viewOrdersQuery = useListQuery(() => url('/orders', FILTERS[view.value]), 50)
+const unsignedOrdersQuery = useListQuery(() => url('/orders', UNSIGNED), 50)
+const dutyPhones = useQuery(() => '/duty-phones').data
+const centreCases = useQuery(() => '/centre-supervisions').data
 const activeLists = computed(() =>
   view.value === 'behind' ? [unsignedOrdersQuery, viewOrdersQuery] : [viewOrdersQuery],
 )
@@ -40,7 +40,7 @@ const combinedList = {
 }
 
 const isLateToSign = (order: OrderView) =>
-  unsignedOrdersQuery.answer.value?.items.some(each => each.order_id === order.order_id)
+  unsignedOrdersQuery.data.value?.items.some(each => each.order_id === order.order_id)
 
 function statusLabel({ state, parts = [] }: OrderView): string {
   if (parts.some(each => each.urged_at)) return t.urged
@@ -76,7 +76,7 @@ const centreRows = computed<QueueRow[]>(() =>
 )
 
 const orderRows = computed<QueueRow[]>(() => {
-  const pages = activeLists.value.map(({ answer }) => answer.value)
+  const pages = activeLists.value.map(({ data }) => data.value)
   const orders = mergeOrderPages(pages)
   const names = Object.assign({}, ...pages.map(page => page?.names))
   if (view.value === 'supervised') orders.sort((a, b) => (dueAt(a) ?? '').localeCompare(dueAt(b) ?? ''))
@@ -104,7 +104,7 @@ const exportAll = () => exporting.run(async () => (await import('./exporting')).
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="combinedList" :nothing="t.nothing[view]">
+  <Queue :title="t.title" :rows="rows" :queue="queue" :query="combinedList" :empty-text="t.nothing[view]">
     <template #tools>
       <select v-model="view" class="input" :aria-label="t.title">
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>

@@ -1,5 +1,5 @@
-import { readPages } from '../../api/answers'
 import { api, save } from '../../api/client'
+import { readPages } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CentreSupervision, OrderPage } from '../../api/types'
 import { dutyUnitCode } from '../../case/steering/marks'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import Actions from '../../steps/Actions.vue'
 import CasePane from '../queue/CasePane.vue'
@@ -11,13 +11,13 @@ import { t } from './words'
 
 // 核查: the cases whose result a grid worker has to verify on site.
 
-const casesQuery = readList(url('/desks/checks', { order: 'due' }), 50)
-const rows = computed(() => toQueueRows(casesQuery.answer.value))
+const casesQuery = useListQuery(url('/desks/checks', { order: 'due' }), 50)
+const rows = computed(() => toQueueRows(casesQuery.data.value))
 const queue = useQueue(
   () => rows.value,
   [
-    { keys: ['y'], name: () => t.checks.pass, does: (): void => void (step.value = 'pass_check') },
-    { keys: ['n'], name: () => t.checks.fail, does: (): void => void (step.value = 'fail_check') },
+    { keys: ['y'], name: () => t.checks.pass, handler: (): void => void (step.value = 'pass_check') },
+    { keys: ['n'], name: () => t.checks.fail, handler: (): void => void (step.value = 'fail_check') },
   ],
 )
 const { selectedKey, notice, step } = queue
@@ -30,7 +30,7 @@ function onDone() {
 </script>
 
 <template>
-  <Queue :title="t.checks.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.checks.nothing">
+  <Queue :title="t.checks.title" :rows="rows" :queue="queue" :query="casesQuery" :empty-text="t.checks.nothing">
     <CasePane v-if="selectedKey" :id="selectedKey" :key="selectedKey">
       <template #now="{ view }">
         <Actions

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { refreshAll } from '../../api/query'
 import { url, type Body, type Target } from '../../api/routes'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
 import ChoiceField from '../../forms/ChoiceField.vue'

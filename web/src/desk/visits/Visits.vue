@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { account } from '../../session/session'
 import { words } from '../../words/words'
@@ -22,9 +22,9 @@ const DEFAULT_FILTER = {
 } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: t.views.all, parameters: DEFAULT_FILTER } }
 const filter = ref<Record<string, string>>(DEFAULT_FILTER)
-const casesQuery = readList(() => filteredUrl('/cases', filter.value), 50)
+const casesQuery = useListQuery(() => filteredUrl('/cases', filter.value), 50)
 const rows = computed(() =>
-  toQueueRows(casesQuery.answer.value, ({ state, attempts = 0 }) => {
+  toQueueRows(casesQuery.data.value, ({ state, attempts = 0 }) => {
     if (attempts) return t.tried(attempts)
     return state === 'checked' ? '' : words.states[state]!
   }),
@@ -34,10 +34,10 @@ const visit = ref<InstanceType<typeof Visit>>()
 const queue = useQueue(
   () => rows.value,
   [
-    { keys: ['t'], name: () => t.call, does: () => visit.value?.reveal() },
-    { keys: ['1', '2', '3', '4', '5'], name: () => t.scoreKey, does: key => visit.value?.press(key) },
-    { keys: ['0'], name: () => t.nobody, does: key => visit.value?.press(key) },
-    { keys: ['n'], name: () => t.notSolved, does: key => visit.value?.press(key) },
+    { keys: ['t'], name: () => t.call, handler: () => visit.value?.reveal() },
+    { keys: ['1', '2', '3', '4', '5'], name: () => t.scoreKey, handler: key => visit.value?.press(key) },
+    { keys: ['0'], name: () => t.nobody, handler: key => visit.value?.press(key) },
+    { keys: ['n'], name: () => t.notSolved, handler: key => visit.value?.press(key) },
   ],
 )
 const { selectedKey, notice } = queue
@@ -51,7 +51,7 @@ function onDone(message: string) {
 </script>
 
 <template>
-  <Queue :title="t.title" :rows="rows" :queue="queue" :reading="casesQuery" :nothing="t.nothing">
+  <Queue :title="t.title" :rows="rows" :queue="queue" :query="casesQuery" :empty-text="t.nothing">
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="grid" /></template>
     <Visit v-if="selectedKey" :id="selectedKey" ref="visit" :key="selectedKey" @done="onDone" />
   </Queue>

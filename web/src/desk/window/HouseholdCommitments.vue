@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { commitmentLink } from '../../care/round/link'
 import { t as roundWords } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
@@ -10,7 +10,7 @@ import { t } from './words'
 
 /** The open watches, visits, promises and errands of the visitor's household. */
 const props = defineProps<{ household: string | null }>()
-const round = read(() => '/round').answer
+const round = useQuery(() => '/round').data
 const commitments = computed(
   () => round.value?.items.filter(each => props.household && each.household === props.household) ?? [],
 )

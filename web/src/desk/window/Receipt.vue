@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { district } from '../../district/district'
 import Letterhead from '../../district/Letterhead.vue'
@@ -14,7 +14,7 @@ import { t } from './words'
 defineProps<{ receipt: MatterReceipt }>()
 const communityCode = account.value?.community
 const offices = communityCode
-  ? read(() => url('/offices/{code}', { code: communityCode }), { skipRefreshAll: true }).answer
+  ? useQuery(() => url('/offices/{code}', { code: communityCode }), { skipRefreshAll: true }).data
   : null
 </script>
 

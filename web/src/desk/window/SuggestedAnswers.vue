@@ -9,7 +9,7 @@ import { t } from './words'
 const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [answer: string] }>()
 const DEBOUNCE_MS = 400
-const { answer: suggestions } = useSearch(
+const { data: suggestions } = useSearch(
   () => props.text.trim().slice(0, FindAnswersLimits.text.maxlength),
   text => api.post('/answers/search', { text }),
   DEBOUNCE_MS,

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import type { PlaceView } from '../../api/types'
 import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
@@ -43,8 +43,8 @@ const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 const isClerk = hasRole('clerk')
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter() })
 const { values } = form
-const homes = isClerk ? read(() => '/round/homes', { skipRefreshAll: true, stored: redactHomes }).answer : null
-const codeDeliveryQuery = read(() => '/sessions/code-delivery', { canWait: true })
+const homes = isClerk ? useQuery(() => '/round/homes', { skipRefreshAll: true, stored: redactHomes }).data : null
+const codeDeliveryQuery = useQuery(() => '/sessions/code-delivery', { canWait: true })
 const phoneOwner = ref<PhoneOwner>(null)
 const questionResults = ref<InstanceType<typeof QuestionResults>>()
 const sendButton = ref<HTMLButtonElement>()
@@ -63,7 +63,7 @@ const home = computed(() => homes?.value?.items.find(({ code }) => code === valu
 const showsPhoneField = computed(() => !values.household && !isAnonymous.value)
 const registeredOwner = computed(() => (phoneOwner.value && phoneOwner.value !== 'several' ? phoneOwner.value : null))
 const describePhoneOwner = computed(() =>
-  codeDeliveryQuery.answer.value?.by_phone === false ? callWords.onRecordWithoutCodes : callWords.onRecord,
+  codeDeliveryQuery.data.value?.by_phone === false ? callWords.onRecordWithoutCodes : callWords.onRecord,
 )
 /** Whether the caller is the resident to whom the phone number is registered. */
 const isOwnerCalling = computed(() => showsPhoneField.value && !!registeredOwner.value && !caller.value.isOther)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
 import { localized, words } from '../../words/words'
@@ -9,7 +9,7 @@ import { t } from './words'
 
 /** The grid worker and the service centre of a place. */
 const props = defineProps<{ place: string }>()
-const { answer: offices, problem, refresh } = read(() => url('/offices/{code}', { code: props.place }))
+const { data: offices, error, refresh } = useQuery(() => url('/offices/{code}', { code: props.place }))
 const onlyGrid = computed(() => (offices.value?.grids.length === 1 ? offices.value.grids[0] : null))
 const workersOf = ({ workers }: PublicOffice): string => workers.join(' · ') || t.noWorker
 </script>
@@ -38,6 +38,6 @@ const workersOf = ({ workers }: PublicOffice): string => workers.join(' · ') ||
       </div>
     </details>
   </template>
-  <button v-else-if="problem" type="button" class="button" @click="refresh">{{ words.tryAgain }}</button>
+  <button v-else-if="error" type="button" class="button" @click="refresh">{{ words.tryAgain }}</button>
   <p v-else class="soft">{{ words.loading }}</p>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { nameOf } from '../../words/words'
 import LocalOffices from './LocalOffices.vue'
 import Office from './Office.vue'
@@ -9,7 +9,7 @@ import { t } from './words'
 defineProps<{ place: string }>()
 /** The same in every city, for a district that has entered no number of its own. */
 const HOTLINE = '12345'
-const district = read(() => '/district', { skipRefreshAll: true }).answer
+const district = useQuery(() => '/district', { skipRefreshAll: true }).data
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onScopeDispose, ref, shallowReactive, watch } from 'vue'
-import { bytesOf } from '../../storage/store'
+import { loadFileBytes } from '../../storage/store'
 import type { MediaFile } from '../../storage/store'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { canRecord, prepareSound, useMicrophone } from './recording'
@@ -92,7 +92,7 @@ watch(
   sounds,
   async all => {
     for (const { key, type, bytes } of all) {
-      const newBytes = objectUrls.has(key) ? null : (bytes ?? (await bytesOf(key))?.bytes)
+      const newBytes = objectUrls.has(key) ? null : (bytes ?? (await loadFileBytes(key))?.bytes)
       if (newBytes) objectUrls.set(key, URL.createObjectURL(new Blob([newBytes], { type })))
     }
   },

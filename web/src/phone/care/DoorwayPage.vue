@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../care/words'
 import Offices from '../../district/offices/Offices.vue'
@@ -16,8 +16,8 @@ import Frame from '../Frame.vue'
 // The public page that a doorway's QR code opens.
 
 const code = id.value
-const cardQuery = read(() => url('/cards/{code}', { code }))
-const card = cardQuery.answer
+const cardQuery = useQuery(() => url('/cards/{code}', { code }))
+const card = cardQuery.data
 // An unregistered visitor most likely lives at the first doorway they scan.
 watch(card, () => {
   if (card.value && !neighbourhood.value) chooseNeighbourhood(card.value.building)
@@ -29,7 +29,7 @@ const reportAt = (scanned: { grid: string; address: string }) => navigateWithPre
 
 <template>
   <Frame>
-    <Listing :reading="cardQuery" :empty="false" nothing="">
+    <Listing :query="cardQuery" :empty="false" empty-text="">
       <div v-if="card" class="stack">
         <h1>{{ localized(card.doorway) }}</h1>
         <ActiveAnnouncements :place="card.building" />

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import type { Listing as DirectoryEntry, Point } from '../../api/types'
 import { listingDetails } from '../../care/listings'
 import { t } from '../../care/words'
@@ -13,7 +13,7 @@ import Frame from '../Frame.vue'
 // The public directory of local services (便民服务), nearest first. The phone's position is never sent.
 
 const HOUSEHOLD_SERVICES_CATEGORY = '1106'
-const directoryQuery = read(() => '/directory')
+const directoryQuery = useQuery(() => '/directory')
 const selectedKind = ref('shop')
 const position = ref<Point | null>(null)
 void currentPosition({ roughly: true }).then(point => (position.value = point))
@@ -23,7 +23,7 @@ const listingKind = ({ facility, provider }: DirectoryEntry) => facility?.kind ?
 const distanceTo = ({ facility }: DirectoryEntry) =>
   position.value && facility ? Math.hypot(...offsetInMetres(position.value, facility.point)) : 0
 const listings = computed(() =>
-  (directoryQuery.answer.value?.items ?? [])
+  (directoryQuery.data.value?.items ?? [])
     .filter(each => listingKind(each) === selectedKind.value)
     .sort((one, other) => distanceTo(one) - distanceTo(other)),
 )
@@ -40,7 +40,7 @@ const listings = computed(() =>
         </label>
       </div>
       <p v-if="selectedKind === 'provider'" class="soft">{{ t.providersHow }}</p>
-      <Listing :reading="directoryQuery" :empty="!listings.length" :nothing="t.nothingListed">
+      <Listing :query="directoryQuery" :empty="!listings.length" :empty-text="t.nothingListed">
         <ul class="stack">
           <li v-for="listing in listings" :key="listing.listing_id" class="card">
             <div>

@@ -26,7 +26,7 @@ const form = useForm({
 })
 const { values } = form
 const weekdayOptions = computed(() => t.weekdays.map((label, index) => ({ value: index + 1, label })))
-const homes = readHomes().answer
+const homes = readHomes().data
 
 async function createWatch() {
   const { people: chosen, kin, ...terms } = values

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { canPrint } from '../../lib/capabilities'
@@ -15,10 +15,10 @@ import Frame from '../Frame.vue'
 
 // Service cards (服务卡) with a QR code for each doorway, to print and cut out.
 
-const cardsQuery = read(() => '/round/cards')
+const cardsQuery = useQuery(() => '/round/cards')
 const search = ref('')
 const cards = computed(() =>
-  (cardsQuery.answer.value?.items ?? []).filter(
+  (cardsQuery.data.value?.items ?? []).filter(
     ({ doorway }) => !search.value || matchesAddress(localized(doorway), search.value),
   ),
 )
@@ -33,7 +33,7 @@ const cards = computed(() =>
       <PrintButton class="main">{{ t.print }}</PrintButton>
       <p v-if="!canPrint" class="soft">{{ t.printInBrowser }}</p>
     </header>
-    <Listing :reading="cardsQuery" :empty="!cards.length" :nothing="search ? words.nothingFound : t.noCards">
+    <Listing :query="cardsQuery" :empty="!cards.length" :empty-text="search ? words.nothingFound : t.noCards">
       <ul>
         <li v-for="card in cards" :key="card.code" class="card">
           <a class="label" :href="`/card/${card.code}`">{{ localized(card.doorway) }}</a>

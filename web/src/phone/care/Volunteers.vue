@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { read } from '../../api/answers'
 import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import ResidentPicker from '../../care/ResidentPicker.vue'
 import { t } from '../../care/words'
 import AppForm from '../../forms/AppForm.vue'
@@ -17,8 +17,8 @@ import TeamCard from './TeamCard.vue'
 // Volunteering (志愿服务). Residents request help, join teams and sign up; staff can do so on their behalf.
 
 const isCareStaff = hasRole('grid_worker') || hasRole('clerk')
-const overviewQuery = read(() => '/volunteers')
-const overview = overviewQuery.answer
+const overviewQuery = useQuery(() => '/volunteers')
+const overview = overviewQuery.data
 const helpForm = useForm({ draft: 'help', initial: { about: '', on: localDay(1) } })
 const teamForm = useForm({ draft: 'new-team', initial: { name: '' } })
 const household = ref<string | null>(null)
@@ -63,7 +63,7 @@ async function createTeam() {
       </details>
       <p v-if="confirmation" role="status">{{ confirmation }}</p>
       <h2>{{ t.tasks }}</h2>
-      <Listing :reading="overviewQuery" :empty="!overview?.tasks.length" :nothing="t.noTasks">
+      <Listing :query="overviewQuery" :empty="!overview?.tasks.length" :empty-text="t.noTasks">
         <ul v-if="overview?.tasks.length" class="stack">
           <TaskCard
             v-for="task in overview.tasks"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import AnswerForm from '../../decisions/courtyard/AnswerForm.vue'
 import Summary from '../../decisions/courtyard/Summary.vue'
@@ -11,12 +11,12 @@ const DoorAnswers = defineAsyncComponent(() => import('../../decisions/courtyard
 
 /** One consultation: the question, the way to answer, and the result so far. */
 const props = defineProps<{ id: string }>()
-const consultationQuery = read(() => url('/consultations/{consultation_id}', { consultation_id: props.id }))
-const consultation = consultationQuery.answer
+const consultationQuery = useQuery(() => url('/consultations/{consultation_id}', { consultation_id: props.id }))
+const consultation = consultationQuery.data
 </script>
 
 <template>
-  <Listing :reading="consultationQuery" :empty="false" nothing="">
+  <Listing :query="consultationQuery" :empty="false" empty-text="">
     <Summary v-if="consultation" :matter="consultation">
       <template v-if="consultation.state === 'open'">
         <AnswerForm v-if="hasRole('resident')" :consultation="consultation" @answered="consultationQuery.refresh" />

@@ -12,7 +12,7 @@ import Consultation from './Consultation.vue'
 
 // The consultations and small hearings of a community at `/courtyard/all`, and one of them by its id.
 
-const { matters, reading: mattersQuery } = readMatters()
+const { matters, query: mattersQuery } = readMatters()
 const selectedMatter = computed(() => matters.value.find(each => each.id === id.value)?.view)
 loadMoreWhile(mattersQuery, () => id.value !== 'all' && !selectedMatter.value)
 </script>
@@ -22,7 +22,7 @@ loadMoreWhile(mattersQuery, () => id.value !== 'all' && !selectedMatter.value)
     <h1 :class="{ unseen: selectedMatter }">{{ t.title }}</h1>
     <Consultation v-if="selectedMatter && 'options' in selectedMatter" :id="id" :key="id" />
     <Summary v-else-if="selectedMatter" :matter="selectedMatter" />
-    <Listing v-else :reading="mattersQuery" :empty="!matters.length" :nothing="t.nothing">
+    <Listing v-else :query="mattersQuery" :empty="!matters.length" :empty-text="t.nothing">
       <ul class="stack">
         <LinkCard
           v-for="each in matters"

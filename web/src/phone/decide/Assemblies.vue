@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../decisions/assembly/words'
 import { account, hasRole } from '../../session/session'
@@ -9,7 +9,7 @@ import AssemblyObjection from './AssemblyObjection.vue'
 
 // Lists the community's assemblies, with an objection form under each published result.
 
-const assemblies = readList(url('/assemblies', { community: account.value?.community })).answer
+const assemblies = useListQuery(url('/assemblies', { community: account.value?.community })).data
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteSummary } from '../../api/types'
 import { t as courtyardWords } from '../../decisions/courtyard/words'
@@ -21,16 +21,16 @@ import { formatDeadline, isOpen, useMyVotes } from './myVotes'
 
 const { votes: votesQuery, waiting: pendingVotes } = useMyVotes()
 const community = account.value?.community
-const hearingsQuery = readList(url('/hearings', { community }))
-const topicsQuery = readList(community ? url('/topics/raised', { community }) : '/topics')
+const hearingsQuery = useListQuery(url('/hearings', { community }))
+const topicsQuery = useListQuery(community ? url('/topics/raised', { community }) : '/topics')
 
 const UNPUBLISHED_STATES = ['draft', 'studied', 'rule_bound', 'roll_requested']
 const visibleVotes = computed(
-  () => votesQuery.answer.value?.items.filter(({ state }) => !UNPUBLISHED_STATES.includes(state)) ?? [],
+  () => votesQuery.data.value?.items.filter(({ state }) => !UNPUBLISHED_STATES.includes(state)) ?? [],
 )
 const unsentTopics = computed(() => entries.value.filter(({ kind, state }) => kind === 'topic' && state !== 'arrived'))
 const isEmpty = computed(() =>
-  [visibleVotes.value, unsentTopics.value, hearingsQuery.answer.value?.items, topicsQuery.answer.value?.items].every(
+  [visibleVotes.value, unsentTopics.value, hearingsQuery.data.value?.items, topicsQuery.data.value?.items].every(
     list => !list?.length,
   ),
 )
@@ -49,7 +49,7 @@ function formatSchedule(vote: VoteSummary): string {
   <Frame>
     <h1>{{ words.decide }}</h1>
     <a class="button" href="/courtyard/all">{{ courtyardWords.title }}</a>
-    <Listing :reading="votesQuery" :empty="isEmpty" :nothing="topicWords.nothing">
+    <Listing :query="votesQuery" :empty="isEmpty" :empty-text="topicWords.nothing">
       <section v-if="visibleVotes.length">
         <h2>{{ t.votes }}</h2>
         <ul class="card-list">
@@ -64,11 +64,11 @@ function formatSchedule(vote: VoteSummary): string {
           />
         </ul>
       </section>
-      <section v-if="hearingsQuery.answer.value?.items.length">
+      <section v-if="hearingsQuery.data.value?.items.length">
         <h2>{{ topicWords.hearings }}</h2>
         <ul class="card-list">
           <LinkCard
-            v-for="hearing in hearingsQuery.answer.value.items"
+            v-for="hearing in hearingsQuery.data.value.items"
             :key="hearing.hearing_id"
             :href="`/hearings/${hearing.hearing_id}`"
             :title="hearing.title"
@@ -78,12 +78,12 @@ function formatSchedule(vote: VoteSummary): string {
           />
         </ul>
       </section>
-      <section v-if="topicsQuery.answer.value?.items.length || unsentTopics.length">
+      <section v-if="topicsQuery.data.value?.items.length || unsentTopics.length">
         <h2>{{ topicWords.topics }}</h2>
         <OutboxEntries :entries="unsentTopics" />
         <ul class="card-list">
           <LinkCard
-            v-for="topic in topicsQuery.answer.value?.items"
+            v-for="topic in topicsQuery.data.value?.items"
             :key="topic.topic_id"
             :href="`/topics/${topic.topic_id}`"
             :title="topic.title"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OwnMandate, VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
@@ -11,7 +11,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 const props = defineProps<{ vote: VoteView; own: OwnMandate[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
-const mandatesQuery = read(() => path)
+const mandatesQuery = useQuery(() => path)
 const sending = useAction()
 
 async function revoke(giver: string) {
@@ -23,7 +23,7 @@ async function revoke(giver: string) {
 </script>
 
 <template>
-  <section v-if="mandatesQuery.answer.value?.items.length" class="card">
+  <section v-if="mandatesQuery.data.value?.items.length" class="card">
     <h2>{{ t.mandates }}</h2>
     <template v-for="{ giver, giver_name, holder_name } in own" :key="giver">
       <p>
@@ -37,7 +37,7 @@ async function revoke(giver: string) {
     <details :open="!own.length">
       <summary>{{ t.allMandates }}</summary>
       <ul>
-        <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">
+        <li v-for="({ giver, holder }, index) in mandatesQuery.data.value.items" :key="index">
           {{ t.mandate(giver, holder) }}
         </li>
       </ul>

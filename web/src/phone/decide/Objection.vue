@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
 import { ObjectToVoteLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
@@ -13,8 +13,8 @@ import { formatDateTime } from '../../time/format'
 /** Files an objection (异议) to the roll or the result, and lists the user's objections with their answers. */
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/objections', props.vote)
-const objectionsQuery = read(() => path)
-const myObjections = computed(() => objectionsQuery.answer.value?.items.filter(({ mine }) => mine) ?? [])
+const objectionsQuery = useQuery(() => path)
+const myObjections = computed(() => objectionsQuery.data.value?.items.filter(({ mine }) => mine) ?? [])
 const form = useForm({ draft: `objection ${props.vote.vote_id}`, initial: { text: '' } })
 
 const objectionTarget = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, shallowRef } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { EntitlementView } from '../../api/types'
 import VoteResult from '../../decisions/result/VoteResult.vue'
@@ -27,20 +27,20 @@ import Receipt from './Receipt.vue'
 
 const voteId = id.value
 const RETRY_MS = 5000
-const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: voteId }))
-const entitlementQuery = read(() => url('/votes/{vote_id}/entitlements', { vote_id: voteId }))
+const voteQuery = useQuery(() => url('/votes/{vote_id}', { vote_id: voteId }))
+const entitlementQuery = useQuery(() => url('/votes/{vote_id}/entitlements', { vote_id: voteId }))
 const storedBallots = shallowRef<StoredBallot[] | null>(null)
 /** Shows the receipt after casting, even if the user has another ballot to cast. */
 const hasCast = shallowRef(false)
 
-const vote = voteQuery.answer
+const vote = voteQuery.data
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ?? ''))
 const isPublished = computed(() => !!vote.value?.totals)
 const count = computed(() => extractCount(vote.value))
-const entitlements = computed(() => entitlementQuery.answer.value?.items ?? [])
+const entitlements = computed(() => entitlementQuery.data.value?.items ?? [])
 const hasUnsentBallot = computed(() => storedBallots.value?.some(({ state }) => state === 'sending'))
 const notOnRollHint = computed(() => (vote.value?.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow))
-const isPaperOnly = computed(() => !!entitlementQuery.answer.value?.phone_unconfirmed)
+const isPaperOnly = computed(() => !!entitlementQuery.data.value?.phone_unconfirmed)
 const needsIdentityProof = computed(() => !!account.value?.shared_phone || isPaperOnly.value)
 const hasStoredBallot = (entitlement: string): boolean =>
   !!storedBallots.value?.some(each => each.entitlement === entitlement)
@@ -50,7 +50,7 @@ const isContested = (ballot: StoredBallot) => findEntitlement(ballot.entitlement
 /** Update a stored ballot's state: a co-owner may have contested or accepted it since. */
 function withCurrentState(ballot: StoredBallot): StoredBallot {
   if (isContested(ballot)) return { ...ballot, state: 'quarantined' }
-  return ballot.state === 'quarantined' && entitlementQuery.answer.value ? { ...ballot, state: 'counted' } : ballot
+  return ballot.state === 'quarantined' && entitlementQuery.data.value ? { ...ballot, state: 'counted' } : ballot
 }
 const usedByCoOwner = computed(() =>
   entitlements.value.find(each => each.co_owner === 'voted' && !hasStoredBallot(each.entitlement_id)),
@@ -60,7 +60,7 @@ const respondingTo = shallowRef<EntitlementView | null>(null)
 const unusedEntitlement = computed(() =>
   entitlements.value.find(each => !each.participated && !hasStoredBallot(each.entitlement_id)),
 )
-const ownMandates = computed(() => entitlementQuery.answer.value?.mandates ?? [])
+const ownMandates = computed(() => entitlementQuery.data.value?.mandates ?? [])
 /** While a ballot is shown, mandates appear only if the user's household has given one. */
 const showsMandates = computed(
   () =>
@@ -100,10 +100,10 @@ onScopeDispose(() => clearInterval(retryTimer))
 
 <template>
   <Frame back="/decide">
-    <Listing :reading="voteQuery" :empty="false" nothing="">
+    <Listing :query="voteQuery" :empty="false" empty-text="">
       <article
         v-if="
-          vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.problem.value)
+          vote && storedBallots && (storedBallots.length || entitlementQuery.at.value || entitlementQuery.error.value)
         "
         class="stack"
       >
@@ -164,7 +164,7 @@ onScopeDispose(() => clearInterval(retryTimer))
             <button type="button" class="button" @click="respondingTo = usedByCoOwner">{{ t.contradict }}</button>
           </section>
           <section
-            v-else-if="isOpen && !storedBallots.length && !unusedEntitlement && entitlementQuery.answer.value"
+            v-else-if="isOpen && !storedBallots.length && !unusedEntitlement && entitlementQuery.data.value"
             class="card"
           >
             <h2>{{ entitlements.length ? t.usedTitle : t.notOnRoll }}</h2>
@@ -175,7 +175,7 @@ onScopeDispose(() => clearInterval(retryTimer))
               vote.state === 'roll_published' &&
               hasRole('resident') &&
               !account?.by_window_code &&
-              entitlementQuery.answer.value
+              entitlementQuery.data.value
             "
             class="card"
           >

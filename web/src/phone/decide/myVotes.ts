@@ -1,6 +1,6 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import { readList, type List } from '../../api/answers'
 import { api } from '../../api/client'
+import { useListQuery, type ListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VotePage, VoteSummary } from '../../api/types'
 import { t } from '../../decisions/vote/words'
@@ -24,16 +24,16 @@ async function needsBallot(vote: VoteSummary): Promise<boolean> {
 }
 
 /** Load the votes that concern the user. `waiting` holds those that still need their ballot. */
-export function useMyVotes(): { votes: List<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
+export function useMyVotes(): { votes: ListQuery<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
   const community = account.value?.community
-  const votes = readList(hasRole('resident') ? '/me/votes' : url('/votes', { community }))
+  const votes = useListQuery(hasRole('resident') ? '/me/votes' : url('/votes', { community }))
   const waitingIds = shallowRef(new Set<string>())
   void resendBallots()
-  watch(votes.answer, async page => {
+  watch(votes.data, async page => {
     const openVotes = page?.items.filter(isOpen) ?? []
     const isWaiting = await Promise.all(openVotes.map(needsBallot))
     waitingIds.value = new Set(openVotes.filter((_, index) => isWaiting[index]).map(vote => vote.vote_id))
   })
-  const waiting = computed(() => votes.answer.value?.items.filter(vote => waitingIds.value.has(vote.vote_id)) ?? [])
+  const waiting = computed(() => votes.data.value?.items.filter(vote => waitingIds.value.has(vote.vote_id)) ?? [])
   return { votes, waiting }
 }

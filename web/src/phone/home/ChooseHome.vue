@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { chooseNeighbourhood } from '../../place/neighbourhood'
@@ -11,7 +11,7 @@ import Sheet from '../../ui/Sheet.vue'
 // Lets an unregistered user choose where they live. It is stored only on this device.
 
 const isOpen = defineModel<boolean>({ required: true })
-const communities = read(() => url('/reference/places', { tier: 'community' }), { skipRefreshAll: true }).answer
+const communities = useQuery(() => url('/reference/places', { tier: 'community' }), { skipRefreshAll: true }).data
 /** The communities that have a grid, then all buildings. */
 const options = computed(() => [
   ...(communities.value?.items ?? []).filter(({ code }) => places.value.some(({ parent }) => parent === code)),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { caseTitle } from '../../district/title'
@@ -8,9 +8,9 @@ import { caseTitle } from '../../district/title'
 // The user's reports that need an answer or a rating.
 
 const MAX_CASES = 100
-const casesQuery = readList(url('/cases', { mine: true }), MAX_CASES)
+const casesQuery = useListQuery(url('/cases', { mine: true }), MAX_CASES)
 const pendingCases = computed(
-  () => casesQuery.answer.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
+  () => casesQuery.data.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
 )
 </script>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { unreadCount } from '../../notifications/unread'
 import { words } from '../../words/words'
 
 const MAX_COUNT = 99
-const messagesQuery = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
-watch(messagesQuery.answer, page => (unreadCount.value = page?.unread ?? unreadCount.value))
+const messagesQuery = useQuery(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
+watch(messagesQuery.data, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { formatRelative } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -10,7 +10,7 @@ import { t } from './words'
 
 // Lists the user's sessions, so that a lost phone can be signed out.
 
-const sessionsQuery = read(() => '/me/sessions')
+const sessionsQuery = useQuery(() => '/me/sessions')
 const ending = useAction({ concurrent: true })
 
 /** End one session or, without an id, all but the current one. */
@@ -21,10 +21,10 @@ async function endSession(id = '') {
 </script>
 
 <template>
-  <section v-if="sessionsQuery.answer.value">
+  <section v-if="sessionsQuery.data.value">
     <h2>{{ t.devices }}</h2>
     <ul>
-      <li v-for="session in sessionsQuery.answer.value.items" :key="session.session_id">
+      <li v-for="session in sessionsQuery.data.value.items" :key="session.session_id">
         <div>
           <p>{{ session.device ?? t.unnamedDevice }}</p>
           <p class="soft">
@@ -43,7 +43,7 @@ async function endSession(id = '') {
       </li>
     </ul>
     <button
-      v-if="sessionsQuery.answer.value.items.length > 2"
+      v-if="sessionsQuery.data.value.items.length > 2"
       type="button"
       class="button"
       @click="ending.run(endSession)"

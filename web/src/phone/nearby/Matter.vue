@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
+import { useQuery } from '../../api/query'
 import { href, url } from '../../api/routes'
 import { t } from '../../case/public/words'
 import { account, hasRole } from '../../session/session'
@@ -18,11 +18,11 @@ import MatterStatus from './MatterStatus.vue'
 /** One matter: a case as the public sees it. Signing in happens at this URL, so that the visitor returns to it. */
 const props = defineProps<{ caseId: string }>()
 
-const matterQuery = read(() => url('/nearby/{case_id}', { case_id: props.caseId }))
-const matter = computed(() => matterQuery.answer.value?.items[0])
-const names = computed(() => matterQuery.answer.value?.names)
+const matterQuery = useQuery(() => url('/nearby/{case_id}', { case_id: props.caseId }))
+const matter = computed(() => matterQuery.data.value?.items[0])
+const names = computed(() => matterQuery.data.value?.names)
 const isNotFound = computed(
-  () => matterQuery.problem.value instanceof Problem && matterQuery.problem.value.status === 404,
+  () => matterQuery.error.value instanceof Problem && matterQuery.error.value.status === 404,
 )
 const listPath = computed(() => nearbyPath(filters.place ?? matter.value?.community ?? null))
 /** `wish` is the action that a visitor chose in MatterActions before signing in. */
@@ -57,7 +57,7 @@ const details = computed(() => {
         <p>{{ t.gone }}</p>
         <a class="button" :href="listPath">{{ t.others }}</a>
       </template>
-      <Listing v-else :reading="matterQuery" :empty="false" nothing="">
+      <Listing v-else :query="matterQuery" :empty="false" empty-text="">
         <template v-if="matter">
           <div class="card">
             <MatterStatus :matter="matter" />

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
-import { read, refreshAll } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
@@ -17,8 +17,8 @@ const props = defineProps<{ matter: PublicMatter }>()
 const emit = defineEmits<{ signIn: [] }>()
 const pathParams = { case_id: props.matter.case_id }
 
-const followingQuery = account.value && read(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
-const following = computed(() => followingQuery?.answer.value)
+const followingQuery = account.value && useQuery(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
+const following = computed(() => followingQuery?.data.value)
 const isLoaded = computed(() => !followingQuery || !!following.value)
 const isOpen = computed(() => !props.matter.closed_at)
 const mayUrge = computed(() =>
@@ -30,7 +30,7 @@ const followingText = computed(() => {
 })
 const sending = useAction()
 const error = computed(
-  () => sending.error || (followingQuery?.problem.value && errorMessage(followingQuery.problem.value)),
+  () => sending.error || (followingQuery?.error.value && errorMessage(followingQuery.error.value)),
 )
 
 const follow = () => api.post(url('/nearby/{case_id}/following', pathParams), {})

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicMatter, PublicMatters } from '../../api/types'
 import { t } from '../../case/public/words'
@@ -17,9 +17,9 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ chosen: [spot: string] }>()
 
-const placeQueries = (['building', 'grid'] as const).map(tier => read(() => url('/reference/places', { tier })))
+const placeQueries = (['building', 'grid'] as const).map(tier => useQuery(() => url('/reference/places', { tier })))
 const places = computed(() =>
-  placeQueries.every(({ answer }) => answer.value) ? placeQueries.flatMap(({ answer }) => answer.value!.items) : null,
+  placeQueries.every(({ data }) => data.value) ? placeQueries.flatMap(({ data }) => data.value!.items) : null,
 )
 const marks = computed(() => {
   const located = new Map(places.value?.filter(each => each.longitude_deg != null).map(each => [each.code, each]))
@@ -39,6 +39,6 @@ const marks = computed(() => {
 <template>
   <PlaceMap v-if="places" :known="places" :marks="marks" :grid="grid" @chosen="emit('chosen', $event)" />
   <p v-else class="soft" role="status">
-    {{ placeQueries.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}
+    {{ placeQueries.some(({ error }) => error.value) ? words.noMapNow : words.loading }}
   </p>
 </template>

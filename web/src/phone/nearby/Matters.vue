@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
@@ -33,12 +33,12 @@ selectPlace(
 )
 watch(filters, () => (visibleCount.value = PAGE_SIZE))
 
-const nearbyQuery = read(() => url('/nearby', { place: filters.place || null }))
-const communities = read(() => url('/reference/places', { tier: 'community' })).answer
-const nearby = nearbyQuery.answer
+const nearbyQuery = useQuery(() => url('/nearby', { place: filters.place || null }))
+const communities = useQuery(() => url('/reference/places', { tier: 'community' })).data
+const nearby = nearbyQuery.data
 const names = computed(() => nearby.value?.names)
 const isUnknownPlace = computed(
-  () => nearbyQuery.problem.value instanceof Problem && [400, 404].includes(nearbyQuery.problem.value.status),
+  () => nearbyQuery.error.value instanceof Problem && [400, 404].includes(nearbyQuery.error.value.status),
 )
 
 const isInSelectedBuilding = ({ building }: PublicMatter) =>
@@ -136,9 +136,9 @@ function formatDetails(matter: PublicMatter): string {
       <p v-if="isUnknownPlace" role="alert" class="fault">{{ t.unknownPlace }}</p>
       <Listing
         v-else
-        :reading="nearbyQuery"
+        :query="nearbyQuery"
         :empty="!mattersInList.length"
-        :nothing="allMatters.length ? t.nothingFits : t.nothing"
+        :empty-text="allMatters.length ? t.nothingFits : t.nothing"
       >
         <p v-if="mattersInList.length" class="soft" role="status">{{ t.count(mattersInList.length) }}</p>
         <ul v-if="mattersInList.length" class="stack matters">

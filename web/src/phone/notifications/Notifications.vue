@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction, errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
 import { channelAdvice } from '../../notifications/advice'
@@ -18,11 +18,11 @@ type Channel = NotificationSettings['channels'][number]
 
 // Notification settings. Every change is saved immediately.
 
-const preferencesQuery = read(() => '/me/notifications')
-const contactsQuery = read(() => '/me/contacts')
-const preferences = computed(() => preferencesQuery.answer.value)
+const preferencesQuery = useQuery(() => '/me/notifications')
+const contactsQuery = useQuery(() => '/me/contacts')
+const preferences = computed(() => preferencesQuery.data.value)
 const sending = useAction({ concurrent: true })
-const problem = computed(() => preferencesQuery.problem.value ?? contactsQuery.problem.value)
+const problem = computed(() => preferencesQuery.error.value ?? contactsQuery.error.value)
 const isSaved = ref(false)
 /** The user has linked WeChat, but has yet to follow the official account. */
 const mustFollow = ref(false)
@@ -36,7 +36,7 @@ const browserChannel = detectBrowserChannel()
 
 /** The user's channels: enabled ones first, in order of preference. */
 const channels = computed(() => {
-  const available = contactsQuery.answer.value?.items ?? []
+  const available = contactsQuery.data.value?.items ?? []
   const enabled = preferences.value?.channels ?? []
   const rank = (channel: Channel) => (enabled.includes(channel) ? enabled.indexOf(channel) : enabled.length)
   return available
@@ -45,11 +45,11 @@ const channels = computed(() => {
 })
 const linkableChannels = computed(
   () =>
-    contactsQuery.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
+    contactsQuery.data.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
 const advice = computed(
-  () => contactsQuery.answer.value && channelAdvice(hasRole('resident'), contactsQuery.answer.value),
+  () => contactsQuery.data.value && channelAdvice(hasRole('resident'), contactsQuery.data.value),
 )
 const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
@@ -105,7 +105,7 @@ void finishLinking()
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
-    <p v-if="!preferences || !contactsQuery.answer.value" class="soft" role="status">
+    <p v-if="!preferences || !contactsQuery.data.value" class="soft" role="status">
       {{ problem ? errorMessage(problem) : words.loading }}
     </p>
     <template v-else>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { MakeOfferLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { nameOfCode, readNames } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
@@ -18,8 +18,8 @@ import { t } from './words'
 
 // Party members' offers of service (在职党员社区报到). The phone may be shared, so there is no cache or draft.
 
-const offersQuery = read(() => '/party/offers', { isPrivate: true })
-const offers = offersQuery.answer
+const offersQuery = useQuery(() => '/party/offers', { isPrivate: true })
+const offers = offersQuery.data
 const form = useForm({
   draft: false,
   initial: { offer: '', reach: '', home: '', certificate: '', as_volunteer: false },
@@ -47,7 +47,7 @@ const endOffer = (offer: { offer_id: string }) =>
         <h1>{{ t.title }}</h1>
         <p class="soft">{{ t.how }}</p>
       </header>
-      <Listing :reading="offersQuery" :empty="false" nothing="">
+      <Listing :query="offersQuery" :empty="false" empty-text="">
         <template v-if="offers">
           <section v-for="offer in offers.items" :key="offer.offer_id" class="card">
             <div>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
-import { readList } from '../../api/answers'
 import { Unreachable } from '../../api/call'
 import { download } from '../../api/client'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
 import DiaryEntries from '../../care/round/DiaryEntries.vue'
@@ -19,13 +19,13 @@ import OutboxEntries from '../OutboxEntries.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import WithdrawalForm from './WithdrawalForm.vue'
 
-const diaryQuery = readList('/diary', undefined, { stored: redactDiary })
+const diaryQuery = useListQuery('/diary', undefined, { stored: redactDiary })
 const downloading = useAction()
 /** Shown if the server has been unreachable since the page opened. */
 const cachedEntries = shallowRef<DiaryEntryView[] | null>(null)
 const openedAt = Date.now()
-const isUnreachable = () => diaryQuery.problem.value instanceof Unreachable && diaryQuery.at.value < openedAt
-watch(diaryQuery.problem, async () => {
+const isUnreachable = () => diaryQuery.error.value instanceof Unreachable && diaryQuery.at.value < openedAt
+watch(diaryQuery.error, async () => {
   const stored = isUnreachable() && (await loadCachedDiary())
   cachedEntries.value = stored && isUnreachable() ? stored : null
 })
@@ -43,8 +43,8 @@ const exportDiary = () => downloading.run(() => download(url('/diary/file', { si
       <p class="soft" role="status">{{ t.diaryAtHand }}</p>
       <DiaryEntries :items="cachedEntries" show-addresses />
     </template>
-    <Listing v-else :reading="diaryQuery" :empty="!diaryQuery.answer.value?.items.length" :nothing="t.nothingWritten">
-      <DiaryEntries v-slot="{ entry }" :items="diaryQuery.answer.value?.items ?? []" show-addresses>
+    <Listing v-else :query="diaryQuery" :empty="!diaryQuery.data.value?.items.length" :empty-text="t.nothingWritten">
+      <DiaryEntries v-slot="{ entry }" :items="diaryQuery.data.value?.items ?? []" show-addresses>
         <CorrectionForm
           v-if="entry.correctable"
           :key="entry.corrected_at ?? ''"

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { errorMessage } from '../../api/action'
-import { read } from '../../api/answers'
 import { HandInErrandLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import EndCommitment from '../../care/round/EndCommitment.vue'
 import { t } from '../../care/round/words'
@@ -25,11 +25,11 @@ const handInForm = useForm({ draft: `errand ${id}`, initial: { office: '' } })
 const finishForm = useForm({ draft: false, initial: { signed: false } })
 const isCorrecting = ref(false)
 
-const errandQuery = read(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
-const roundQuery = read(() => '/round')
+const errandQuery = useQuery(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
+const roundQuery = useQuery(() => '/round')
 const errand = computed((): PartialErrand | undefined => {
-  const listed = roundQuery.answer.value?.items.find(item => item.commitment_id === id)
-  return errandQuery.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
+  const listed = roundQuery.data.value?.items.find(item => item.commitment_id === id)
+  return errandQuery.data.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
 })
 const pendingStep = computed(() => lastUnsentStep(id, waiting.value))
 
@@ -68,8 +68,8 @@ async function closeCorrection() {
 
 <template>
   <ErrandForm
-    v-if="isCorrecting && errandQuery.answer.value"
-    :existing="errandQuery.answer.value"
+    v-if="isCorrecting && errandQuery.data.value"
+    :existing="errandQuery.data.value"
     @closed="closeCorrection"
   />
   <article v-else-if="errand">
@@ -84,12 +84,12 @@ async function closeCorrection() {
     <ErrandTerms :version="errand" />
     <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
     <div class="choice">
-      <button v-if="errandQuery.answer.value" type="button" class="button" @click="isCorrecting = true">
+      <button v-if="errandQuery.data.value" type="button" class="button" @click="isCorrecting = true">
         {{ errand.principal ? t.correct : t.namePrincipal }}
       </button>
       <PrintAuthorisation :terms="toTerms(errand)" :agent="errand.agent ?? ''" :address="localized(errand.address)" />
     </div>
-    <p v-if="!errandQuery.answer.value && errandQuery.problem.value" class="soft">{{ t.correctLater }}</p>
+    <p v-if="!errandQuery.data.value && errandQuery.error.value" class="soft">{{ t.correctLater }}</p>
     <template v-if="!errand.ended_at && !pendingStep?.isFinal">
       <AppForm
         v-if="errand.state === 'open' && !errand.lapsed && !pendingStep"
@@ -128,7 +128,7 @@ async function closeCorrection() {
       </div>
     </details>
   </article>
-  <p v-else role="status">{{ errandQuery.problem.value ? errorMessage(errandQuery.problem.value) : words.loading }}</p>
+  <p v-else role="status">{{ errandQuery.error.value ? errorMessage(errandQuery.error.value) : words.loading }}</p>
 </template>
 
 <style scoped>

@@ -52,7 +52,7 @@ const dateLimits = computed(() =>
 const homesQuery = readHomes()
 const address = computed(
   () =>
-    nameOf(homesQuery.answer.value?.items.find(({ code }) => code === values.household)) ||
+    nameOf(homesQuery.data.value?.items.find(({ code }) => code === values.household)) ||
     localized(existing?.address),
 )
 /** Only changes to the printed terms need a new signature; identifying the signer does not. */
@@ -66,7 +66,7 @@ function close() {
 }
 
 async function save() {
-  const hasNoHomes = homesQuery.answer.value?.items.length === 0
+  const hasNoHomes = homesQuery.data.value?.items.length === 0
   if (!values.household) throw new Error(hasNoHomes ? t.errandNeedsHome : t.missing([t.home]))
   validateDocuments(terms.value)
   const body = { ...toRequestBody(terms.value), person_id: values.person, signed: values.signed }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import HouseholdPicker from '../../care/round/HouseholdPicker.vue'
 import { t } from '../../care/round/words'
@@ -15,7 +15,7 @@ import { describeErrandState } from './errand'
 // The last year's errands, including finished ones. They are not cached.
 
 const household = ref<string | null>(null)
-const errandsQuery = readList(() => url('/round/errands', { household: household.value }), undefined, {
+const errandsQuery = useListQuery(() => url('/round/errands', { household: household.value }), undefined, {
   isPrivate: true,
 })
 </script>
@@ -24,14 +24,14 @@ const errandsQuery = readList(() => url('/round/errands', { household: household
   <Frame back="/today">
     <h1>{{ t.allErrands }}</h1>
     <OutboxEntries :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
-    <p v-if="errandsQuery.problem.value" class="soft">
+    <p v-if="errandsQuery.error.value" class="soft">
       <a href="/today">{{ t.errandsAtHand }}</a>
     </p>
     <HouseholdPicker v-model="household" :none-label="t.allHomes" />
-    <Listing :reading="errandsQuery" :empty="!errandsQuery.answer.value?.items.length" :nothing="t.noErrands">
+    <Listing :query="errandsQuery" :empty="!errandsQuery.data.value?.items.length" :empty-text="t.noErrands">
       <ul class="card-list">
         <LinkCard
-          v-for="errand in errandsQuery.answer.value?.items"
+          v-for="errand in errandsQuery.data.value?.items"
           :key="errand.commitment_id"
           :href="`/errands/${errand.commitment_id}`"
           :title="errand.about"

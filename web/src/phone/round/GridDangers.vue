@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { readList } from '../../api/answers'
+import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../care/round/words'
 import DangerBar from '../../ui/DangerBar.vue'
 
 // A banner on a grid worker's home page that links to the grid's active dangers.
 
-const dangers = readList(url('/cases', { live_danger: true })).answer
+const dangers = useListQuery(url('/cases', { live_danger: true })).data
 </script>
 
 <template>

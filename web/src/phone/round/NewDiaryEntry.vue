@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref } from 'vue'
-import { read } from '../../api/answers'
 import { WriteEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
+import { useQuery } from '../../api/query'
 import type { DiaryEntryView, WriteEntry } from '../../api/types'
 import DiaryEntries from '../../care/round/DiaryEntries.vue'
 import EndCommitment from '../../care/round/EndCommitment.vue'
@@ -63,11 +63,11 @@ onBeforeUnmount(() => {
 })
 
 const homesQuery = readHomes()
-const roundQuery = read(() => '/round')
-const earlierEntriesQuery = read(() => latestEntriesUrl(values.household || null), { stored: redactDiary })
+const roundQuery = useQuery(() => '/round')
+const earlierEntriesQuery = useQuery(() => latestEntriesUrl(values.household || null), { stored: redactDiary })
 const reload = () => [earlierEntriesQuery, roundQuery, homesQuery].forEach(each => void each.refresh())
-const home = computed(() => homesQuery.answer.value?.items.find(({ code }) => code === values.household))
-const linkedPromise = computed(() => roundQuery.answer.value?.items.find(item => item.commitment_id === promiseId))
+const home = computed(() => homesQuery.data.value?.items.find(({ code }) => code === values.household))
+const linkedPromise = computed(() => roundQuery.data.value?.items.find(item => item.commitment_id === promiseId))
 const unsentEntries = computed(() =>
   entries.value.filter(
     ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === routeHousehold,
@@ -84,7 +84,7 @@ function onCorrected(newHousehold: string | null, entry: DiaryEntryView) {
   if (newHousehold === entry.household) return
   // The promise moves with its entry, so it can no longer be fulfilled from this page.
   if (promiseId && entry.promise) navigate('/today')
-  else movedTo.value = nameOf(homesQuery.answer.value?.items.find(({ code }) => code === newHousehold)) || t.noHome
+  else movedTo.value = nameOf(homesQuery.data.value?.items.find(({ code }) => code === newHousehold)) || t.noHome
 }
 
 /** Throws: Error, if the entry is incomplete. */
@@ -242,9 +242,9 @@ usePageClass('has-sticky-buttons')
       />
     </div>
     <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
-    <section v-if="values.household && earlierEntriesQuery.answer.value?.items.length">
+    <section v-if="values.household && earlierEntriesQuery.data.value?.items.length">
       <h2>{{ t.earlier }}</h2>
-      <DiaryEntries v-slot="{ entry }" :items="earlierEntriesQuery.answer.value.items">
+      <DiaryEntries v-slot="{ entry }" :items="earlierEntriesQuery.data.value.items">
         <CorrectionForm
           v-if="entry.correctable"
           :key="entry.corrected_at ?? ''"

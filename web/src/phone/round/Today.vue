@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
-import { read, readList } from '../../api/answers'
 import { loadCopy } from '../../api/copies'
+import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CommitmentView, Doorsteps } from '../../api/types'
 import { commitmentLink } from '../../care/round/link'
@@ -30,10 +30,10 @@ import { describeErrandState, lastUnsentStep } from './errand'
 
 // What a grid worker has to do today: places to check, households to visit, promises to keep.
 
-const checksQuery = hasRole('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
-const dangersQuery = checksQuery && readList(url('/cases', { live_danger: true }))
-const roundQuery = read(() => '/round')
-const volunteering = read(() => '/volunteers').answer
+const checksQuery = hasRole('grid_worker') ? useListQuery(url('/desks/checks', { order: 'due' })) : null
+const dangersQuery = checksQuery && useListQuery(url('/cases', { live_danger: true }))
+const roundQuery = useQuery(() => '/round')
+const volunteering = useQuery(() => '/volunteers').data
 const applicantCount = computed(
   () => volunteering.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0,
 )
@@ -42,11 +42,11 @@ const volunteerRequestCount = computed(
 )
 if (checksQuery && dangersQuery) {
   for (const list of [dangersQuery, checksQuery])
-    watch(list.answer, page => {
-      if (page && !list.problem.value) void prefetchCases(page.items)
+    watch(list.data, page => {
+      if (page && !list.error.value) void prefetchCases(page.items)
     })
-  watch(roundQuery.answer, today => {
-    if (today && !roundQuery.problem.value) void prefetchHouseholds(today)
+  watch(roundQuery.data, today => {
+    if (today && !roundQuery.error.value) void prefetchHouseholds(today)
   })
 }
 
@@ -61,7 +61,7 @@ const isDoneOffline = (each: CommitmentView) =>
       state === 'waiting' &&
       (each.kind === 'visit' ? !!body.met && body.household === each.household : body.keeps === each.commitment_id),
   )
-const commitments = computed(() => roundQuery.answer.value?.items.filter(each => !isDoneOffline(each)) ?? [])
+const commitments = computed(() => roundQuery.data.value?.items.filter(each => !isDoneOffline(each)) ?? [])
 const visitsAndPromises = computed(() => commitments.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() =>
   commitments.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])),
@@ -90,7 +90,7 @@ const unsentErrands = computed(() =>
 
 /** Indexed by the number of days from today. */
 const DAY_LABELS = [t.today, t.tomorrow, t.dayAfter]
-const daysUntilDue = ({ due_on: day }: CommitmentView) => daysBetween(roundQuery.answer.value!.today, day)
+const daysUntilDue = ({ due_on: day }: CommitmentView) => daysBetween(roundQuery.data.value!.today, day)
 const formatDueDay = (each: CommitmentView) =>
   daysUntilDue(each) < 0 ? t.late : (DAY_LABELS[daysUntilDue(each)] ?? formatFullDate(each.due_on))
 const formatDay = (day: string) => DAY_LABELS.find((_, ahead) => localDay(ahead) === day) ?? formatFullDate(day)
@@ -117,14 +117,14 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
         <a v-if="canPrint" class="button" href="/cards">{{ care.cards }}</a>
       </ActionMenu>
     </header>
-    <section v-if="dangersQuery?.answer.value?.items.length">
+    <section v-if="dangersQuery?.data.value?.items.length">
       <h2>{{ t.dangers }}</h2>
-      <Listing :reading="dangersQuery" :empty="false" nothing="">
-        <CaseRows :page="dangersQuery.answer.value" />
+      <Listing :query="dangersQuery" :empty="false" empty-text="">
+        <CaseRows :page="dangersQuery.data.value" />
       </Listing>
     </section>
     <Restored />
-    <p v-if="roundQuery.answer.value?.written.entries" class="soft">{{ t.done(roundQuery.answer.value.written) }}</p>
+    <p v-if="roundQuery.data.value?.written.entries" class="soft">{{ t.done(roundQuery.data.value.written) }}</p>
     <Watches />
     <div class="links first">
       <a class="button main" href="/diary/new">{{ t.write }}</a>
@@ -135,12 +135,12 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       <summary>{{ t.manyWait(collapsedEntries.length) }}</summary>
       <OutboxEntries :entries="collapsedEntries" />
     </details>
-    <section v-if="checksQuery && (checksQuery.answer.value?.items.length || wideScreen.matches)">
+    <section v-if="checksQuery && (checksQuery.data.value?.items.length || wideScreen.matches)">
       <h2>
         <a v-if="wideScreen.matches" href="/desk/checks">{{ words.checks }}</a>
         <template v-else>{{ words.checks }}</template>
       </h2>
-      <CheckRows :page="checksQuery.answer.value" />
+      <CheckRows :page="checksQuery.data.value" />
     </section>
     <section>
       <h2>{{ t.due }}</h2>
@@ -156,9 +156,9 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       </ul>
       <p v-if="unsentPromises.length" class="soft">{{ t.opensOnceSent }}</p>
       <Listing
-        :reading="roundQuery"
+        :query="roundQuery"
         :empty="!visitsAndPromises.length && !unsentPromises.length"
-        :nothing="t.nothingDue"
+        :empty-text="t.nothingDue"
       >
         <ul class="card-list">
           <LinkCard

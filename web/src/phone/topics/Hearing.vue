@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url, type Url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
@@ -16,7 +16,7 @@ import Participation from './Participation.vue'
 // A resident's view of a hearing: schedule, participation, opinions and outcome.
 
 const hearingId = id.value
-const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
+const registrationsQuery = useQuery(() => url('/hearings/{hearing_id}/registrations', { hearing_id: hearingId }), {
   skipRefreshAll: true,
 })
 /** Refresh the registration too; with a stale one, a newly drawn panel member would briefly see "not drawn". */
@@ -25,14 +25,14 @@ async function fetchHearing(address: Url<'/hearings/{hearing_id}'>): Promise<Hea
   await registrationsQuery.refresh()
   return answer
 }
-const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: hearingId }), { ask: fetchHearing })
-const hearing = hearingQuery.answer
-const myRegistration = computed(() => registrationsQuery.answer.value?.items[0] ?? null)
+const hearingQuery = useQuery(() => url('/hearings/{hearing_id}', { hearing_id: hearingId }), { ask: fetchHearing })
+const hearing = hearingQuery.data
+const myRegistration = computed(() => registrationsQuery.data.value?.items[0] ?? null)
 </script>
 
 <template>
   <Frame back="/decide">
-    <Listing :reading="hearingQuery" :empty="false" nothing="">
+    <Listing :query="hearingQuery" :empty="false" empty-text="">
       <article v-if="hearing" class="stack">
         <header>
           <p class="state">{{ t.hearingStates[hearing.state] }}</p>
@@ -53,10 +53,10 @@ const myRegistration = computed(() => registrationsQuery.answer.value?.items[0] 
           </div>
         </dl>
         <Participation
-          v-if="hasRole('resident') && registrationsQuery.answer.value"
+          v-if="hasRole('resident') && registrationsQuery.data.value"
           :hearing="hearing"
           :registration="myRegistration"
-          :minutes="registrationsQuery.answer.value"
+          :minutes="registrationsQuery.data.value"
           @changed="hearingQuery.refresh"
         />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="myRegistration?.seat ?? null" />

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref, computed } from 'vue'
 import { useAction } from '../../api/action'
-import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url, type Url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
 import { t, topicStateLabel } from '../../decisions/topics/words'
@@ -31,12 +31,12 @@ async function fetchTopic(address: Url<'/topics/{topic_id}'>): Promise<TopicView
   return raisedTopics?.items.find(({ topic_id }) => topic_id === topicId) ?? api.get(address)
 }
 
-const topicQuery = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: topicId }), { ask: fetchTopic })
-const subjectsQuery = read(() => '/topics/subjects')
-const topic = topicQuery?.answer
+const topicQuery = isNew ? null : useQuery(() => url('/topics/{topic_id}', { topic_id: topicId }), { ask: fetchTopic })
+const subjectsQuery = useQuery(() => '/topics/subjects')
+const topic = topicQuery?.data
 const isSupporting = ref(false)
 const sending = useAction()
-const subject = computed(() => subjectsQuery.answer.value?.items.find(({ code }) => code === topic?.value?.subject))
+const subject = computed(() => subjectsQuery.data.value?.items.find(({ code }) => code === topic?.value?.subject))
 
 const runAndReload = (action: () => Promise<unknown>) => sending.run(action).then(() => topicQuery?.refresh())
 
@@ -57,8 +57,8 @@ const withdraw = () => api.post(url('/topics/{topic_id}/withdrawal', { topic_id:
 
 <template>
   <Frame back="/decide">
-    <ProposalForm v-if="!topicQuery" :subjects="subjectsQuery.answer.value?.items ?? []" />
-    <Listing v-else :reading="topicQuery" :empty="false" nothing="">
+    <ProposalForm v-if="!topicQuery" :subjects="subjectsQuery.data.value?.items ?? []" />
+    <Listing v-else :query="topicQuery" :empty="false" empty-text="">
       <article v-if="topic" class="stack">
         <header>
           <p class="state">{{ topicStateLabel(topic) }}</p>

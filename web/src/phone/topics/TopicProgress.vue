@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Proceeding, WorkView } from '../../api/types'
 import { t } from '../../decisions/topics/words'
@@ -7,7 +7,7 @@ import { formatFullDate } from '../../time/format'
 
 /** Lists a topic's meetings and votes, and the progress of the resulting work. */
 const { topicId } = defineProps<{ topicId: string }>()
-const course = read(() => url('/topics/{topic_id}/course', { topic_id: topicId })).answer
+const course = useQuery(() => url('/topics/{topic_id}/course', { topic_id: topicId })).data
 
 const PATH_BY_KIND: Record<string, string> = { hearing: 'hearings', assembly: 'public/assemblies', vote: 'votes' }
 function outcomeLabel({ cancelled, adopted }: Proceeding): string {

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../decisions/topics/words'
 
 /** The button that withdraws a topic. Only whoever raised the topic sees it. */
 const props = defineProps<{ topicId: string; busy: boolean }>()
 const emit = defineEmits<{ confirmed: [] }>()
-const topicActions = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
+const topicActions = useQuery(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).data
 const canWithdraw = computed(() => topicActions.value?.actions.some(({ step }) => step === 'withdraw'))
 
 function confirmWithdrawal() {

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { read } from '../../api/answers'
+import { useQuery } from '../../api/query'
 import { t } from './words'
 
 // What a sign-in code from the service counter ("window") does not allow, and where to do that instead.
 
-const codeDeliveryQuery = read(() => '/sessions/code-delivery')
+const codeDeliveryQuery = useQuery(() => '/sessions/code-delivery')
 </script>
 
 <template>
-  <p class="soft">{{ codeDeliveryQuery.answer.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
+  <p class="soft">{{ codeDeliveryQuery.data.value?.by_phone ? t.limits : t.limitsWithoutCodes }}</p>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt } from '../../../api/types'
 import { inOneLanguage } from '../../../district/title'
@@ -26,8 +26,8 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [id: string] }>()
 const PAGE_SIZE = 50
 const pathParams = { problem_id: props.id }
-const problemQuery = read(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
-const problem = problemQuery.answer
+const problemQuery = useQuery(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
+const problem = problemQuery.data
 const sending = useAction()
 const openForm = ref<'' | 'split' | 'topic'>('')
 const selectedCaseIds = ref<string[]>([])
@@ -68,7 +68,7 @@ const rejoin = () =>
 </script>
 
 <template>
-  <Listing :reading="problemQuery" :empty="false" nothing="">
+  <Listing :query="problemQuery" :empty="false" empty-text="">
     <WorkItem
       v-if="problem"
       :number="formatCounts(problem.summary)"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../../api/answers'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { readNames } from '../../../district/names'
 import { useChoice } from '../../../router/choice'
@@ -20,7 +20,7 @@ const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
 const offset = ref(0)
 // Counting all problems is too costly to repeat whenever a case changes.
-const problemsQuery = read(
+const problemsQuery = useQuery(
   () => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }),
   {
     isPrivate: true,
@@ -30,7 +30,7 @@ const problemsQuery = read(
 void readNames()
 
 const rows = computed<Row[]>(() =>
-  (problemsQuery.answer.value?.items ?? []).map(each => ({
+  (problemsQuery.data.value?.items ?? []).map(each => ({
     key: each.problem_id,
     name: problemTitle(each),
     hint: formatCounts(each),
@@ -54,11 +54,11 @@ function onChanged(id: string) {
           <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
         </select>
       </div>
-      <Listing :reading="problemsQuery" :empty="!rows.length" :nothing="t.none">
+      <Listing :query="problemsQuery" :empty="!rows.length" :empty-text="t.none">
         <Rows :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
       <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE_SIZE">{{ t.previous }}</button>
-      <button v-if="problemsQuery.answer.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">
+      <button v-if="problemsQuery.data.value?.more" type="button" class="button plain" @click="offset += PAGE_SIZE">
         {{ t.next }}
       </button>
     </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { read } from '../../../api/answers'
 import { RaiseProblemTopicLimits } from '../../../api/lengths'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { ProblemReceipt, ProblemSummary } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
@@ -15,7 +15,7 @@ import { t } from './words'
 const props = defineProps<{ problem: ProblemSummary }>()
 const emit = defineEmits<{ done: [receipt: ProblemReceipt] }>()
 const { problem_id, category, case_ids } = props.problem
-const subjectsQuery = read(() => '/topics/subjects')
+const subjectsQuery = useQuery(() => '/topics/subjects')
 const form = useForm({
   draft: `problem-topic-${problem_id}`,
   initial: {
@@ -34,7 +34,7 @@ async function raiseTopic() {
 <template>
   <AppForm :form="form" :action="raiseTopic" :submit-label="t.raise">
     <SelectField id="topic-subject" v-model="values.subject" name="subject" :label="t.subject" required>
-      <option v-for="subject in subjectsQuery.answer.value?.items" :key="subject.code" :value="subject.code">
+      <option v-for="subject in subjectsQuery.data.value?.items" :key="subject.code" :value="subject.code">
         {{ nameOf(subject) }}
       </option>
     </SelectField>

@@ -10,7 +10,7 @@ import { countMembers, readRegister } from './entitled'
 /** Adds an election's winners to the register of representatives. */
 const props = defineProps<{ voteId: string; isCommittee: boolean }>()
 const registerQuery = readRegister()
-const members = computed(() => registerQuery.answer.value?.members ?? [])
+const members = computed(() => registerQuery.data.value?.members ?? [])
 const isAdded = computed(() => members.value.some(({ vote_id }) => vote_id === props.voteId))
 const sending = useAction()
 

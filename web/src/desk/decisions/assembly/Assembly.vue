@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction, errorMessage } from '../../../api/action'
-import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
@@ -36,10 +36,10 @@ const ANSWER_STEP = 'assembly.answer_objection'
 /** After this delay, an assembly may be entered from paper records and keep its announced time. */
 const LATE_ENTRY_MS = 2 * HOUR_MS
 const pathParams = { assembly_id: props.assemblyId }
-const assemblyQuery = read(() => url('/assemblies/{assembly_id}', pathParams))
-const assembly = assemblyQuery.answer
-const recordQuery = read(() => url('/assemblies/{assembly_id}/record', pathParams), { isPrivate: true })
-const record = recordQuery.answer
+const assemblyQuery = useQuery(() => url('/assemblies/{assembly_id}', pathParams))
+const assembly = assemblyQuery.data
+const recordQuery = useQuery(() => url('/assemblies/{assembly_id}/record', pathParams), { isPrivate: true })
+const record = recordQuery.data
 const names = useNames(() => [
   ...(record.value?.members.map(each => each.person_id) ?? []),
   ...(record.value?.signed_in ?? []),
@@ -114,7 +114,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
 </script>
 
 <template>
-  <Listing v-if="!assembly" :reading="assemblyQuery" :empty="false" nothing="" />
+  <Listing v-if="!assembly" :query="assemblyQuery" :empty="false" empty-text="" />
   <article v-else class="decision assembly">
     <header>
       <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
@@ -129,7 +129,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
     </header>
     <div class="now whole">
       <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
-      <ErrorMessage v-else-if="recordQuery.problem.value" :error="errorMessage(recordQuery.problem.value)" />
+      <ErrorMessage v-else-if="recordQuery.error.value" :error="errorMessage(recordQuery.error.value)" />
       <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">
         <p class="quorum" role="status">
           <strong>{{ t.here(presentCount, assembly.entitled?.electorate) }}</strong>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { errorMessage } from '../../../api/action'
-import { read } from '../../../api/answers'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { t } from '../../../decisions/assembly/words'
 import AppForm from '../../../forms/AppForm.vue'
@@ -42,7 +42,7 @@ const form = useForm({
   },
 })
 const { values } = form
-const topics = read(() => url('/topics', { community: account.value?.community, limit: 100 })).answer
+const topics = useQuery(() => url('/topics', { community: account.value?.community, limit: 100 })).data
 const decidableTopics = computed(() => topics.value?.items.filter(each => each.may_be_decided) ?? [])
 
 const { registered: registeredCounts, problem } = useRegisteredCounts(() => values.who)

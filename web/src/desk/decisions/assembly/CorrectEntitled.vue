@@ -26,7 +26,7 @@ const electorate = computed(
     (props.assembly.counts.m ? 'representatives' : (props.assembly.entitled?.electorate ?? 'households')) as Electorate,
 )
 const { registered: registeredCounts } = useRegisteredCounts(() => electorate.value)
-const register = readRegister().answer
+const register = readRegister().data
 const form = useForm({
   draft: `assembly-entitled ${props.assembly.assembly_id}`,
   initial: { manual: EMPTY_MANUAL_COUNTS },

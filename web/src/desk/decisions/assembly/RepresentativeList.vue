@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { refreshAll } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { refreshAll } from '../../../api/query'
 import type { RegisterEntry, RepresentativeRegister } from '../../../api/types'
 import { formatDate } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
@@ -16,7 +16,7 @@ import { useNames } from './names'
 // Edits the register of representatives (居民代表名册).
 
 const registerQuery = readRegister()
-const register = registerQuery.answer
+const register = registerQuery.data
 const counts = computed(() => countMembers(register.value?.members ?? []))
 const addsCommitteeMember = ref(false)
 const showsFormer = ref(false)
@@ -43,7 +43,7 @@ function removeMember(person_id: string) {
 </script>
 
 <template>
-  <Listing v-if="!register" :reading="registerQuery" :empty="false" nothing="" />
+  <Listing v-if="!register" :query="registerQuery" :empty="false" empty-text="" />
   <section v-else class="stack" :aria-label="t.register">
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
     <label class="tick">

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { read, type Reading } from '../../../api/answers'
+import { useQuery, type Query } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { AssemblyMember, Counts, RepresentativeRegister } from '../../../api/types'
 import { hasEnoughRepresentatives } from './quorum'
@@ -25,7 +25,7 @@ export const EMPTY_MANUAL_COUNTS: ManualCounts = {
   confirmed: false,
 }
 
-export const readRegister = (): Reading<RepresentativeRegister> => read(() => '/representatives', { isPrivate: true })
+export const readRegister = (): Query<RepresentativeRegister> => useQuery(() => '/representatives', { isPrivate: true })
 
 /** Count all members (`m`) and the representatives among them (`reps`). Null for an empty register. */
 export const countMembers = (members: AssemblyMember[]): Counts | null =>
@@ -37,19 +37,19 @@ export function useRegisteredCounts(electorate: () => Electorate): {
   problem: ComputedRef<Error | null>
 } {
   const registerQuery = readRegister()
-  const rosterQuery = read(() => url('/rolls/preview', {}))
+  const rosterQuery = useQuery(() => url('/rolls/preview', {}))
   const registered = computed(() => {
     const kind = electorate()
     if (kind === 'representatives') {
-      if (!registerQuery.answer.value) return undefined
-      const counts = countMembers(registerQuery.answer.value.members)
+      if (!registerQuery.data.value) return undefined
+      const counts = countMembers(registerQuery.data.value.members)
       return counts?.reps ? counts : null
     }
-    const n = rosterQuery.answer.value?.[kind]
+    const n = rosterQuery.data.value?.[kind]
     if (n === undefined) return undefined
     return n ? { n } : null
   })
-  const problem = computed(() => (electorate() === 'representatives' ? registerQuery : rosterQuery).problem.value)
+  const problem = computed(() => (electorate() === 'representatives' ? registerQuery : rosterQuery).error.value)
   return { registered, problem }
 }
 

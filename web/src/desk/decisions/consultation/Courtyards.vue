@@ -15,7 +15,7 @@ import { t } from './words'
 // The committee's consultations and small hearings.
 
 const { chosen, choose } = useChoice()
-const { matters, reading: mattersQuery, refresh } = readMatters()
+const { matters, query: mattersQuery, refresh } = readMatters()
 const rows = computed(() =>
   matters.value.map(({ id, at, kind, view }) => ({
     key: id,
@@ -37,7 +37,7 @@ loadMoreWhile(mattersQuery, () => !!chosen.value && !isNew.value && !matter.valu
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
         <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
       </div>
-      <Listing :reading="mattersQuery" :empty="!rows.length" :nothing="courtyardWords.nothing">
+      <Listing :query="mattersQuery" :empty="!rows.length" :empty-text="courtyardWords.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
+import { useQuery } from '../../../api/query'
 import type { VoteView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
 import { useForm } from '../../../forms/form'
@@ -21,7 +21,7 @@ const form = useForm({
   initial: { title, text, seats, day: roll?.as_of ?? localDay(DEFAULT_DAYS_AHEAD) },
 })
 const { values } = form
-const rules = read(() => '/decision-rules' as const).answer
+const rules = useQuery(() => '/decision-rules' as const).data
 const rollDays = computed(() => rules.value?.items.find(({ rule }) => rule.code === ELECTION_RULE)?.rule.roll_days)
 
 async function submit() {

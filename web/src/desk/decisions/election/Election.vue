@@ -39,7 +39,7 @@ const electionsQuery =
     : null
 /** The committee's elections, with this one taken from the prop, which is fresher. */
 const elections = computed(() =>
-  electionsQuery?.answer.value
+  electionsQuery?.data.value
     ?.map(each => (each.vote_id === props.vote.vote_id ? props.vote : each))
     .filter(({ state }) => state !== 'voided'),
 )
@@ -96,7 +96,7 @@ async function withdraw({ code, name }: CandidateView) {
       :elections="elections"
       @started="emit('changed')"
     />
-    <p v-else-if="electionsQuery?.problem.value" class="fault">{{ errorMessage(electionsQuery.problem.value) }}</p>
+    <p v-else-if="electionsQuery?.error.value" class="fault">{{ errorMessage(electionsQuery.error.value) }}</p>
     <section v-if="vote.candidates.length && !isFinal" class="stack" :aria-label="t.candidates">
       <h3 class="subheading">{{ t.candidatesFor(vote.seats) }}</h3>
       <ol class="ruled-list">

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../../api/action'
-import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import Letterhead from '../../../district/Letterhead.vue'
@@ -24,7 +24,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 /** The absent elector gives the mandate; its holder votes for them. */
 const SIDES = ['giver', 'holder'] as const
-const mandatesQuery = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
+const mandatesQuery = useQuery(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
 const canRecord = computed(() => acceptsMandates(props.vote))
 // No draft: the electors' names were revealed for this form only.
 const form = useForm({ draft: false, initial: { giver: null as Elector | null, holder: null as Elector | null } })
@@ -64,8 +64,8 @@ async function revoke({ account, name }: Elector) {
 
 <template>
   <section class="stack" :aria-label="t.mandates">
-    <ul v-if="mandatesQuery.answer.value?.items.length" class="ruled-list">
-      <li v-for="({ giver, holder }, index) in mandatesQuery.answer.value.items" :key="index">
+    <ul v-if="mandatesQuery.data.value?.items.length" class="ruled-list">
+      <li v-for="({ giver, holder }, index) in mandatesQuery.data.value.items" :key="index">
         {{ t.mandate(giver, holder) }}
       </li>
     </ul>
@@ -117,7 +117,7 @@ async function revoke({ account, name }: Elector) {
     </AppForm>
     <ErrorMessage :error="revoking.error" />
     <ElectorField
-      v-if="mandatesQuery.answer.value?.items.length"
+      v-if="mandatesQuery.data.value?.items.length"
       :roll-id="vote.roll!.roll_id"
       :label="t.revoke"
       :reason="t.reasons.mandate"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../../api/answers'
 import { DraftVoteLimits } from '../../../api/lengths'
+import { useQuery } from '../../../api/query'
 import type { VoteView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
 import ChoiceField from '../../../forms/ChoiceField.vue'
@@ -75,10 +75,10 @@ const existingElection = computed(() => {
   // On a retry, the existing election is the one that this form created.
   const isRetry = values.voteId || values.sentPlan
   if (!isCommittee.value || vacatedSeats || isRetry) return undefined
-  return roundsForPost(values.post, electionsQuery.answer.value ?? []).pop()
+  return roundsForPost(values.post, electionsQuery.data.value ?? []).pop()
 })
 
-const rules = read(() => '/decision-rules' as const).answer
+const rules = useQuery(() => '/decision-rules' as const).data
 const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)
 const timetable = computed(() => {
   if (!rule.value || !values.day) return []

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { read } from '../../../api/answers'
 import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { VoteView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
@@ -40,7 +40,7 @@ const nominees = computed(() => form.values.nominees)
 const isRunOff = props.vote.subject === 'run_off'
 const duplicateMessage = ref('')
 const { repeats } = props.vote
-const previousRound = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
+const previousRound = repeats ? useQuery(() => url('/votes/{vote_id}', { vote_id: repeats })).data : null
 const previousCandidates = computed(() => previousRound?.value?.candidates.filter(each => !each.withdrawn) ?? [])
 const otherPostWarnings = (people: { name: string }[]): string[] =>
   people.flatMap(each => otherPostWarning(each, props.others) || [])

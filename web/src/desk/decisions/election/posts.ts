@@ -1,5 +1,5 @@
-import { readAddress, type Reading } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { useCustomQuery, type Query } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { CandidateView, VoteSummary, VoteView } from '../../../api/types'
 import { now, DAY_MS } from '../../../time/clock'
@@ -51,8 +51,8 @@ async function fetchElections(community: string, aroundMs: number): Promise<Vote
 }
 
 /** Read all rounds that elect a community's committee around a time, oldest first. Voided ones are left out. */
-export const readElections = (community: string, aroundMs = now()): Reading<VoteView[]> =>
-  readAddress(() => 'committee elections', { ask: () => fetchElections(community, aroundMs), isPrivate: true })
+export const readElections = (community: string, aroundMs = now()): Query<VoteView[]> =>
+  useCustomQuery(() => 'committee elections', { ask: () => fetchElections(community, aroundMs), isPrivate: true })
 
 /** Return the rounds that fill seats of a post, including those for all members together. */
 export const roundsForPost = (post: Post, elections: VoteView[]): VoteView[] =>

@@ -16,7 +16,7 @@ import { t } from './words'
 /** The chair's controls: call the next speaker, pause or end a speech, and queue a raised hand. */
 const props = defineProps<{ hearingId: string; panel: Participant[] }>()
 const emit = defineEmits<{ changed: [] }>()
-const { reading: hearingQuery, floor, remainingMs } = useLiveHearing(() => props.hearingId)
+const { query: hearingQuery, floor, remainingMs } = useLiveHearing(() => props.hearingId)
 const form = useForm({ draft: false, initial: { seat: '' as number | '' } })
 const sending = useAction()
 

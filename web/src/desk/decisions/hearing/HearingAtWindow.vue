@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { read } from '../../../api/answers'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import Listing from '../../../ui/Listing.vue'
 import { t as decisionWords } from '../words'
@@ -10,14 +10,14 @@ import { formatMeetingTime, t } from './words'
 
 /** The service centre's view of a hearing: participants and print-outs. */
 const props = defineProps<{ hearingId: string }>()
-const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
-const hearing = hearingQuery.answer
+const hearingQuery = useQuery(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
+const hearing = hearingQuery.data
 const { people, refresh: refreshParticipants, reveal } = useParticipants(props.hearingId, () => hearing.value?.state)
 const reload = () => Promise.all([hearingQuery.refresh(), refreshParticipants()])
 </script>
 
 <template>
-  <Listing v-if="!hearing" :reading="hearingQuery" :empty="false" nothing="" />
+  <Listing v-if="!hearing" :query="hearingQuery" :empty="false" empty-text="" />
   <article v-else class="stack">
     <header>
       <p class="soft">{{ decisionWords.hearingStates[hearing.state] }}</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { readList } from '../../../api/answers'
+import { useListQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { t as assemblyWords } from '../../../decisions/assembly/words'
 import { useChoice } from '../../../router/choice'
@@ -17,18 +17,18 @@ import { formatMeetingTime, t } from './words'
 
 const { chosen, choose } = useChoice()
 const VoteAtWindow = defineAsyncComponent(() => import('../VoteAtWindow.vue'))
-const hearingsQuery = readList(url('/hearings', { community: account.value?.community }))
-const assembliesQuery = readList(url('/assemblies', { community: account.value?.community }))
+const hearingsQuery = useListQuery(url('/hearings', { community: account.value?.community }))
+const assembliesQuery = useListQuery(url('/assemblies', { community: account.value?.community }))
 const publishedAssemblies = computed(
-  () => assembliesQuery.answer.value?.items.filter(({ state }) => state === 'published') ?? [],
+  () => assembliesQuery.data.value?.items.filter(({ state }) => state === 'published') ?? [],
 )
 const selectedAssembly = computed(() => publishedAssemblies.value.find(each => each.assembly_id === chosen.value))
-const votesQuery = readList(url('/votes', { community: account.value?.community }), 100)
+const votesQuery = useListQuery(url('/votes', { community: account.value?.community }), 100)
 const PUBLISHED_VOTE_STATES = ['roll_published', 'roll_frozen', 'noticed', 'published']
 const publishedVotes = computed(
-  () => votesQuery.answer.value?.items.filter(({ state }) => PUBLISHED_VOTE_STATES.includes(state)) ?? [],
+  () => votesQuery.data.value?.items.filter(({ state }) => PUBLISHED_VOTE_STATES.includes(state)) ?? [],
 )
-const isVoteSelected = computed(() => votesQuery.answer.value?.items.some(each => each.vote_id === chosen.value))
+const isVoteSelected = computed(() => votesQuery.data.value?.items.some(each => each.vote_id === chosen.value))
 const rows = computed(() => [
   ...publishedVotes.value.map(each => ({
     key: each.vote_id,
@@ -42,7 +42,7 @@ const rows = computed(() => [
     hint: formatMeetingTime(each.held_at),
     state: assemblyWords.states.published,
   })),
-  ...(hearingsQuery.answer.value?.items ?? []).map(each => ({
+  ...(hearingsQuery.data.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
     hint: formatMeetingTime(each.opened_at ?? each.held_at!),
@@ -54,7 +54,7 @@ const rows = computed(() => [
 <template>
   <Panes :title="t.atWindow" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="hearingsQuery" :empty="!rows.length" :nothing="t.nothing">
+      <Listing :query="hearingsQuery" :empty="!rows.length" :empty-text="t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -11,8 +11,8 @@ import { t } from './words'
 // A read-only projector view, legible at ten metres: the speaker, the remaining time and who is next.
 
 const { chosen } = useChoice()
-const { reading: hearingQuery, floor, remainingMs } = useLiveHearing(() => chosen.value)
-const hearing = hearingQuery.answer
+const { query: hearingQuery, floor, remainingMs } = useLiveHearing(() => chosen.value)
+const hearing = hearingQuery.data
 const nextSpeech = computed(() => floor.value.waiting[0])
 /** The seats of the three speakers after the next one. */
 const laterSeats = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
@@ -37,7 +37,7 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="hearingQuery.problem.value" class="stale" role="status">
+      <p v-if="hearingQuery.error.value" class="stale" role="status">
         {{ t.noNetwork(formatTime(hearingQuery.at.value)) }}
       </p>
     </header>
@@ -66,7 +66,7 @@ onUnmounted(() => {
     </footer>
   </main>
   <main v-else class="screen">
-    <p class="who" role="status">{{ hearingQuery.problem.value ? words.unreachable : words.loading }}</p>
+    <p class="who" role="status">{{ hearingQuery.error.value ? words.unreachable : words.loading }}</p>
   </main>
 </template>
 

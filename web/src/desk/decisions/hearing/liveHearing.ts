@@ -1,6 +1,6 @@
 import { computed, onScopeDispose } from 'vue'
-import { read } from '../../../api/answers'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { useNow } from '../../../time/clock'
 import { speakingOrder, remainingSpeechMs } from './floor'
@@ -11,19 +11,19 @@ const TIMEOUT_S = 5
 
 /** Poll a hearing in progress for its speaker and queue. */
 export function useLiveHearing(id: () => string) {
-  const hearingQuery = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
+  const hearingQuery = useQuery(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
     ask: address => api.get(address, { timeoutS: TIMEOUT_S }),
   })
   const clock = useNow(TICK_MS)
   const pollTimer = setInterval(() => void hearingQuery.refresh(), POLL_MS)
   onScopeDispose(() => clearInterval(pollTimer))
 
-  const floor = computed(() => speakingOrder(hearingQuery.answer.value ?? { speeches: [] }))
+  const floor = computed(() => speakingOrder(hearingQuery.data.value ?? { speeches: [] }))
   /** The speaker's countdown, which keeps running offline. */
   const remainingMs = computed(() =>
     floor.value.speaking
-      ? remainingSpeechMs(floor.value.speaking, hearingQuery.answer.value!.speech_minutes, clock.value)
+      ? remainingSpeechMs(floor.value.speaking, hearingQuery.data.value!.speech_minutes, clock.value)
       : 0,
   )
-  return { reading: hearingQuery, floor, remainingMs }
+  return { query: hearingQuery, floor, remainingMs }
 }

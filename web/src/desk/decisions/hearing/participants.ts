@@ -1,7 +1,7 @@
 import { computed, reactive, watch, type ComputedRef } from 'vue'
-import { read } from '../../../api/answers'
 import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { HearingView, PersonView, RegistrationView } from '../../../api/types'
 import { runConcurrently } from '../../../lib/async'
@@ -38,7 +38,7 @@ async function describePerson({ name, household, born_in }: PersonView): Promise
 
 /** Load a hearing's participants. Residents' names stay masked until check-in starts or a list is printed. */
 export function useParticipants(id: string, state: () => HearingView['state'] | undefined): ParticipantsQuery {
-  const registrationsQuery = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), {
+  const registrationsQuery = useQuery(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), {
     isPrivate: true,
   })
   const maskedNames = reactive(new Map<string, string>())
@@ -48,7 +48,7 @@ export function useParticipants(id: string, state: () => HearingView['state'] | 
     return !!name && [...fullNames].some(([otherId, otherName]) => otherId !== personId && otherName === name)
   }
   const people = computed<Participants>(() => {
-    const { items = [], minutes, minutes_sha256: sha256 } = registrationsQuery.answer.value ?? {}
+    const { items = [], minutes, minutes_sha256: sha256 } = registrationsQuery.data.value ?? {}
     const all = items.map(registration => ({
       ...registration,
       name:
@@ -90,7 +90,7 @@ export function useParticipants(id: string, state: () => HearingView['state'] | 
       await loadMissingNames(maskedNames, people.value.panel.filter(hasNamesake), fetchMaskedName)
     })
   // Failed look-ups are retried on the next change.
-  watch([registrationsQuery.answer, state], ([, currentState]) => {
+  watch([registrationsQuery.data, state], ([, currentState]) => {
     if (!currentState) return
     const loading = FULL_NAME_STATES.includes(currentState)
       ? reveal()

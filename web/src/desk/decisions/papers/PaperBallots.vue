@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, shallowRef, watch } from 'vue'
 import { useAction } from '../../../api/action'
-import { read } from '../../../api/answers'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
@@ -17,12 +17,12 @@ import { t } from './words'
 
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
 const props = defineProps<{ voteId: string }>()
-const voteQuery = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
-const slipsQuery = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
-const vote = voteQuery.answer
+const voteQuery = useQuery(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const slipsQuery = useQuery(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
+const vote = voteQuery.data
 const isVotingOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
 const isEnteringSlips = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
-const isCounted = computed(() => !!vote.value?.outcome && !isEnteringSlips.value && !voteQuery.problem.value)
+const isCounted = computed(() => !!vote.value?.outcome && !isEnteringSlips.value && !voteQuery.error.value)
 watch(isCounted, () => {
   if (isCounted.value) void eraseUnsent(vote.value!)
 })
@@ -30,8 +30,8 @@ watch(isCounted, () => {
 /** The envelopes of a non-secret vote, cached by their joined entitlement ids. */
 const envelopeCache = shallowRef<{ ids: string; envelopes: Envelope[] }>()
 const loadingEnvelopes = useAction()
-watch([vote, slipsQuery.answer], () => {
-  const ids = slipsQuery.answer.value?.envelopes
+watch([vote, slipsQuery.data], () => {
+  const ids = slipsQuery.data.value?.envelopes
   if (!ids) return
   const needsEnvelopes = isEnteringSlips.value && vote.value!.mode === 'open'
   if (!needsEnvelopes || envelopeCache.value?.ids === ids.join()) return
@@ -50,10 +50,10 @@ onScopeDispose(() => clearInterval(pollTimer))
 
 <template>
   <Listing
-    v-if="!vote || !slipsQuery.answer.value"
-    :reading="vote ? slipsQuery : voteQuery"
+    v-if="!vote || !slipsQuery.data.value"
+    :query="vote ? slipsQuery : voteQuery"
     :empty="false"
-    nothing=""
+    empty-text=""
   />
   <article v-else-if="acceptsMandates(vote)" class="paper">
     <header>
@@ -67,7 +67,7 @@ onScopeDispose(() => clearInterval(pollTimer))
       <p class="soft">{{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
     </header>
-    <Counts :slips="slipsQuery.answer.value" @recorded="slipsQuery.refresh" />
+    <Counts :slips="slipsQuery.data.value" @recorded="slipsQuery.refresh" />
     <HandIn v-if="isVotingOpen" :vote="vote" @registered="slipsQuery.refresh" />
     <p v-else-if="!isEnteringSlips" class="soft">{{ t.counted }}</p>
     <SlipForm

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { readList } from '../../../api/answers'
+import { useListQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'
@@ -16,9 +16,9 @@ import { t } from './words'
 // Lists the votes that have paper ballots (纸质选票) to register or enter.
 
 const { chosen, choose } = useChoice()
-const votesQuery = readList(url('/votes', { community: account.value?.community }), 100)
+const votesQuery = useListQuery(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
-  (votesQuery.answer.value?.items ?? [])
+  (votesQuery.data.value?.items ?? [])
     .filter(vote => vote.state in t.states || acceptsMandates(vote))
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
@@ -33,7 +33,7 @@ const rows = computed<Row[]>(() =>
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="votesQuery" :empty="!rows.length" :nothing="t.nothing">
+      <Listing :query="votesQuery" :empty="!rows.length" :empty-text="t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
-import type { Reading } from '../../../api/answers'
+import type { Query } from '../../../api/query'
 import type { Slips, VoteView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
 import ChoiceField from '../../../forms/ChoiceField.vue'
@@ -17,7 +17,7 @@ import { isUnsent, useSlipQueue } from './slipEntry'
 import { t } from './words'
 
 /** Enters paper ballots (slips) one by one with the number keys, beside an optional scan. */
-const props = defineProps<{ vote: VoteView; slips: Reading<Slips>; envelopes?: Envelope[] | undefined }>()
+const props = defineProps<{ vote: VoteView; slips: Query<Slips>; envelopes?: Envelope[] | undefined }>()
 const { lines, remainingNumbers, disputedSlips, restored, enter, takeBack } = useSlipQueue(
   props.vote,
   props.slips,

@@ -1,8 +1,8 @@
 import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import { errorMessage } from '../../../api/action'
-import type { Reading } from '../../../api/answers'
 import { isFinalRefusal } from '../../../api/call'
 import { postWithKey } from '../../../api/client'
+import type { Query } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { Entered, Slips, VoteView } from '../../../api/types'
 import { uuid } from '../../../lib/uuid'
@@ -51,7 +51,7 @@ const RETRY_MS = 3000
  * Queue entered slips and send them in the background, together with any that an earlier page left unsent.
  * In a non-secret vote, slips are numbered by their position in `envelopes`.
  */
-export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: readonly Envelope[]): SlipQueue {
+export function useSlipQueue(vote: VoteView, slips: Query<Slips>, envelopes?: readonly Envelope[]): SlipQueue {
   const lines = shallowRef<SlipLine[]>([])
   const store = unsentSlips(vote)
   let timer = 0
@@ -64,7 +64,7 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
   const slipsByNumber = computed(
     () =>
       new Map(
-        slips.answer.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each]),
+        slips.data.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each]),
       ),
   )
   function canEnter(number: number): boolean {
@@ -74,7 +74,7 @@ export function useSlipQueue(vote: VoteView, slips: Reading<Slips>, envelopes?: 
     return !slip || isEnteredOnceByColleague
   }
   const remainingNumbers = computed(() => {
-    const length = envelopes?.length ?? slips.answer.value?.handed_in ?? 0
+    const length = envelopes?.length ?? slips.data.value?.handed_in ?? 0
     return Array.from({ length }, (_, index) => index + 1).filter(canEnter)
   })
   const disputedSlips = computed(() =>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { read } from '../../../api/answers'
 import { RaiseTopicLimits } from '../../../api/lengths'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { TopicView, VoteReceipt } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
@@ -50,7 +50,7 @@ const form = useForm({
 })
 const { values } = form
 const places = ref<string[]>([])
-const subjects = read(() => '/topics/subjects').answer
+const subjects = useQuery(() => '/topics/subjects').data
 const showsProcedureForm = ref(false)
 
 const circumstances = computed(() => {

@@ -16,7 +16,7 @@ const props = defineProps<{
 }>()
 
 const DEBOUNCE_MS = 400
-const { answer: suggested } = useSearch(
+const { data: suggested } = useSearch(
   () => `${props.subject} ${props.text}`,
   () => api.post('/topics/subjects/search', { text: props.text, subject: props.subject }),
   DEBOUNCE_MS,

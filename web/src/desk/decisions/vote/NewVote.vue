@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../../api/answers'
 import { DraftVoteLimits, RecordStudyLimits } from '../../../api/lengths'
+import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { SubjectView, VoteView } from '../../../api/types'
 import { describeSupportNeeded, describeTurnoutNeeded } from '../../../decisions/result/wording'
@@ -42,9 +42,9 @@ type Electorate = keyof typeof ELECTORATES
 const community = account.value!.community!
 /** The places that vote. Empty for the whole community. */
 const places = computed(() => (props.matter.places.includes(community) ? [] : props.matter.places))
-const subjects = read(() => '/topics/subjects').answer
-const rules = read(() => '/decision-rules').answer
-const rollSizes = read(() => url('/rolls/preview', { places: places.value.join(',') || community })).answer
+const subjects = useQuery(() => '/topics/subjects').data
+const rules = useQuery(() => '/decision-rules').data
+const rollSizes = useQuery(() => url('/rolls/preview', { places: places.value.join(',') || community })).data
 
 const previousElectorate = (Object.keys(ELECTORATES) as Electorate[]).find(
   each =>

@@ -4,15 +4,15 @@ import { call, Problem, Unreachable } from './call'
 import { loadCopy, dropCopy, isExpired, saveCopy, type Copy } from './copies'
 import type { Answer, Route, Target } from './routes'
 
-/** A query: the latest answer of an API resource, and the means to reload it. */
-export interface Reading<Value> {
-  /** Replace the answer, for example with the response to a command. */
-  set(answer: Value): void
-  answer: ShallowRef<Value | null>
-  /** When the answer was received; 0 until then. */
+/** A query: the latest data of an API resource, and the means to reload it. */
+export interface Query<Value> {
+  /** Replace the data, for example with the response to a command. */
+  set(data: Value): void
+  data: ShallowRef<Value | null>
+  /** When the data was received; 0 until then. */
   at: ShallowRef<number>
   /** The error of the last request, if it failed. */
-  problem: ShallowRef<Error | null>
+  error: ShallowRef<Error | null>
   refresh: () => Promise<void>
 }
 
@@ -24,21 +24,21 @@ const MAX_WAIT_MS = 1000
 const RENDER_MS = 100
 /** Show the cached copy after this long: a weak connection can hang for half a minute. */
 const COPY_AFTER_MS = 4000
-/** The `problem` of a query that shows its cached copy while the request is still running. */
+/** The `error` of a query that shows its cached copy while the request is still running. */
 const SLOW_NETWORK = new Unreachable()
 
 /** Strip `limit=` from an address, so that two lengths of the same list compare as equal. */
 const withoutLimit = (address: string): string => address.replace(/[?&]limit=\d+$/, '')
 
-interface ReadOptions<Address, Value> {
-  /** Load the answer; a plain GET by default. */
+interface QueryOptions<Address, Value> {
+  /** Load the data; a plain GET by default. */
   ask?: (address: Address) => Promise<Value>
   /** For data that rarely changes, or whose updates the server pushes. */
   skipRefreshAll?: boolean
-  /** Never cache the answer on the device. */
+  /** Never cache the data on the device. */
   isPrivate?: boolean | (() => boolean)
-  /** Select the part of the answer to cache; all of it by default. */
-  stored?: (answer: Value) => Value | Promise<Value>
+  /** Select the part of the data to cache; all of it by default. */
+  stored?: (data: Value) => Value | Promise<Value>
   /** Low priority: sent after the page's other requests have finished. */
   canWait?: boolean
 }
@@ -59,19 +59,19 @@ function trackAsBlocking<Value>(request: Promise<Value>): Promise<Value> {
 export const refreshAll = (): void => refreshers.forEach(refresh => void refresh())
 
 /** Load an API resource and keep it current. Offline, it falls back to the cached copy. */
-export const read: <T extends Target<'get'>>(
+export const useQuery: <T extends Target<'get'>>(
   address: () => T,
-  options?: NoInfer<ReadOptions<T, Answer<T>>>,
-) => Reading<Answer<T>> = readAddress
+  options?: NoInfer<QueryOptions<T, Answer<T>>>,
+) => Query<Answer<T>> = useCustomQuery
 
-/** Like `read`, for any cache key; `ask` loads the value. */
-export function readAddress<Address extends string, Value>(
+/** Like `useQuery`, for any cache key; `ask` loads the value. */
+export function useCustomQuery<Address extends string, Value>(
   address: () => Address,
-  { ask = call, skipRefreshAll, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {},
-): Reading<Value> {
-  const answer = shallowRef<Value | null>(null)
+  { ask = call, skipRefreshAll, isPrivate, stored, canWait }: QueryOptions<Address, Value> = {},
+): Query<Value> {
+  const data = shallowRef<Value | null>(null)
   const at = shallowRef(0)
-  const problem = shallowRef<Error | null>(null)
+  const error = shallowRef<Error | null>(null)
   let isDisposed = false
   let shownAddress = ''
   /** Responses can arrive out of order, so requests are numbered. */
@@ -80,16 +80,16 @@ export function readAddress<Address extends string, Value>(
 
   function show(current: string, copy: Copy<Value> | undefined): void {
     shownAddress = copy ? current : ''
-    answer.value = copy?.answer ?? null
+    data.value = copy?.answer ?? null
     at.value = copy?.at ?? 0
   }
 
   function set(result: Value): void {
     show(address(), { answer: result, at: Date.now() })
-    problem.value = null
+    error.value = null
   }
 
-  /** Show the cached copy, unless this address already has an answer. */
+  /** Show the cached copy, unless this address already has data. */
   async function showCachedCopy(current: string, cause: Error): Promise<void> {
     const isAnswered = (): boolean =>
       withoutLimit(shownAddress) === withoutLimit(current) && !isExpired({ at: at.value })
@@ -97,7 +97,7 @@ export function readAddress<Address extends string, Value>(
     const shouldKeepWaiting = !copy && cause === SLOW_NETWORK
     if (current !== address() || isAnswered() || shouldKeepWaiting) return
     show(current, copy)
-    problem.value = cause
+    error.value = cause
   }
 
   async function refresh(): Promise<void> {
@@ -113,14 +113,14 @@ export function readAddress<Address extends string, Value>(
       lastResponseId = requestId
       set(result)
       if (!toValue(isPrivate)) await saveCopy(current, stored ? await stored(result) : result)
-    } catch (error) {
+    } catch (cause) {
       if (requestId < lastResponseId) return
       // Drop data that the user has lost access to.
-      const isGone = error instanceof Problem && [403, 404].includes(error.status)
-      await (isGone ? dropCopy(current) : showCachedCopy(current, error as Error))
+      const isGone = cause instanceof Problem && [403, 404].includes(cause.status)
+      await (isGone ? dropCopy(current) : showCachedCopy(current, cause as Error))
       if (current !== address()) return
       if (isGone) show(current, undefined)
-      problem.value = error as Error
+      error.value = cause as Error
     }
   }
 
@@ -130,7 +130,7 @@ export function readAddress<Address extends string, Value>(
     refreshers.delete(refresh)
   })
   watch(address, () => void refresh(), { immediate: true })
-  return { answer, at, problem, refresh, set }
+  return { data, at, error, refresh, set }
 }
 
 const PAGE_SIZE = 20
@@ -176,28 +176,28 @@ async function joinPages<Page>(address: string): Promise<Page> {
 }
 
 /** A list that grows when somebody asks for more. */
-export interface List<Page> extends Reading<Page> {
+export interface ListQuery<Page> extends Query<Page> {
   hasMore: () => boolean
   more: () => void
 }
 
-type ListOptions<Page> = Pick<ReadOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
+type ListOptions<Page> = Pick<QueryOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
 
 /** Read a list `step` rows at a time. The `first` rows load at once, and the rest of the first step soon after. */
-export const readList = readExpandableList as <T extends PagedTarget>(
+export const useListQuery = useExpandableList as <T extends PagedTarget>(
   address: T | (() => T),
   step?: number,
   options?: NoInfer<ListOptions<Answer<T>>>,
-) => List<Answer<T>>
+) => ListQuery<Answer<T>>
 
-function readExpandableList<Page extends Paged>(
+function useExpandableList<Page extends Paged>(
   address: string | (() => string),
   step = PAGE_SIZE,
   { first = Math.min(step, PAGE_SIZE), ...options }: ListOptions<Page> = {},
-): List<Page> {
+): ListQuery<Page> {
   const limit = shallowRef(first)
   const current = (): string => toValue(address)
-  const listQuery = readAddress<string, Page>(
+  const listQuery = useCustomQuery<string, Page>(
     () => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`,
     { ask: joinPages, isPrivate: () => isSearch(current()), ...options },
   )
@@ -208,14 +208,14 @@ function readExpandableList<Page extends Paged>(
     limit.value = first
   }
   watch(current, resetLimit, { flush: 'sync' })
-  watch(listQuery.answer, result => {
+  watch(listQuery.data, result => {
     if (result?.next_cursor)
       timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_OF_LIST_DELAY_MS)
   })
   onScopeDispose(() => clearTimeout(timer))
   return {
     ...listQuery,
-    hasMore: () => !!listQuery.answer.value?.next_cursor,
+    hasMore: () => !!listQuery.data.value?.next_cursor,
     more: () => void (limit.value += limit.value < MAX_PAGE_SIZE ? step : MAX_PAGE_SIZE),
   }
 }
