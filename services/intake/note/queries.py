@@ -28,7 +28,7 @@ SAME_PLACE_M = 30.0
 _SAME_PLACE = """
 WHERE grid = %(grid)s AND reported_at < %(before)s AND (address = nullif(%(address)s, '') OR
     (longitude_deg BETWEEN %(west)s AND %(east)s AND latitude_deg BETWEEN %(south)s AND %(north)s)
-) ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
+) AND state <> 'merged' ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
 """
 _SAME_REPORTER = """
 WHERE reporter_id = %(reporter_id)s AND reported_at < %(before)s

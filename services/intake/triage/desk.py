@@ -82,12 +82,14 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         page, next_cursor = CURSORS.page(
             cases, query.limit, lambda last: _cursor_of(last, waits.get(last.case_id), order)
         )
-        similar = find_duplicates(connection, page, now=now)
+        suggestions = {case.case_id: _suggestions(suggester, case) for case in page}
+        likely = {case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked}
+        similar = find_duplicates(connection, page, now=now, likely_categories=likely)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items = (
         _item_fields(case, principal, waits.get(case.case_id))
         | {
-            "suggestions": _suggestions(suggester, case),
+            "suggestions": suggestions[case.case_id],
             "departments": suggester.departments(case.text),
             "similar": similar[case.case_id],
             "city_urgency": urgencies.get(case.case_id) or msgspec.UNSET,

@@ -1,7 +1,7 @@
 """Finds open cases that may duplicate unclassified reports."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -59,24 +59,34 @@ class OpenCase(NamedTuple):
 
 
 def find_duplicates(
-    connection: Connection, reports: Iterable[Case], *, now: datetime
+    connection: Connection,
+    reports: Iterable[Case],
+    *,
+    now: datetime,
+    likely_categories: Mapping[UUID, str] | None = None,
 ) -> dict[UUID, tuple[SimilarCase, ...]]:
     """Return up to three possible duplicates for each report, best match first.
 
-    The best match among the classified cases is always one of them.
+    The best match among the classified cases is always one of them. A case of a report's likely category
+    matches even if it is worded differently.
     """
     reports = list(reports)
     nearby = _open_cases_near(connection, reports, since=now - LATELY)
     if not nearby:
         return {each.case_id: () for each in reports}
     comparer = TextComparer(district_rarity(connection))
-    return {each.case_id: _duplicates_of(each, nearby[each.case_id], comparer, now) for each in reports}
+    likely = likely_categories or {}
+    return {
+        each.case_id: _duplicates_of(each, likely.get(each.case_id), nearby[each.case_id], comparer, now)
+        for each in reports
+    }
 
 
 def _duplicates_of(
-    report: Case, nearby: list[OpenCase], comparer: TextComparer, now: datetime
+    report: Case, likely_category: str | None, nearby: list[OpenCase], comparer: TextComparer, now: datetime
 ) -> tuple[SimilarCase, ...]:
-    draft = DraftReport(None, report.point, report.grid, report.text)
+    suggested = frozenset([likely_category] if likely_category else [])
+    draft = DraftReport(None, report.point, report.grid, report.text, suggested)
     if not pairs_of(report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.

@@ -9,6 +9,7 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.desks import Desk
+from contracts.intake.commands.cases import MergeCase
 from contracts.intake.commands.notes import AddNote, DropReply, WriteReply
 from contracts.intake.events import CaseHandedOver
 from contracts.intake.queries import (
@@ -173,3 +174,12 @@ def test_a_case_is_on_the_list_of_whoever_it_was_handed_over_to_last(intake: Int
     intake.ask((a_note(case.case_id), DISPATCHER))
     assert handed_to(intake, DISPATCHER) == set()
     assert handed_to(intake, INSPECTOR) == {case.case_id}
+
+
+def test_merged_copies_are_not_among_the_earlier_cases_of_a_place(intake: Intake) -> None:
+    main, copy, new = (
+        reported(intake, category=None, address="桥头", text=text).case_id
+        for text in ("水管爆了", "满街是水", "路灯不亮")
+    )
+    receipt(intake.ask((MergeCase(command_id=uuid4(), case_id=copy, master_id=main), DISPATCHER))[0])
+    assert earlier(intake, DISPATCHER, new)[0] == [main]

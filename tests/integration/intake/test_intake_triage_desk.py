@@ -110,6 +110,12 @@ def test_a_crowd_of_new_reports_does_not_hide_the_case_that_a_department_has(int
     assert (len(similar), dispatched in similar) == (3, True)
 
 
+def test_a_dispatched_case_of_the_likely_category_is_offered_whatever_its_words(intake: Intake) -> None:
+    dispatched = report(intake, category="0202", text="夜里一片漆黑。")
+    report(intake, NEIGHBOUR)
+    assert [each.case_id for each in triage(intake)[0].similar] == [dispatched]
+
+
 def test_the_same_matter_is_found_behind_thirty_other_reports_of_its_address(intake: Intake) -> None:
     twin = report(intake, text="四矿小区3号楼自来水管爆裂")
     intake.ask(*((a_report(category=None, text="四矿小区3号楼健身器材松动"), NEIGHBOUR) for _ in range(30)))
