@@ -273,3 +273,10 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     desk.locator(".queue li", has_text="返工，第2轮").get_by_role("button").click()
     for said in ("核查意见：西边那盏不亮", "三单元的还黑着"):
         expect(desk.locator("section.paper")).to_contain_text(said)
+
+
+def test_gas_that_is_added_to_another_case_gets_advice_before_it_is_sent(trail, phone):
+    page = phone.sign_in(RESIDENT, f"/cases/{trail.report()}")
+    page.get_by_role("button", name="补充说明").click()
+    page.locator("form.asked textarea").fill("楼道还有煤气味")
+    expect(page.locator("form.asked a[href='tel:119']")).to_be_visible()

@@ -118,3 +118,17 @@ def test_files_are_attached_where_nothing_can_be_recorded_and_none_is_spoiled_or
         preview = page.locator(".shot img").first.get_attribute("src") or ""
     with Image.open(io.BytesIO(base64.b64decode(preview.split(",")[1]))) as picture:
         assert picture.getpixel((5, 5)) == (255, 255, 255)
+
+
+def test_leaving_the_form_while_speaking_keeps_the_recording(district, browser):
+    with handset(browser, district.base) as phone:
+        page = phone.sign_in(RESIDENT, FORM)
+        page.get_by_role("button", name="按住说话").press("Enter")
+        page.wait_for_function(
+            "() => document.querySelector('[role=timer]')?.textContent.match(/\\d+/)[0] <= 58"
+        )
+        page.get_by_role("navigation").get_by_role("link", name="消息").click()
+        page.get_by_role("heading", name="消息", exact=True).wait_for()
+        has_no_barriers(page)
+        page.go_back()
+        expect(page.get_by_label("第1段录音", exact=True)).to_be_attached()

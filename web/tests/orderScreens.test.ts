@@ -21,7 +21,10 @@ vi.mock('../src/api/query', async original => {
   const { ref } = await import('vue')
   const note = { note_id: 'n', by: 'a', at: '2026-03-02T01:00:00Z', text: '带梯子' }
   const itemOf = (path: string) => (path.endsWith('/notes') ? note : { account_id: 'a', name: '王芳' })
-  return { ...(await original<object>()), useQuery: (path: () => string) => ({ data: ref({ items: [itemOf(path())] }) }) }
+  return {
+    ...(await original<object>()),
+    useQuery: (path: () => string) => ({ data: ref({ items: [itemOf(path())] }) }),
+  }
 })
 
 function textOf(component: Component, props: Record<string, unknown>) {

@@ -4,7 +4,7 @@ import Emergency from '../ui/Emergency.vue'
 import { adviceFor } from './advice'
 import { t } from './words'
 
-/** What to do and whom to ring, as soon as the text of an unsent report names a danger. */
+/** What to do and whom to ring, as soon as unsent text names a danger. */
 const props = defineProps<{ text: string }>()
 const advice = computed(() => adviceFor(props.text))
 const emit = defineEmits<{ warns: [isShown: boolean] }>()

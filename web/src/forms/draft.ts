@@ -1,6 +1,7 @@
 import { onScopeDispose, reactive, toRaw, toValue, watch } from 'vue'
 import { callerId } from '../api/call'
 import { uuid } from '../lib/uuid'
+import { filesFinished, filesInProgress } from '../media/progress'
 import { resumeIfUnchanged } from '../outbox/outbox'
 import { saveDraftFiles, type FormSnapshot, type MediaFile } from '../storage/store'
 import {
@@ -152,9 +153,14 @@ export class Draft<Values extends object, FileField extends string = string> {
     this.save()
   }
 
-  private dispose(): void {
+  private async dispose(): Promise<void> {
     // The watcher has not seen changes made in this tick.
     this.save()
+    if (this.options.files?.length && filesInProgress.value) {
+      const countBefore = this.allFiles().length
+      await filesFinished()
+      if (this.allFiles().length > countBefore) await this.saveFiles()
+    }
     if (this.isLoaded && this.isCorrection()) resumeIfUnchanged(this.key, this.snapshot()!)
     this.isDisposed = true
   }

@@ -37,7 +37,9 @@ const localEntries = computed(() => {
   })
 })
 /** Outbox entries have no case state, so a danger among them counts for a day. */
-const hasRecentLocalDanger = computed(() => localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS))
+const hasRecentLocalDanger = computed(() =>
+  localEntries.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
+)
 const isLatestCaseDanger = computed(() => latestCase.value?.mine && isLiveDanger(latestCase.value))
 const hasDanger = computed(() => isLatestCaseDanger.value || hasRecentLocalDanger.value)
 /** Whether any listed case needs safety advice. It is worded so as not to seem a response to the latest report. */

@@ -44,7 +44,11 @@ function updateAndClosePicker(changes: Partial<Place>) {
 /** Choosing a building or grid removes a pin that lies elsewhere. */
 function choosePlace({ key }: { key: string }) {
   const isElsewhere = hasPin.value && !isPointAt(place.value.point!, findPlace(key)!)
-  updateAndClosePicker({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
+  updateAndClosePicker({
+    grid: key,
+    ...(key !== place.value.grid && { home: null }),
+    ...(isElsewhere && { point: null }),
+  })
 }
 
 const clear = () => updateAndClosePicker({ grid: null, home: null, ...(hasPin.value && { point: null }) })

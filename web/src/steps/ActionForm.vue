@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, inject, onMounted, ref } from 'vue'
+import { computed, defineAsyncComponent, inject, onMounted, ref } from 'vue'
 import { errorMessage } from '../api/action'
 import { isFinalRefusal } from '../api/call'
 import type { RequestOptions } from '../api/client'
@@ -10,6 +10,7 @@ import CheckboxField from '../forms/CheckboxField.vue'
 import { FieldErrors, useForm } from '../forms/form'
 import { t as formWords } from '../forms/words'
 import { upload } from '../outbox/delivery'
+import { hasDesk } from '../router/router'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import LeadChange from './LeadChange.vue'
@@ -39,6 +40,8 @@ const props = defineProps<{
   isFixed?: boolean
 }>()
 const emit = defineEmits<{ done: [receipt: unknown]; cancel: [] }>()
+
+const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning.vue'))
 
 const departmentsStay = keepsDepartments(props.step, props.view)
 /** A case's result is being checked from a desk, not on site by a grid worker. */
@@ -154,6 +157,7 @@ async function submit() {
     <p v-if="isOffline && !form.error" role="status">
       <strong>{{ formWords.needsNetwork }}</strong>
     </p>
+    <DangerWarning v-if="step === 'add_text' && !hasDesk" :text="String(values.text)" />
     <StepField
       v-for="field in visibleFields"
       :key="field.name"

@@ -92,9 +92,6 @@ label:hover,
 label.checked {
   background: var(--river-pale);
 }
-label > input {
-  accent-color: var(--river);
-}
 small {
   display: block;
 }

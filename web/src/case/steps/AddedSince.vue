@@ -8,7 +8,7 @@ defineProps<{ added: Addition[] }>()
 
 <template>
   <p v-for="addition in added" :key="addition.key" class="since">
-    {{ t.addedSince(addition.who) }}
+    <span>{{ t.addedSince(addition.who) }}</span>
     <strong>{{ addition.text }}</strong>
   </p>
 </template>

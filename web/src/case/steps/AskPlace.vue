@@ -51,14 +51,7 @@ async function submit() {
 </script>
 
 <template>
-  <AppForm
-    v-if="isMissing && !isAnswered"
-    class="where"
-    :form="form"
-    :action="submit"
-    :submit-label="t.tellPlace"
-    secondary
-  >
+  <AppForm v-if="isMissing && !isAnswered" class="where" :form="form" :action="submit" :submit-label="t.tellPlace">
     <FormField id="where" v-slot="{ control }" :label="t.whereExactly">
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
       <button v-if="ownFlat && !values.place" type="button" class="button" @click="submitHomeAddress">

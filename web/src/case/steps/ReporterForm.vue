@@ -23,6 +23,7 @@ import UnsentObjection from './UnsentObjection.vue'
 /** The reporter's form for answering a question, rating the result or reopening the case. */
 const props = defineProps<{ case: CaseView; lines: TimelineLine[] }>()
 
+const DangerWarning = defineAsyncComponent(() => import('../../danger/DangerWarning.vue'))
 const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
 const form = useForm({
@@ -111,7 +112,7 @@ function submit() {
       </p>
       <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
       <Recorder v-model="files.sounds" @update:model-value="scrollToSubmit" />
-      <Photos v-model="files.evidence" />
+      <Photos v-model="files.evidence" compact />
     </template>
     <template v-else-if="mode === 'rate'">
       <h2>{{ t.solvedAsk }}</h2>
@@ -144,6 +145,7 @@ function submit() {
       rows="3"
       v-bind="AnswerQuestionLimits.text"
     >
+      <DangerWarning :text="values.text" />
       <Phrases
         v-if="mode !== 'answer'"
         v-model="values.text"

@@ -103,7 +103,6 @@ li {
 progress {
   width: 100%;
   grid-column: 1 / -1;
-  accent-color: var(--river);
 }
 @media print {
   /* Browsers break a grid across pages badly. */

@@ -153,6 +153,5 @@ header .button {
 progress {
   width: 100%;
   height: 0.75rem;
-  accent-color: var(--river);
 }
 </style>

@@ -70,7 +70,6 @@ b {
 progress {
   width: 100%;
   grid-column: 1 / -1;
-  accent-color: var(--river);
 }
 @media print {
   .result,

@@ -123,11 +123,7 @@ usePageClass('has-sticky-buttons')
       </section>
       <section class="history">
         <h3>{{ t.earlier }}</h3>
-        <Listing
-          :query="announcementsQuery"
-          :empty="!announcementsQuery.data.value?.items.length"
-          :empty-text="t.none"
-        >
+        <Listing :query="announcementsQuery" :empty="!announcementsQuery.data.value?.items.length" :empty-text="t.none">
           <ul>
             <AnnouncementCard
               v-for="announcement in announcementsQuery.data.value?.items"

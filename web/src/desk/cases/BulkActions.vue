@@ -30,7 +30,9 @@ const openStep = ref<BulkStep>()
 function open(action: (typeof ACTIONS)[number]) {
   if (action.applies()) openStep.value = action.step
 }
-useKeys(permitted.map(action => ({ keys: [action.key], name: () => t.steps[action.step], handler: () => open(action) })))
+useKeys(
+  permitted.map(action => ({ keys: [action.key], name: () => t.steps[action.step], handler: () => open(action) })),
+)
 
 function finish(errors: ErrorsByCase, message: string) {
   openStep.value = undefined

@@ -136,7 +136,11 @@ useKeys([
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
       </div>
-      <Listing :query="pageQuery" :empty="!rows.length" :empty-text="filters.handed_over ? t.noneHandedOver : t.nothing">
+      <Listing
+        :query="pageQuery"
+        :empty="!rows.length"
+        :empty-text="filters.handed_over ? t.noneHandedOver : t.nothing"
+      >
         <Rows
           v-if="rows.length"
           v-model="filters"

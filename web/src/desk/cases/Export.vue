@@ -52,7 +52,4 @@ if (canDownload) useKeys([{ keys: ['e'], name: () => t.export, handler: () => vo
   margin-left: auto;
   font-variant-numeric: tabular-nums;
 }
-progress {
-  accent-color: var(--river);
-}
 </style>

@@ -155,7 +155,6 @@ input {
   width: 1.125rem;
   height: 1.125rem;
   margin: 0;
-  accent-color: var(--river);
 }
 .matter {
   width: 40%;

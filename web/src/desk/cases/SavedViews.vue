@@ -51,7 +51,9 @@ const deleteView = (name: string) =>
 function applyView(view: SavedFilter | undefined) {
   if (view) filters.value = toFilters(view)
 }
-useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, handler: key => applyView(savedViews.value[Number(key) - 1]) }])
+useKeys([
+  { keys: ['1', '2', '3'], name: () => t.openSaved, handler: key => applyView(savedViews.value[Number(key) - 1]) },
+])
 </script>
 
 <template>

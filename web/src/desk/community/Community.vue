@@ -170,7 +170,6 @@ dl {
   align-items: center;
   gap: var(--gap-2);
   min-height: var(--touch);
-  accent-color: var(--river);
   cursor: pointer;
   font-variant-numeric: tabular-nums;
   grid-template-columns: auto 6em 1fr 7em;

@@ -203,7 +203,11 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </div>
         <SearchField v-model="search" :label="t.search" is-local />
       </div>
-      <Listing :query="{ ...votesQuery, ...paging }" :empty="!rows.length" :empty-text="search ? t.notFound : t.nothing">
+      <Listing
+        :query="{ ...votesQuery, ...paging }"
+        :empty="!rows.length"
+        :empty-text="search ? t.notFound : t.nothing"
+      >
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>

@@ -130,6 +130,5 @@ function startOver() {
 progress {
   width: 100%;
   height: 0.5rem;
-  accent-color: var(--river);
 }
 </style>

@@ -13,10 +13,7 @@ const undeliveredQuery = useQuery(() => '/operations/undelivered')
     <h2>{{ t.undelivered }}</h2>
     <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
-      <li
-        v-for="failure in undeliveredQuery.data.value.items"
-        :key="failure.channel + failure.state + failure.reason"
-      >
+      <li v-for="failure in undeliveredQuery.data.value.items" :key="failure.channel + failure.state + failure.reason">
         <strong class="count">{{ t.times(failure.count) }}</strong>
         <div>
           <p>

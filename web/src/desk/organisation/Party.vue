@@ -17,9 +17,7 @@ import { t } from './words'
 
 const partyQuery = useQuery(() => '/party', { isPrivate: true })
 const party = partyQuery.data
-const isForbidden = computed(
-  () => partyQuery.error.value instanceof Problem && partyQuery.error.value.status === 403,
-)
+const isForbidden = computed(() => partyQuery.error.value instanceof Problem && partyQuery.error.value.status === 403)
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const
 

@@ -31,11 +31,7 @@ function show(selectedId: string) {
         {{ t.draft }}
       </button>
     </header>
-    <Listing
-      :query="reorganisationsQuery"
-      :empty="!reorganisationsQuery.data.value?.items.length"
-      :empty-text="t.none"
-    >
+    <Listing :query="reorganisationsQuery" :empty="!reorganisationsQuery.data.value?.items.length" :empty-text="t.none">
       <ul class="stack">
         <li v-for="item in reorganisationsQuery.data.value?.items" :key="item.reorganisation_id" class="card">
           <div class="wrap apart">

@@ -115,7 +115,6 @@ li {
 .pick input {
   width: 1.125rem;
   height: 1.125rem;
-  accent-color: var(--river);
 }
 li button {
   display: grid;

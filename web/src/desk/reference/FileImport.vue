@@ -174,7 +174,6 @@ async function applyImport() {
 progress {
   width: 100%;
   height: 0.5rem;
-  accent-color: var(--river);
 }
 h3 {
   margin: 0 0 var(--gap-2);

@@ -135,6 +135,5 @@ function openStep(step: string) {
 progress {
   width: 100%;
   height: 0.5rem;
-  accent-color: var(--river);
 }
 </style>

@@ -40,7 +40,11 @@ useKeys([
   { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => queue.move(1) },
   { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => queue.move(-1) },
   { keys: ['x'], name: () => t.select, handler: () => selection.toggle(queue.currentReport?.case_id) },
-  { keys: ['v'], name: () => tableWords.selectRange, handler: () => selection.toggle(queue.currentReport?.case_id, true) },
+  {
+    keys: ['v'],
+    name: () => tableWords.selectRange,
+    handler: () => selection.toggle(queue.currentReport?.case_id, true),
+  },
   { keys: ['*'], name: () => t.selectAll, handler: selection.toggleAll },
   { keys: ['escape'], name: () => t.clear, handler: () => selection.ids.clear() },
 ])
@@ -127,7 +131,6 @@ input {
   left: 0.9rem;
   width: 1rem;
   height: 1rem;
-  accent-color: var(--river);
 }
 .text,
 .place {

@@ -27,7 +27,9 @@ function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
 }
 
 function useOverdueTasks(): ComputedRef<Task[]> {
-  const pages = [UNSIGNED, OVERDUE].map(filter => useQuery(() => url('/orders', { ...filter, limit: 10 }), DEFERRED).data)
+  const pages = [UNSIGNED, OVERDUE].map(
+    filter => useQuery(() => url('/orders', { ...filter, limit: 10 }), DEFERRED).data,
+  )
   const dutyPhones = useQuery(() => '/duty-phones', DEFERRED).data
   return computed(() => {
     const names = Object.assign({}, ...pages.map(page => page.value?.names))

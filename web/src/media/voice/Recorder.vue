@@ -17,9 +17,14 @@ const MAX_RECORDINGS = 3
 const TAP_MS = 600
 const isSupported = canRecord()
 const root = ref<HTMLElement>()
-const add = (sound: MediaFile) => (sounds.value = [...sounds.value, sound])
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
 const { state, secondsLeft, error, start, stop } = useMicrophone(add)
+
+function add(sound: MediaFile) {
+  // Leaving the page ends a recording. An unmounted component cannot emit, so it adds to the draft's own list.
+  if (root.value) sounds.value = [...sounds.value, sound]
+  else sounds.value.push(sound)
+}
 
 /** A new recording would otherwise appear behind the form's sticky button. */
 function scrollToRecording() {

@@ -6,7 +6,10 @@ import { unreadCount } from '../../notifications/unread'
 import { words } from '../../words/words'
 
 const MAX_COUNT = 99
-const messagesQuery = useQuery(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
+const messagesQuery = useQuery(() => url('/messages', { everything: true, limit: 1 }), {
+  canWait: true,
+  isPrivate: true,
+})
 watch(messagesQuery.data, page => (unreadCount.value = page?.unread ?? unreadCount.value))
 </script>
 

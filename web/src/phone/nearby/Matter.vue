@@ -21,9 +21,7 @@ const props = defineProps<{ caseId: string }>()
 const matterQuery = useQuery(() => url('/nearby/{case_id}', { case_id: props.caseId }))
 const matter = computed(() => matterQuery.data.value?.items[0])
 const names = computed(() => matterQuery.data.value?.names)
-const isNotFound = computed(
-  () => matterQuery.error.value instanceof Problem && matterQuery.error.value.status === 404,
-)
+const isNotFound = computed(() => matterQuery.error.value instanceof Problem && matterQuery.error.value.status === 404)
 const listPath = computed(() => nearbyPath(filters.place ?? matter.value?.community ?? null))
 /** `wish` is the action that a visitor chose in MatterActions before signing in. */
 const isSigningIn = ref(!account.value && !!history.state?.wish)

@@ -17,7 +17,8 @@ const props = defineProps<{ matter: PublicMatter }>()
 const emit = defineEmits<{ signIn: [] }>()
 const pathParams = { case_id: props.matter.case_id }
 
-const followingQuery = account.value && useQuery(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
+const followingQuery =
+  account.value && useQuery(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
 const following = computed(() => followingQuery?.data.value)
 const isLoaded = computed(() => !followingQuery || !!following.value)
 const isOpen = computed(() => !props.matter.closed_at)
@@ -29,9 +30,7 @@ const followingText = computed(() => {
   return following.value?.affected ? t.isAffected : t.isFollowed
 })
 const sending = useAction()
-const error = computed(
-  () => sending.error || (followingQuery?.error.value && errorMessage(followingQuery.error.value)),
-)
+const error = computed(() => sending.error || (followingQuery?.error.value && errorMessage(followingQuery.error.value)))
 
 const follow = () => api.post(url('/nearby/{case_id}/following', pathParams), {})
 const ACTIONS: Record<PendingAction | 'unfollow', () => Promise<unknown>> = {

@@ -48,9 +48,7 @@ const linkableChannels = computed(
     contactsQuery.data.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
 
-const advice = computed(
-  () => contactsQuery.data.value && channelAdvice(hasRole('resident'), contactsQuery.data.value),
-)
+const advice = computed(() => contactsQuery.data.value && channelAdvice(hasRole('resident'), contactsQuery.data.value))
 const roleWords = computed(() => (hasRole('resident') ? t : t.staff))
 
 const runUpdate = (action: () => Promise<void>) =>

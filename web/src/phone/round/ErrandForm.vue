@@ -52,8 +52,7 @@ const dateLimits = computed(() =>
 const homesQuery = readHomes()
 const address = computed(
   () =>
-    nameOf(homesQuery.data.value?.items.find(({ code }) => code === values.household)) ||
-    localized(existing?.address),
+    nameOf(homesQuery.data.value?.items.find(({ code }) => code === values.household)) || localized(existing?.address),
 )
 /** Only changes to the printed terms need a new signature; identifying the signer does not. */
 const needsSignature = computed(

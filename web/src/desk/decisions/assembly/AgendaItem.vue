@@ -110,7 +110,6 @@ h4 {
 }
 progress {
   width: 100%;
-  accent-color: var(--river);
 }
 .button {
   justify-self: start;

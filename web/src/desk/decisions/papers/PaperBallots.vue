@@ -49,12 +49,7 @@ onScopeDispose(() => clearInterval(pollTimer))
 </script>
 
 <template>
-  <Listing
-    v-if="!vote || !slipsQuery.data.value"
-    :query="vote ? slipsQuery : voteQuery"
-    :empty="false"
-    empty-text=""
-  />
+  <Listing v-if="!vote || !slipsQuery.data.value" :query="vote ? slipsQuery : voteQuery" :empty="false" empty-text="" />
   <article v-else-if="acceptsMandates(vote)" class="paper">
     <header>
       <p class="soft">{{ electionWords.mandates }}</p>

@@ -63,9 +63,7 @@ export function useSlipQueue(vote: VoteView, slips: Query<Slips>, envelopes?: re
   const numberByEnvelopeId = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
   const slipsByNumber = computed(
     () =>
-      new Map(
-        slips.data.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each]),
-      ),
+      new Map(slips.data.value?.items.map(each => [each.number ?? numberByEnvelopeId.get(each.entitlement_id!), each])),
   )
   function canEnter(number: number): boolean {
     const slip = slipsByNumber.value.get(number)

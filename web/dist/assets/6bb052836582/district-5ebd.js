@@ -1,1 +1,0 @@
-import{$n as e,Y as t,q as n}from"./index-0eb5.js";var r=e(null),i;function a(){return i??=t.get(`/district`).then(e=>r.value=e).finally(()=>i=void 0)}var o=e=>e!=null&&e.emblem?`${n(`/district/emblem`)}?v=${e.emblem}`:``;export{o as n,a as r,r as t};

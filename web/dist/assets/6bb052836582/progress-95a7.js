@@ -1,1 +1,0 @@
-import{$n as e}from"./index-0eb5.js";var t=e(0);export{t};
