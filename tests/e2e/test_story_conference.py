@@ -41,7 +41,7 @@ def test_a_joint_conference_is_held_to_its_end_with_a_committee(
     work = f"修好{a_word()}楼前的路。"
     chair = sit_down(DISPATCHER, "/desk/conference")
     chair.get_by_role("button", name="召开会议").click()
-    pick(chair, "另请参加的社区可不填", COMMUNITY_NAME)
+    pick(chair, "另请参加的社区 可不填", COMMUNITY_NAME)
     submit(chair, 会议名称=title, 召开日期=str(trail.day(0)), 在哪里开="上午九点，区政府三楼")
 
     committee = sit_down(COMMITTEE, "/desk/conference")
