@@ -6,6 +6,7 @@ import { onMounted, onUnmounted, ref, watch } from 'vue'
 import type { PlaceView, Point } from '../api/types'
 import { isOffered, places } from '../session/session'
 import { nameOf, words } from '../words/words'
+import { addPlaceLabels, escapeHtml } from './placeLabels'
 import { isWithin } from './shapes'
 import { pairOf, pointOf, readMapSource, type MapSource, type Mark } from './source'
 import { addTiles } from './tiles'
@@ -31,12 +32,8 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ moved: [point: Point, grid: string | null]; chosen: [code: string] }>()
 const STREET_ZOOM = 17
-/** Labels would overlap when zoomed out further. */
-const MIN_LABEL_ZOOM = 16
 const MAX_ZOOM = 19
 const MARK_PX = 40
-/** The approximate size of a label, used to skip overlapping ones. */
-const LABEL_DEGREES = { wide: 0.0014, high: 0.0002 }
 /** What a map shows of a district that has neither outlines nor positions. */
 const CHINA_BOUNDS: L.LatLngTuple[] = [
   [18, 73],
@@ -46,7 +43,7 @@ const CHINA_BOUNDS: L.LatLngTuple[] = [
 const mapElement = ref<HTMLElement>()
 const error = ref('')
 let map: L.Map | undefined
-let centreOn: ((point: Point) => void) | undefined
+let followProps: (() => void) | undefined
 let redrawMarks: (() => void) | undefined
 const currentPlaces = () => (props.known ?? places.value).filter(isOffered)
 
@@ -61,10 +58,7 @@ onMounted(async () => {
 })
 onUnmounted(() => map?.remove())
 // Compare by value, so that a refresh does not move the map.
-watch(
-  () => props.point && pairOf(props.point).join(),
-  () => props.point && centreOn?.(props.point),
-)
+watch([() => props.point && pairOf(props.point).join(), () => !props.chooses && props.grid], () => followProps?.())
 
 watch(
   () => JSON.stringify(props.marks),
@@ -77,71 +71,60 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
   L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
   leaflet.attributionControl?.setPrefix(false).addAttribution(escapeHtml(tiles.credit))
 
-  // The class `meant` highlights an area.
+  const outlinesByCode = new Map<string | null | undefined, L.Polygon>()
   const outlineLayer = L.geoJSON(outlines as GeoJsonObject, {
     coordsToLatLng: ([longitude, latitude]) => toLatLng(pointOf([longitude!, latitude!])),
     interactive: false,
-    style: feature => ({
-      className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}`,
-    }),
+    style: feature => ({ className: feature!.properties.tier }),
+    onEachFeature: (feature, layer) => outlinesByCode.set(feature.properties.code, layer as L.Polygon),
   })
-  const selectedOutline = outlineLayer
-    .getLayers()
-    .find(each => String((each as L.Path).options.className).endsWith('meant')) as L.Polygon | undefined
-  leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < MIN_LABEL_ZOOM))
   if (props.chooses) leaflet.on('moveend', emitCentre)
-  centreOn = point => void leaflet.setView(toLatLng(point), STREET_ZOOM)
-  if (props.point) centreOn(props.point)
-  else if (props.marks?.length)
-    leaflet.fitBounds(L.latLngBounds(props.marks.map(each => toLatLng(each.point))), {
-      maxZoom: STREET_ZOOM,
-      padding: [MARK_PX, MARK_PX],
-    })
-  else leaflet.fitBounds(outlines.features.length ? (selectedOutline ?? outlineLayer).getBounds() : boundsOfPlaces())
+  fitView()
 
   addTiles(leaflet, tiles, MAX_ZOOM)
   outlineLayer.addTo(leaflet)
   for (const each of props.reach?.around ?? [])
     L.circle(toLatLng(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
-  const labelledSpots: L.LatLng[] = []
-  // Tiers are in reverse alphabetical order, so buildings are the last to get a label.
-  for (const place of currentPlaces().sort((one, other) => other.tier.localeCompare(one.tier))) {
-    if (place.longitude_deg == null || place.latitude_deg == null) continue
-    const spot = toLatLng(place as Point)
-    if (props.reach?.tooFar.includes(place.code))
-      L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
-    const isBuilding = place.tier === 'building'
-    const marker = L.circleMarker(spot, {
-      radius: isBuilding ? 4 : 0,
-      className: `spot ${place.tier}`,
-      interactive: false,
-    })
-    const overlapsLabel = labelledSpots.some(
-      other =>
-        Math.abs(other.lat - spot.lat) < LABEL_DEGREES.high && Math.abs(other.lng - spot.lng) < LABEL_DEGREES.wide,
-    )
-    if (!overlapsLabel) {
-      labelledSpots.push(spot)
-      marker.bindTooltip(escapeHtml(nameOf(place)), {
-        permanent: true,
-        direction: isBuilding ? 'right' : 'center',
-        className: 'place',
-      })
-    }
-    marker.addTo(leaflet)
-  }
+  const locatedPlaces = currentPlaces().filter(place => place.longitude_deg != null && place.latitude_deg != null)
+  for (const place of locatedPlaces.filter(({ code }) => props.reach?.tooFar.includes(code)))
+    L.circleMarker(toLatLng(place as Point), { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
+  addPlaceLabels(
+    leaflet,
+    locatedPlaces.map(place => ({ name: nameOf(place), tier: place.tier, position: toLatLng(place as Point) })),
+  )
 
-  if (props.point && !props.chooses)
-    L.marker(toLatLng(props.point), {
-      icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }),
-      interactive: false,
-      keyboard: false,
-    }).addTo(leaflet)
+  const pin = L.marker([0, 0], {
+    icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }),
+    interactive: false,
+    keyboard: false,
+  })
+  highlightPlace()
+  followProps = () => {
+    if (props.point || !props.chooses) fitView()
+    highlightPlace()
+  }
   const markLayer = L.layerGroup().addTo(leaflet)
   redrawMarks = drawMarks
   leaflet.on('zoomend', drawMarks)
   drawMarks()
   return leaflet
+
+  /** Show the point, or else the marks, the grid or the whole district. */
+  function fitView() {
+    if (props.point) return leaflet.setView(toLatLng(props.point), STREET_ZOOM, { animate: false })
+    if (props.marks?.length) {
+      const bounds = L.latLngBounds(props.marks.map(each => toLatLng(each.point)))
+      return leaflet.fitBounds(bounds, { maxZoom: STREET_ZOOM, padding: [MARK_PX, MARK_PX] })
+    }
+    const area = outlinesByCode.get(props.grid) ?? outlineLayer
+    return leaflet.fitBounds(outlines.features.length ? area.getBounds() : boundsOfPlaces(), { animate: false })
+  }
+
+  function highlightPlace() {
+    for (const [code, outline] of outlinesByCode) outline.getElement()?.classList.toggle('meant', code === props.grid)
+    if (props.point && !props.chooses) pin.setLatLng(toLatLng(props.point)).addTo(leaflet)
+    else pin.remove()
+  }
 
   /** Overlapping marks are clustered. Clicking a cluster zooms in. */
   function drawMarks() {
@@ -181,15 +164,12 @@ function createMap(element: HTMLElement, { outlines, tiles, onMap, stored }: Map
     emit('moved', pointOf(here), gridOutline?.properties.code ?? null)
   }
 }
-
-/** Leaflet treats strings as HTML. */
-const escapeHtml = (text: string) => text.replace(/[&<>]/g, each => `&#${each.charCodeAt(0)};`)
 </script>
 
 <template>
   <p v-if="error" class="soft" role="status">{{ error }}</p>
   <div v-else class="frame">
-    <div ref="mapElement" class="map far" role="group" :aria-label="chooses ? words.mapHow : words.onMap" />
+    <div ref="mapElement" class="map" role="group" :aria-label="chooses ? words.mapHow : words.onMap" />
     <i v-if="chooses" class="pin" aria-hidden="true" />
   </div>
 </template>
@@ -265,10 +245,6 @@ const escapeHtml = (text: string) => text.replace(/[&<>]/g, each => `&#${each.ch
     0 0 2px var(--paper);
 }
 .map :deep(.place)::before {
-  display: none;
-}
-.far :deep(.place),
-.far :deep(.building) {
   display: none;
 }
 .map :deep(.leaflet-bar a) {

@@ -11,7 +11,7 @@ import { t } from './words'
 /** A report's text, place and attachments. `details` is undefined until it has loaded. */
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; details: CaseDetails | undefined }>()
 
-const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))
+const AddToAddressButton = defineAsyncComponent(() => import('../../case/handling/AddToAddressButton.vue'))
 const PlaceSuggestions = defineAsyncComponent(() => import('./PlaceSuggestions.vue'))
 const Recordings = defineAsyncComponent(() => import('../../case/voice/Recordings.vue'))
 
@@ -52,7 +52,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
         <span class="soft">{{ entry.label }}</span>
         {{ entry.text }}
       </p>
-      <UseAsPlace
+      <AddToAddressButton
         v-if="details && allows(details.view, 'correct_place') && entry.isFromReporter"
         :view="details.view"
         :text="entry.text!"

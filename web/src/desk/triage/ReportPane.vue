@@ -39,6 +39,9 @@ watch(
   },
   { immediate: true },
 )
+/** Once shown, the map stays: moving it is much cheaper than building it for each report. */
+const isMapShown = ref(false)
+watch(isContextShown, () => (isMapShown.value = true), { once: true })
 watchEffect(
   () => {
     if (isContextShown.value) prefetchDetails(merge.similarCases.map(({ case_id }) => ({ case_id, version: 0 })))
@@ -48,7 +51,7 @@ watchEffect(
 
 const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 
-/** Classify the open or selected reports. A confidential one is first redacted for the department, unless urgent. */
+/** Classify the open or selected reports. A single confidential one may first need a redacted version. */
 function classify(code: string) {
   const category = categories.value.find(item => item.code === code)
   const { lead, targets } = decisions
@@ -86,7 +89,7 @@ function classify(code: string) {
         :key="`confidentiality ${report.case_id}`"
         :view="view"
       />
-      <PlaceMap v-if="isContextShown && view" :key="view.grid" :point="view.point" :grid="view.grid" />
+      <PlaceMap v-if="isMapShown" :point="view?.point" :grid="report.grid" />
     </div>
     <div class="stack">
       <SimilarCases v-if="merge.similarCases.length" />
