@@ -63,7 +63,7 @@ const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.
 const DecisionOrigin = defineAsyncComponent(() => import('./handling/DecisionOrigin.vue'))
 const ResultWarnings = defineAsyncComponent(() => import('./doubts/ResultWarnings.vue'))
 const RedirectNotice = defineAsyncComponent(() => import('./handling/RedirectNotice.vue'))
-const UseAsPlace = defineAsyncComponent(() => import('./handling/UseAsPlace.vue'))
+const AddToAddressButton = defineAsyncComponent(() => import('./handling/AddToAddressButton.vue'))
 const ConfidentialNotice = defineAsyncComponent(() => import('./confidential/ConfidentialNotice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
@@ -373,7 +373,7 @@ provide(
         <p v-if="isPhone || isTooLongForHeading" class="text">{{ text }}</p>
         <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
         <Additions v-slot="addition" :added="extractAdditions(timelineLines)">
-          <UseAsPlace
+          <AddToAddressButton
             v-if="view && allows(view, 'correct_place')"
             :view="view"
             :text="addition.text"

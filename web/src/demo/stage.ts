@@ -23,7 +23,7 @@ export const loginOf = ({ role, unit }: Stage): string =>
 export const isActor = (account: Account | null, { role, unit }: Stage): boolean =>
   !!account?.roles.includes(role) && (!unit || [account.grid, account.community, account.department].includes(unit))
 
-/** Return the stage of a case, however it has got there; null while one service has yet to hear from another. */
+/** Return the tour's next task and who does it; null while the case and its orders are out of sync. */
 export function stageOf(view: CaseView, orders: OrderView[]): Stage | null {
   const address = `/cases/${view.case_id}`
   switch (view.state) {

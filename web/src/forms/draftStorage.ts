@@ -37,6 +37,7 @@ export async function saveDraft(name: string, draft?: StoredDraft): Promise<void
   if (sessionStorage.getItem(key) === text) sessionStorage.removeItem(key)
 }
 
+/** Load a draft and its files. A tab-only draft wins; otherwise, first finish any save that a reload interrupted. */
 export async function loadDraft(name: string): Promise<[StoredDraft | undefined, FilesByField | undefined]> {
   const tabDraft = sessionStorage.getItem(`tab-draft ${name}`)
   if (tabDraft) return [JSON.parse(tabDraft), undefined]
@@ -60,11 +61,14 @@ export const earlyInput = {
   clear: (name: string): void => sessionStorage.removeItem(`typed ${name}`),
 }
 
-/** Turn an outbox entry back into a draft, unless it is already being corrected. Return its page's history state. */
-export async function reopenDraft({ name, said, shots }: FormSnapshot, key: string): Promise<object> {
+/**
+ * Turn the outbox entry with this key back into a draft, unless it is already being corrected.
+ * Return the `history.state` that makes its form open that draft.
+ */
+export async function reopenDraft({ name, said: values, shots: files }: FormSnapshot, key: string): Promise<object> {
   if ((await loadLocal<StoredDraft>(`draft ${name}`))?.key !== key) {
-    await saveDraft(name, { key, said })
-    await saveDraftFiles(name, shots, [])
+    await saveDraft(name, { key, said: values })
+    await saveDraftFiles(name, files, [])
   }
   return { draft: name, key }
 }

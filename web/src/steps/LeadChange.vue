@@ -13,7 +13,7 @@ const emit = defineEmits<{ keep: [lead: string] }>()
 
 void readNames()
 const orders = useQuery(() => url('/cases/{case_id}/orders', { case_id: props.caseId })).data
-const isDesignated = computed(() =>
+const isCurrentLeadDesignated = computed(() =>
   orders.value?.items.some(order => order.designated && order.department === props.lead),
 )
 const newLead = computed(
@@ -27,7 +27,7 @@ const newLead = computed(
   <div v-else-if="newLead" class="lead-change">
     <p role="status">
       <strong>
-        {{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }}
+        {{ isCurrentLeadDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }}
         {{ t.leadChanges(nameOfCode(lead), nameOfCode(newLead)) }}
       </strong>
     </p>

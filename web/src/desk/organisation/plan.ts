@@ -1,6 +1,9 @@
 import type { Founding, PremisesUse, ReorganisationPlan, ReorganisationPlanGiven } from '../../api/types'
 
-/** A plan's form values. `fates`, `posts` and `rooms` hold `move CODE`, `end CODE`, `department CODE` or ''. */
+/**
+ * A reorganisation plan's form values. `fates`, `posts` and `rooms` hold destinations: `move X` (goes to place X),
+ * `end X` (dissolved, and succeeded by X), `department X` (goes to department X), or '' (unchanged).
+ */
 export interface PlanFields {
   title: string
   effective_on: string

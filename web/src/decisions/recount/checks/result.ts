@@ -40,6 +40,7 @@ export function checkSums({ ballots_count, totals: { all, options, invalid }, vo
 /** Derive the counts that roll and totals determine. Others, such as the number of groups, cannot be verified. */
 function deriveCounts({ roll, totals: { all, options } }: Bundle): Counts {
   const { yes } = options
+  // In the rules' formulas, n and T are on the roll, p and P took part, and y and Y voted yes.
   return {
     n: roll.count,
     p: all.heads,

@@ -16,7 +16,7 @@ import { formatMeetingTime, t } from './words'
 // Lists the community's hearings, published rolls and results, for serving visitors at the service counter.
 
 const { chosen, choose } = useChoice()
-const VoteAtWindow = defineAsyncComponent(() => import('../VoteAtWindow.vue'))
+const CounterVoteObjections = defineAsyncComponent(() => import('../CounterVoteObjections.vue'))
 const hearingsQuery = useListQuery(url('/hearings', { community: account.value?.community }))
 const assembliesQuery = useListQuery(url('/assemblies', { community: account.value?.community }))
 const publishedAssemblies = computed(
@@ -66,7 +66,7 @@ const rows = computed(() => [
       </p>
       <ObjectionForm :id="chosen" to="assembly" />
     </article>
-    <VoteAtWindow v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />
+    <CounterVoteObjections v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />
     <HearingAtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
     <p v-else class="aside">{{ decisionWords.choose }}</p>
   </Panes>
