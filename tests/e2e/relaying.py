@@ -85,7 +85,7 @@ def pick(name_in_list: str, button: str = "") -> Answer:
     """Find something in a long list."""
 
     def enter(_: "Relay", form: Locator, name: str) -> str:
-        (form.locator(button) if button else _field(form, name).locator("> .pick > .button")).click()
+        (form.locator(button) if button else _field(form, name).locator("> .field > .pick > .button")).click()
         dialog = form.page.get_by_role("dialog")
         dialog.get_by_role("combobox").fill(name_in_list)
         dialog.get_by_role("option").filter(has_text=name_in_list).first.click()

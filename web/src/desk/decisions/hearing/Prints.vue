@@ -84,7 +84,7 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
         <p>{{ people.minutes.text }}</p>
         <p v-for="opinion in hearing.opinions" :key="opinion.opinion_id">
           <strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>
-          {{ t.wording(opinion.text, opinion.earlier) }}
+          <span>{{ t.wording(opinion.text, opinion.earlier) }}</span>
         </p>
         <p>{{ t.readFirst }}</p>
         <table>
@@ -126,7 +126,7 @@ const attendees = computed(() => props.people.panel.filter(each => each.present)
             <tr v-for="opinion in hearing.opinions" :key="opinion.opinion_id">
               <td>
                 <strong>{{ t.opinionOf(opinion.seat, !!opinion.after_signing) }}</strong>
-                {{ t.wording(opinion.text, opinion.earlier) }}
+                <span>{{ t.wording(opinion.text, opinion.earlier) }}</span>
               </td>
               <td>
                 <strong>{{ topicWords.answers[opinion.answer!] }}</strong>
