@@ -48,7 +48,9 @@ PICTURES = {
     ),
     "decisions": Picture("committee-c02", "/desk/decisions", DESK),
     "funds": Picture("committee-c02", "/desk/organisation#funds", DESK),
-    "triage": Picture("dispatcher", "/desk/triage", DESK, lambda page: page.keyboard.press("j")),
+    "triage": Picture(
+        "dispatcher", "/desk/triage", DESK, lambda page: page.locator("[data-waiting] button").nth(1).click()
+    ),
     "announcements": Picture(
         "dispatcher", "/desk/announcements", DESK, writing("明天9点至12点停水，请提前储水。")
     ),
