@@ -42,11 +42,12 @@ def measure(cell: Cell, cases: int) -> HistoryFigures:
     content = workbook(history(cases))
     with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=30, timeout_s=_TIMEOUT_S)) as client:
         client.token = _sign_in(client, OPERATOR)
+        reader = _sign_in(client, "dispatcher")
         _report_and_wait(client)
         before, begun = _published(client), time.monotonic()
         imported = _import(client, content)
         seconds = time.monotonic() - begun
-        found = len(client.post(f"{_API}/history/search", {"q": "路灯"})["items"])
+        found = len(client.post(f"{_API}/history/search", {"q": "路灯"}, token=reader)["items"])
         search_s = time.monotonic() - begun - seconds
         is_unchanged = _published(client) == before
     return HistoryFigures(
