@@ -17,6 +17,7 @@ interface SentRequest {
   /** The version of the record that the first attempt was based on. */
   version: number | undefined
   isAccepted: boolean
+  result?: unknown
 }
 
 /**
@@ -56,10 +57,11 @@ export class FormRequests {
     if (isEditedSinceAccepted) this.replaceKey(id)
 
     const earlier = this.sent.get(id)
-    const request = { content, version: (earlier ?? options).version, isAccepted: false }
+    if (earlier?.isAccepted) return earlier.result
+    const request: SentRequest = { content, version: (earlier ?? options).version, isAccepted: false }
     this.sent.set(id, request)
     try {
-      const result = await call(path, {
+      request.result = await call(path, {
         ...options,
         method: 'POST',
         body,
@@ -67,7 +69,7 @@ export class FormRequests {
         version: request.version,
       })
       request.isAccepted = true
-      return result
+      return request.result
     } catch (error) {
       // Refusing an edit as invalid says nothing about the unanswered original.
       const originalMayExist = earlier && earlier.content !== content
