@@ -6,6 +6,9 @@ import { words } from '../src/words/words'
 test.each([
   ['楼道里闻到煤气', words.gas],
   ['屋里一股臭鸡蛋味', words.gas],
+  ['家里跑煤气了', words.gas],
+  ['闻着有气味像漏气了', words.gas],
+  ['跑燃气公司好几趟', ''],
   ['有煤汽味', words.gas],
   ['家里有媒气味', words.gas],
   ['气味很大 头晕 灶关不上', words.gas],
