@@ -25,6 +25,16 @@ export const differences = (main: MergeFields, reports: readonly MergeFields[]):
     reports.some(report => differs(name, main, report)),
   )
 
+/** Return the reports whose suggested categories do not include that of their main case. */
+export const findOutliers = <Report extends Pick<TriageItem, 'suggestions'>>(
+  main: MergeFields,
+  reports: readonly Report[],
+): Report[] =>
+  reports.filter(
+    ({ suggestions }) =>
+      main.category && suggestions?.length && suggestions.every(({ category }) => category !== main.category),
+  )
+
 /** Return the reports that cannot go into a main case: a danger to life is merged only into an unresolved danger. */
 export const unmergeableDangers = <Report extends Pick<CaseSummary, 'danger'>>(
   main: Pick<CaseSummary, 'danger' | 'step'> | undefined,

@@ -94,6 +94,7 @@ function finishSplit() {
       v-if="merge.unconfirmed"
       :differences="merge.unconfirmed.differences"
       :left-out="merge.unconfirmed.leftOut"
+      :outliers="merge.unconfirmed.outliers"
       :merge-count="merge.unconfirmed.reports.length"
       @merge="merge.send(merge.unconfirmed.main, merge.unconfirmed.reports)"
     />

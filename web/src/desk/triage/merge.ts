@@ -3,7 +3,14 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseSummary, TriageItem } from '../../api/types'
 import { hasEndedSince } from '../../case/centre/triageDecisions'
-import { unmergeableDangers, differences, similarToAll, type MergeFields, type Difference } from '../../steps/merging'
+import {
+  unmergeableDangers,
+  differences,
+  findOutliers,
+  similarToAll,
+  type MergeFields,
+  type Difference,
+} from '../../steps/merging'
 import type { Decisions } from './decisions'
 import { caseDetails } from './details'
 import type { Queue } from './queue'
@@ -23,6 +30,7 @@ export function useMerge(queue: Queue, decisions: Decisions) {
     reports: TriageItem[]
     differences: Difference[]
     leftOut: TriageItem[]
+    outliers: TriageItem[]
   }>()
   /** The selected reports, while the preview of their merge is open. */
   const previewedReports = shallowRef<TriageItem[]>()
@@ -42,8 +50,10 @@ export function useMerge(queue: Queue, decisions: Decisions) {
     const others = targets.filter(report => report.case_id !== main.case_id)
     const leftOut = unmergeableDangers(mainStatus, others)
     const reports = others.filter(report => !leftOut.includes(report))
-    const proposal = { main, reports, leftOut, differences: differences(main, reports) }
-    if (proposal.differences.length || leftOut.length) unconfirmed.value = proposal
+    // The dispatcher has read a single report, but maybe not each one of a selection.
+    const outliers = reports.length > 1 ? findOutliers(main, reports) : []
+    const proposal = { main, reports, leftOut, outliers, differences: differences(main, reports) }
+    if (proposal.differences.length || leftOut.length || outliers.length) unconfirmed.value = proposal
     else send(main, reports)
   }
 

@@ -146,6 +146,7 @@ const zh = {
   crowd: (place: string, n: number, category: string): string =>
     `${place}一天内有${n}件像是“${category}”，可能是同一件事。`,
   selectCrowd: '选出这些',
+  checkOutliers: '下面的上报像是另一件事。不该并入的，请返回列表取消勾选。',
   looksLike: (category: string): string => `这件更像“${category}”，请核对`,
   inTable: '在案件表中打开',
 
@@ -291,6 +292,7 @@ const en: typeof zh = {
   showAll: 'Clear the filters',
   crowd: (place, n, category) => `${place}: ${n} reports within a day look like “${category}”. They may be one matter.`,
   selectCrowd: 'Pick them out',
+  checkOutliers: 'These look like something else. To leave one out, go back and untick it.',
   looksLike: category => `This one looks more like “${category}”; check it`,
   inTable: 'Open in the table',
 
