@@ -88,7 +88,7 @@ def test_the_committed_client_is_what_its_source_makes() -> None:
 
 def test_the_first_page_of_the_phone_is_at_most_70_kb_of_compressed_javascript() -> None:
     """What a phone fetches before it shows the community, a doorway's page or the sign-in."""
-    pages = map(built, ("Home", "Card", "SignIn"))
+    pages = map(built, ("Home", "DoorwayPage", "SignIn"))
     assert {each.name: size for each in pages if (size := first_load_kb(each.name)) > PHONE_GZIP_KB} == {}
 
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findIdentifyingClauses } from '../src/steps/redaction'
+import { findIdentifyingClauses } from '../src/steps/privacyWarning'
 
 test.each([
   ['我是302的租户李梅，楼顶有人搭了彩钢房。', ['我是302的租户李梅']],

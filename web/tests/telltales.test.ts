@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findIdentifyingClauses } from '../src/steps/redaction'
+import { findIdentifyingClauses } from '../src/steps/privacyWarning'
 
 const report = { text: '我叫邵文竹，我住5单元502。楼下302开麻将馆，每晚收1000元。' }
 

@@ -19,7 +19,7 @@ from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
 
 FORMS = forms.forms_of(json.loads(forms.API.read_text("utf-8")))
-WORDS = set(texts_of_list(SOURCE / "steps" / "words.ts", "zh"))
+WORDS = {key for file in (SOURCE / "steps").rglob("words.ts") for key in texts_of_list(file, "zh")}
 FIELDS = [(step, field) for step, form in FORMS.items() for field in form["fields"]]
 MADE_BY_HAND = {
     case.Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/steps'
 import type { CaseView } from '../api/types'
 import { hasRole } from '../session/session'
-import { t as stepWords } from '../steps/words'
+import { t as valueWords } from '../steps/values/words'
 import { words } from '../words/words'
 import { addedSinceResult, correctionsOfResult, findExplainingEvent, formatScore, type TimelineLine } from './timeline'
 import TimelineDetails from './TimelineDetails.vue'
@@ -19,7 +19,7 @@ const isSentBack = computed(() => !!explainingEvent.value && explainingEvent.val
 const outcomeLines = computed(() => {
   const { state, refusal, lawful_channel: channel, cancelled_for: cause, closure, score, resolved } = props.view
   if (state === 'refused')
-    return [t.refused(stepWords.values.reason![refusal!]!), t.askInstead(stepWords.values.channel![channel!]!)]
+    return [t.refused(valueWords.values.reason![refusal!]!), t.askInstead(valueWords.values.channel![channel!]!)]
   if (state === 'cancelled')
     return [props.view.city_ticket && cause === 'withdrawn' ? t.ticketWithdrawn : t.cancelled[cause!]]
   if (state === 'merged') return [t.merged]

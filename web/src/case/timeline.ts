@@ -1,6 +1,6 @@
 import type { OrderView, TimelineEntry } from '../api/types'
 import { inOneLanguage } from '../district/title'
-import { t as stepWords } from '../steps/words'
+import { t as valueWords } from '../steps/values/words'
 import { formatFullDate, formatDateTime } from '../time/format'
 import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
@@ -30,7 +30,7 @@ type RawEvent = Pick<TimelineLine, 'key' | 'at' | 'step' | 'who' | 'isUnused'> &
 const QUOTED_DETAILS = ['question', 'answer', 'text', 'reason', 'legal_basis', 'afar_reason', 'contact_note']
 
 const formatMoment = (names: Names, at: string): string => names.moment?.(at) ?? formatDateTime(at)
-const choiceLabel = (field: string, value: string): string => stepWords.values[field]?.[value] ?? value
+const choiceLabel = (field: string, value: string): string => valueWords.values[field]?.[value] ?? value
 
 /** Formatters for the other details, in display order. Unlisted details are not shown. */
 const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Names) => string> = {

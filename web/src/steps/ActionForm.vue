@@ -14,7 +14,7 @@ import { hasDesk } from '../router/router'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import LeadChange from './LeadChange.vue'
-import { usePrivacyWarning } from './redaction'
+import { usePrivacyWarning } from './privacyWarning'
 import {
   buildPath,
   buildBody,

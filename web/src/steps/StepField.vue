@@ -20,6 +20,7 @@ import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import SavedRepliesButton from './SavedRepliesButton.vue'
 import { type FieldValue, type FieldSchema, type StepSubject } from './schema'
+import { t as valueWords } from './values/words'
 import { t } from './words'
 import { categoryPickerItems, selectableCategories } from './work'
 import WorkField from './WorkField.vue'
@@ -139,7 +140,7 @@ const options = computed((): Option<FieldValue>[] => {
       .map(topic => ({ value: topic.topic_id, label: topic.title }))
   if (kind === 'seat') return (props.view.seats ?? []).map(seat => ({ value: seat.id, label: seat.name }))
   if (kind === 'number') return t.scores.map((score, index) => ({ value: least + index, label: score })).slice(0, most)
-  return values.map(value => ({ value, label: t.values[name.split('.')[0]!]?.[value] ?? value }))
+  return values.map(value => ({ value, label: valueWords.values[name.split('.')[0]!]?.[value] ?? value }))
 })
 const isChoice = computed(() => {
   const { kind, most = 0 } = props.field

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
 import ActionForm from '../../steps/ActionForm.vue'
+import { t as valueWords } from '../../steps/values/words'
 import { t as stepWords } from '../../steps/words'
 import { t as hearingWords } from './hearing/words'
 import { t } from './words'
@@ -44,7 +45,7 @@ function onSaved() {
           <span class="soft">{{ hearingWords.opinionOf(each.seat, !!each.after_signing) }}</span>
           <span>{{ hearingWords.wording(each.text, each.earlier) }}</span>
         </p>
-        <p v-if="each.answer">{{ stepWords.values.answer![each.answer] }} · {{ each.reason }}</p>
+        <p v-if="each.answer">{{ valueWords.values.answer![each.answer] }} · {{ each.reason }}</p>
         <ActionForm
           v-if="openFormKey === each.opinion_id"
           :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }"

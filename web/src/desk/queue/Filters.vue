@@ -1,20 +1,18 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { SavedFilterLimits } from '../../api/lengths'
 import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'
-import AppForm from '../../forms/AppForm.vue'
-import { useForm } from '../../forms/form'
-import TextField from '../../forms/TextField.vue'
 import { account, categories, isOffered, places } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
+
+const SaveFilterForm = defineAsyncComponent(() => import('./SaveFilterForm.vue'))
 
 /** Filters a queue by view, place and category, and manages the user's saved filters. */
 const props = defineProps<{
@@ -36,8 +34,6 @@ const view = ref(defaultView)
 const place = ref('')
 const street = ref('')
 const category = ref('')
-const form = useForm({ draft: `filter-name ${props.list}`, initial: { name: '' } })
-const { values } = form
 const isDialogOpen = ref(false)
 const deleting = useAction({ concurrent: true })
 const savedFilters = ref<SavedFilter[]>([])
@@ -88,14 +84,6 @@ function applyFilter(filter: SavedFilter) {
   category.value = savedCategory ?? ''
   view.value = Object.keys(props.views).find(key => isSameFilter(props.views[key]!.parameters, rest)) ?? defaultView
   isDialogOpen.value = false
-}
-
-async function saveFilter() {
-  await api.put(url('/me/filters/{name}', { name: values.name.trim() }), {
-    list: props.list,
-    parameters: currentFilter.value,
-  })
-  void loadSavedFilters()
 }
 
 const deleteFilter = (name: string) =>
@@ -149,17 +137,7 @@ function clear() {
           </button>
         </li>
       </ul>
-      <AppForm :form="form" :action="saveFilter" :submit-label="t.saveAs" class="inline" secondary>
-        <TextField
-          v-model="values.name"
-          name="name"
-          :label="t.saveAs"
-          hide-label
-          :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)"
-          v-bind="SavedFilterLimits.name"
-          required
-        />
-      </AppForm>
+      <SaveFilterForm :filter="{ list, parameters: currentFilter }" @saved="loadSavedFilters" />
       <ErrorMessage :error="deleting.error" />
     </Sheet>
   </div>

@@ -8,9 +8,7 @@ import ActionMenu from '../../ui/ActionMenu.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf, words } from '../../words/words'
-import DistrictForm from '../district/DistrictForm.vue'
 import { t as districtWords } from '../district/words'
-import OutlineFile from '../outlines/OutlineFile.vue'
 import { t as outlineWords } from '../outlines/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
@@ -29,7 +27,6 @@ import {
 import FileImport from './FileImport.vue'
 import ItemPage from './ItemPage.vue'
 import PublicCategories from './PublicCategories.vue'
-import ReadyTexts from './ReadyTexts.vue'
 import { t } from './words'
 import WorkingHours from './WorkingHours.vue'
 import YearCalendar from './YearCalendar.vue'
@@ -47,6 +44,9 @@ const OFFERS = 'offers'
 const BUILDINGS = 'buildings'
 const NEW = 'new'
 const Buildings = defineAsyncComponent(() => import('./Buildings.vue'))
+const OutlineFile = defineAsyncComponent(() => import('../outlines/OutlineFile.vue'))
+const DistrictForm = defineAsyncComponent(() => import('../district/DistrictForm.vue'))
+const ReadyTexts = defineAsyncComponent(() => import('./ReadyTexts.vue'))
 const Offers = defineAsyncComponent(() => import('./Offers.vue'))
 const Departments = defineAsyncComponent(() => import('../departments/Departments.vue'))
 

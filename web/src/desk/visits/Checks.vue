@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import Actions from '../../steps/Actions.vue'
+import { preloadComponent } from '../../lib/preload'
 import CasePane from '../queue/CasePane.vue'
 import { toQueueRows } from '../queue/cases'
 import { useQueue } from '../queue/queue'
@@ -10,6 +10,8 @@ import Queue from '../queue/Queue.vue'
 import { t } from './words'
 
 // 核查: the cases whose result a grid worker has to verify on site.
+
+const Actions = preloadComponent(() => import('../../steps/Actions.vue'))
 
 const casesQuery = useListQuery(url('/desks/checks', { order: 'due' }), 50)
 const rows = computed(() => toQueueRows(casesQuery.data.value))

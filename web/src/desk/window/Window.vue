@@ -19,7 +19,7 @@ import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
-import { t as stepWords } from '../../steps/words'
+import { t as valueWords } from '../../steps/values/words'
 import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import { caller, findOrCreateCaller, clearCaller, findPhoneOwner, type PhoneOwner } from '../calls/caller'
@@ -50,7 +50,7 @@ const questionResults = ref<InstanceType<typeof QuestionResults>>()
 const sendButton = ref<HTMLButtonElement>()
 
 const channelOptions = computed(() =>
-  ['counter', 'phone'].map(value => ({ value, label: stepWords.values.channel![value]! })),
+  ['counter', 'phone'].map(value => ({ value, label: valueWords.values.channel![value]! })),
 )
 const kindOptions = computed(() =>
   toOptionList(t.kinds).filter(({ value }) => isClerk || !HOUSEHOLD_KINDS.includes(String(value))),
