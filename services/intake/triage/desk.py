@@ -83,7 +83,9 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             cases, query.limit, lambda last: _cursor_of(last, waits.get(last.case_id), order)
         )
         suggestions = {case.case_id: _suggestions(suggester, case) for case in page}
-        likely = {case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked}
+        likely: dict[UUID, str] = {
+            case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked
+        }
         similar = find_duplicates(connection, page, now=now, likely_categories=likely)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items = (

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
-import { url } from '../../api/routes'
-import type { SavedFilter } from '../../api/types'
+import { url, type Body } from '../../api/routes'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
 /** Saves a queue's filter under a name. */
-const { filter } = defineProps<{ filter: Pick<SavedFilter, 'list' | 'parameters'> }>()
+const { filter } = defineProps<{ filter: Body<'/me/filters/{name}', 'put'> }>()
 const emit = defineEmits<{ saved: [] }>()
 const form = useForm({ draft: `filter-name ${filter.list}`, initial: { name: '' } })
 const { values } = form
