@@ -115,6 +115,7 @@ def test_triage_sends_a_case_to_the_lead_department_that_was_chosen(
             if typed:
                 page.keyboard.press(key)
                 page.get_by_role("dialog").locator("input").fill(typed)
+                page.get_by_role("dialog").get_by_role("option").first.wait_for()
                 page.keyboard.press("Enter")
                 page.get_by_role("dialog").wait_for(state="hidden")
     assert [trail.case_when(each, "classified")["lead"] for each in (first, second)] == ["ZJJ", "CGJ"]
