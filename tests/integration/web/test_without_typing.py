@@ -58,10 +58,9 @@ def test_an_objection_opens_in_sight_and_takes_only_taps(page: Page) -> None:
 
 def test_a_danger_in_added_words_is_confirmed_in_sight_with_the_emergency_numbers(page: Page) -> None:
     open_case(page, "add_text", state="answered", step=4)
-    page.get_by_role("button", name="修错了或没修好").wait_for()
     added = {"position": 3, "step": "add_text", "at": datetime.now(UTC).isoformat(), "role": "reporter"}
     timeline = {"entries": [added | {"detail": {"text": "有煤气味", "danger_id": "new"}}]}
-    page.route("**/timeline*", lambda route: route.fulfill(json=timeline))
+    page.route("**/api/v1/cases/*/timeline*", lambda route: route.fulfill(json=timeline))
     page.reload()
     link = page.get_by_role("link", name="已按险情上报").first
     expect(link).to_have_attribute("href", "/cases/new")
