@@ -498,3 +498,23 @@ test('no grid is guessed for an everyday report', async () => {
   await page.flushOutbox()
   expect(page.entries.value).toMatchObject([{ state: 'refused', problem: { code: 'place_unclear' } }])
 })
+
+test.each(['before', 'during'])('a report waits for its author if somebody else signs in %s its upload', async when => {
+  const page = await openPage()
+  const { callAs } = await import('../src/api/call')
+  fakeServer(offline)
+  await page.report('路灯不亮', { shots: { evidence: [photo()] } })
+
+  const paths: string[] = []
+  fakeServer(request => {
+    paths.push(request.path)
+    callAs('ben')
+    return accept(request)
+  })
+  if (when === 'before') callAs('ben')
+  await page.flushOutbox()
+
+  expect(paths.includes('/media')).toBe(when === 'during')
+  expect(paths).not.toContain('/cases')
+  expect(page.states()).toEqual(['waiting'])
+})

@@ -12,6 +12,7 @@ test('the choice of a household has its place before the households have come', 
 })
 
 test("a danger's place is called noted only once it has arrived", async () => {
+  ;(await import('../src/api/call')).callAs('anna')
   await openOutbox('anna')
   const { page, says } = show(AskPlace, { of: 'gas', isMissing: true }, {})
   let answer: (response: Response) => void

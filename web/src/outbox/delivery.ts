@@ -1,4 +1,4 @@
-import { call, isFinalRefusal, Problem } from '../api/call'
+import { call, callerId, isFinalRefusal, Problem } from '../api/call'
 import { getResponse, postWithKey } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
@@ -18,12 +18,15 @@ interface Receipt {
   repeated?: boolean
 }
 
+/** Return whether an entry may be sent now. Somebody else can sign in at any moment, also during an upload. */
+export const isSendable = ({ state, owner }: Entry): boolean => state === 'waiting' && owner === callerId()
+
 /** Upload an entry's files, send it and record the outcome. Throws temporary failures, such as a lost network. */
 export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
   const hasSentFiles = (await store.loadEntry(key))?.attachments.some(({ mediaId }) => mediaId)
   try {
     const entry = await prepare(key)
-    if (entry?.state !== 'waiting' || !entry.sent) return
+    if (!entry?.sent || !isSendable(entry)) return
     const version = { path: await resolvePath(entry), body: entry.sent! }
     // Offline, the request cannot have arrived.
     if (navigator.onLine)
@@ -182,7 +185,7 @@ async function prepare(key: string): Promise<Entry | undefined> {
   let entry = await store.loadEntry(key)
   for (const { key: fileKey, mediaId } of entry?.attachments ?? []) {
     const attachment = entry!.attachments.find(each => each.key === fileKey)
-    if (mediaId || !attachment || entry!.state !== 'waiting') continue
+    if (mediaId || !attachment || !isSendable(entry!)) continue
     const uploadedId = await upload(attachment)
     entry = await store.updateEntry(key, ({ attachments }) => ({
       attachments: attachments.map(each => (each.key === fileKey ? { ...each, mediaId: uploadedId } : each)),

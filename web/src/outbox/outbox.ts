@@ -6,7 +6,7 @@ import type { MediaFile } from '../storage/store'
 import * as store from '../storage/store'
 import type { Attachment, Entry, FormSnapshot, Kind } from '../storage/store'
 import { DAY_MS } from '../time/clock'
-import { strippedContent } from './delivery'
+import { isSendable, strippedContent } from './delivery'
 import { Lane, type Progress } from './lane'
 
 /** The current account's outbox entries, newest first. */
@@ -287,7 +287,7 @@ async function nextToSend(belongsToLane: (entry: Entry) => boolean, failed: Entr
   const arrived = new Set(stored.filter(({ state }) => state === 'arrived').map(({ key }) => key))
   const blockedResources = new Set(failed.map(resourceId))
   return stored
-    .filter(entry => entry.owner === owner && entry.state === 'waiting' && belongsToLane(entry))
+    .filter(entry => isSendable(entry) && belongsToLane(entry))
     .filter(entry => (entry.after === null || arrived.has(entry.after)) && !blockedResources.has(resourceId(entry)))
     .sort((a, b) => a.keptAt - b.keptAt)[0]
 }
