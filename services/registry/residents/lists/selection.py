@@ -1,0 +1,86 @@
+"""Selects residents by a filter. Facts are encrypted and have no index, so they are compared here."""
+
+from collections.abc import Collection
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.yielding import iter_yielding
+from contracts.registry.views.facts import PersonFacts
+from contracts.registry.views.lists import PeopleFilter
+from services.registry.residents.people.facts import FACTS, decode_facts
+from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.settings import person_settings
+
+_HOUSEHOLDS = sa.text("""
+WITH RECURSIVE below AS (
+    SELECT code, tier, place_above(code, 'grid') AS grid,
+           CAST(:place AS text) IS NULL
+           OR place_above(code, (SELECT tier FROM place WHERE code = :place)) = :place AS is_wanted
+    FROM place WHERE code = ANY(:within)
+    UNION ALL
+    SELECT p.code, p.tier, CASE WHEN p.tier = 'grid' THEN p.code ELSE grid END, is_wanted OR p.code = :place
+    FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
+    WHERE below.tier <> 'household'
+)
+SELECT code, grid FROM below WHERE tier = 'household' AND is_wanted
+""")
+# OFFSET 0 keeps the planner to the indexes, here and above: it would otherwise scan the whole district.
+_RESIDENTS = sa.text("""
+SELECT r.person_id, r.household, p.birthday, p.facts FROM residence r, LATERAL (
+    SELECT birthday, facts FROM person WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
+) p
+WHERE r.household = ANY(:households) AND r.valid_to IS NULL
+ORDER BY r.household COLLATE "C", p.birthday, r.person_id
+""")
+
+
+class SelectedPerson(NamedTuple):
+    """A resident whom a filter selects; `age` is that on the filter's day."""
+
+    person_id: UUID
+    household: str
+    grid: str
+    age: int
+    facts: PersonFacts
+
+
+def select_people(
+    connection: Connection, wanted: PeopleFilter, *, within: Collection[str], today: date
+) -> list[SelectedPerson]:
+    """Return the living residents who match a filter, by household and oldest first.
+
+    `within` are the places that the caller may see, such as a community or some grids. A filter for a place
+    outside them selects nobody.
+    """
+    homes = connection.execute(_HOUSEHOLDS, {"within": list(within), "place": wanted.place}).all()
+    grids = {row[0]: row[1] for row in homes}
+    rows = connection.execute(_RESIDENTS, {"households": list(grids)}).all()
+    vault, day = person_settings().vault, wanted.age_on or today
+    selected = []
+    for person_id, household, birthday, sealed in iter_yielding(rows):
+        age = age_on(birthday, day)
+        if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
+            continue
+        facts = decode_facts(decrypt_column(sealed, person_id, FACTS, vault))
+        if _has_facts(facts, wanted):
+            selected.append(SelectedPerson(person_id, household, grids[household], age, facts))
+    return selected
+
+
+def age_on(birthday: date, day: date) -> int:
+    """周岁: return the completed years of life; negative before the birth."""
+    return day.year - birthday.year - ((day.month, day.day) < (birthday.month, birthday.day))
+
+
+def _has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:
+    combine = any if wanted.any_need else all
+    return (
+        wanted.sex in (None, facts.sex)
+        and wanted.hukou in (None, facts.hukou)
+        and wanted.tenure in (None, facts.tenure)
+        and (not wanted.needs or combine(getattr(facts, need) for need in wanted.needs))
+    )
