@@ -121,6 +121,14 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="canvass",
+        holds="door-to-door checks; with who was listed and the encrypted answers in `canvass_target`",
+        why="the office that asked may query the totals, and next year's check compares with them",
+        period=730 * _DAY,
+        since="started_at",
+    ),
+    Kept(
+        database="registry",
         table="commitment",
         holds="visits, promises and requests for help that have ended, with their reason, encrypted",
         why="a household may ask why nobody comes any more",

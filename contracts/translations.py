@@ -146,6 +146,14 @@ SENTENCES = {
         "这条规则适用于居民代表，请召开居民代表会议表决"
     ),
     "for {}": "这条规则与所选的投票人范围不符",
+    "write one to ten questions": "请填写1到10个排查项目",
+    "tick the questions that failed, or choose another result": "请勾选不符合的项目，或选择其他结果",
+    "nothing in your register matches; widen the place or the conditions": (
+        "本社区台账中没有符合条件的对象，请扩大范围或放宽条件"
+    ),
+    "this is no longer on your list; tell the service centre what you found": (
+        "该对象已不在您的排查名单中，请把情况告知社区服务中心"
+    ),
     "from today, for a year": "请选择从今天起一年以内的日期",
     "from {} to {}": "{field}应在{}到{}之间",
     "from {} to {} actions": "待办事项应有{}到{}项",

@@ -49,6 +49,7 @@
 /desk/checks: grid-worker#checking-a-result
 /diary: grid-worker#visits-and-the-diary
 /diary/:id: grid-worker#visits-and-the-diary
+/canvasses/:id: grid-worker#door-to-door-checks
 /errands: grid-worker#running-an-errand
 /errands/:id: grid-worker#running-an-errand
 /watches/:id: grid-worker#neighbour-watch
@@ -57,6 +58,7 @@
 /people: clerk#keeping-the-register
 /desk/imports: clerk#importing-residents
 /desk/papers: clerk#paper-ballots
+/desk/canvasses: clerk#door-to-door-checks
 /desk/community: clerk#numbers-and-opening-hours
 /party: clerk#party-work
 /desk/search: hotline#when-somebody-asks-what-became-of-it

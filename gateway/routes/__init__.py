@@ -43,6 +43,7 @@ from gateway.routes.intake import (
 from gateway.routes.registry import (
     accounts,
     announcements,
+    canvasses,
     community,
     contacts,
     departments,
@@ -124,6 +125,7 @@ ALL = (
     figures.routes,
     review.routes,
     recurring.routes,
+    canvasses.routes,
     rounds.routes,
     community.routes,
     reorganisations.routes,

@@ -126,6 +126,9 @@ kinds:
   - rules: [registry.announcement, notify.message]
     zh: "发给您的消息和通知：供您查看，并告知后续情况。"
     en: "Messages and announcements sent to you, for you to read and for follow-ups."
+  - rules: [registry.canvass]
+    zh: "上门排查的名单和结果：用于跟进问题、核对汇总数。"
+    en: "Lists and answers of door-to-door checks, to follow up problems and verify the totals."
   - rules: [intake.answered_question]
     zh: "咨询的问题、答复和咨询人编号：便于再次解答。"
     en: "Enquiries, their answers and who asked, to answer them again."

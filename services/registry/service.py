@@ -39,6 +39,8 @@ from services.registry.accounts.sessions import queries as session_queries
 from services.registry.accounts.staffing import handlers as staffing
 from services.registry.care.agreements import handlers as agreements
 from services.registry.care.agreements import queries as agreement_queries
+from services.registry.care.canvasses import handlers as canvasses
+from services.registry.care.canvasses import queries as canvass_queries
 from services.registry.care.community import handlers as community
 from services.registry.care.community import queries as community_queries
 from services.registry.care.party import handlers as party
@@ -116,6 +118,7 @@ COMMANDS = CommandProcessor(
         *round_handlers.COMMANDS,
         *announcements.COMMANDS,
         *watches.COMMANDS,
+        *canvasses.COMMANDS,
         *volunteers.COMMANDS,
         *community.COMMANDS,
         *reorganisations.COMMANDS,
@@ -175,6 +178,7 @@ QUERIES = QueryProcessor(
         *announcement_queries.QUERIES,
         *watch_queries.QUERIES,
         *preview.QUERIES,
+        *canvass_queries.QUERIES,
         *volunteer_queries.QUERIES,
         *community_queries.QUERIES,
         *reorganisation_queries.QUERIES,

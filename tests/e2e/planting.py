@@ -124,6 +124,7 @@ class Scene:
         self._add("committee", self.district.person(f"committee-{COMMUNITY}"))
         self._plant_reports()
         self._plant_diary()
+        self._plant_canvass()
         self._plant_request_for_help()
 
     def id_of(self, name: str) -> str:
@@ -277,6 +278,20 @@ class Scene:
         terms = {"about": errand.text, "scope": errand.text, "deputy": errand.name, "until": self.today}
         signed = {"household": HOME, "person_id": self.id_of("principal"), "signed": True}
         self.ids["commitment_id"].append(posted(worker, "/round/errands", terms | signed)["commitment_id"])
+
+    def _plant_canvass(self) -> None:
+        """Answer for the reporter in the diary's words, since the same people may read both."""
+        terms = {"title": "取暖排查", "subject": "people", "questions": ["暖气正常"], "due_on": self.today}
+        canvass = posted(self.clerk, "/canvasses", terms | {"people": {"place": HOME}})["canvass_id"]
+        self.ids["canvass_id"].append(canvass)
+        targets = self.clerk.get(f"/canvasses/{canvass}").json()["targets"]
+        target = next(each for each in targets if each["person"]["person_id"] == self.id_of("reporter"))
+        given = {"target_id": target["target_id"], "answer_id": str(uuid4()), "result": "passed"}
+        posted(
+            self.readers["worker"].person,
+            f"/canvasses/{canvass}/answers",
+            given | {"note": self.words[DIARY].text},
+        )
 
     def _plant_request_for_help(self) -> None:
         team = posted(self.clerk, "/volunteers/teams", {"name": f"服务队{uuid4().hex[:6]}"})["team_id"]

@@ -45,6 +45,10 @@ _STATEMENTS = (
     "DELETE FROM diary_entry WHERE person_id = ANY(:ids)",
     "DELETE FROM diary_version WHERE person_id = ANY(:ids)",
     "DELETE FROM commitment WHERE person_id = ANY(:ids)",
+    "DELETE FROM canvass_target WHERE person_id = ANY(:ids)",
+    """DELETE FROM canvass_target t USING residence r
+    WHERE r.person_id = ANY(:ids) AND r.household = t.household AND t.person_id IS NULL
+    AND timezone('Asia/Shanghai', t.answered_at)::date <= coalesce(r.valid_to, 'infinity')""",
     "DELETE FROM party_offer WHERE person_id = ANY(:ids)",
     "DELETE FROM team_member WHERE person_id = ANY(:ids)",
     "DELETE FROM volunteer_service WHERE person_id = ANY(:ids)",

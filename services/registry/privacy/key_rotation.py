@@ -52,6 +52,8 @@ _TABLES = (
     _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _EncryptedTable("diary_entry", "entry_id", ("heard", "promise", "withdrawal_reason")),
     _EncryptedTable("diary_version", "version_id", ("heard", "promise")),
+    _EncryptedTable("canvass", "canvass_id", ("title", "office", "questions")),
+    _EncryptedTable("canvass_target", "target_id", ("premises", "answers")),
     _EncryptedTable("agreement", "agreement_id", ("contact",)),
     _EncryptedTable("party_offer", "offer_id", ("terms", "services")),
     _EncryptedTable("data_request", "request_id", ("text", "answer")),

@@ -29,6 +29,8 @@ _REMOVALS = (
     "DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND agreement_id IS NULL",
     "DELETE FROM diary_entry WHERE least(heard, promise, withdrawal_reason) < :oldest",
     "DELETE FROM diary_version WHERE least(heard, promise) < :oldest",
+    "DELETE FROM canvass WHERE least(title, office, questions) < :oldest",
+    "DELETE FROM canvass_target WHERE least(premises, answers) < :oldest",
     "DELETE FROM party_offer WHERE least(terms, services) < :oldest",
     "DELETE FROM delivery WHERE sealed < :oldest",
     "DELETE FROM contact WHERE sealed < :oldest",

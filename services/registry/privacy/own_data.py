@@ -17,6 +17,7 @@ from contracts.registry.views.people import CorrectionView, EarlierValue
 from contracts.registry.views.privacy import HomeOfPerson, PersonDetails, PersonRecord, PropertyOfPerson
 from contracts.vocabulary import Name, Role
 from services.registry import metrics
+from services.registry.care.canvasses import repository as canvasses
 from services.registry.care.party import queries as party_queries
 from services.registry.care.party import repository as party
 from services.registry.care.rounds import repository as rounds
@@ -60,6 +61,7 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
         notes = rounds.notes_of(connection, principal.account, grids=None)
         is_confirmed = principal.unconfirmed_since is None
+        notes += canvasses.notes_of(connection, principal.account, grids=None) if is_confirmed else ()
         seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=is_confirmed)
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)
     return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
@@ -88,7 +90,9 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
         if found.person is not None and found.person.died_on is None:
             grids = list(grids_in_care(uow.connection, principal))
             found = msgspec.structs.replace(
-                found, notes=rounds.notes_of(uow.connection, person_id, grids=grids)
+                found,
+                notes=rounds.notes_of(uow.connection, person_id, grids=grids)
+                + canvasses.notes_of(uow.connection, person_id, grids=grids),
             )
     metrics.REVEALS.inc()
     return found

@@ -1,0 +1,86 @@
+"""Commands on canvasses 排查."""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from msgspec import UNSET, UnsetType
+
+from contracts.limits import Code, DoneAt, described, limited, words
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.canvasses import (
+    LONGEST_NOTE,
+    LONGEST_QUESTION,
+    LONGEST_TITLE,
+    MOST_QUESTIONS,
+    CanvassReceipt,
+    CanvassResult,
+    CanvassSubject,
+)
+from contracts.registry.views.facts import BusinessKind
+from contracts.registry.views.lists import PeopleFilter
+
+
+class StartCanvass(RegistryCommand[CanvassReceipt]):
+    """发起排查: give your community's grid workers a list of people, doors or premises to visit."""
+
+    method: ClassVar[str] = "start_canvass"
+    command_id: UUID
+    canvass_id: UUID
+    title: Annotated[str, words(2, LONGEST_TITLE)]
+    subject: CanvassSubject
+    questions: Annotated[
+        tuple[Annotated[str, words(2, LONGEST_QUESTION)], ...],
+        described(f"1 to {MOST_QUESTIONS}, worded so that yes means all is well."),
+    ]
+    due_on: date
+    office: Annotated[str, words(0, LONGEST_TITLE, more="; who asked for it")] = ""
+    places: Annotated[
+        tuple[Code, ...], limited(maxItems=500), described("Grids or buildings; by default the community.")
+    ] = ()
+    people: PeopleFilter | None = None
+    uses: Annotated[tuple[BusinessKind, ...], described("Which premises; by default all.")] = ()
+    category: Annotated[Code, described("For the cases of failed answers.")] | None = None
+
+
+class AnswerCanvass(RegistryCommand[CanvassReceipt]):
+    """Record a visit to a target, or correct its result."""
+
+    method: ClassVar[str] = "answer_canvass"
+    worked_out: ClassVar[tuple[str, ...]] = ("case_id",)
+    command_id: UUID
+    canvass_id: UUID
+    target_id: UUID
+    answer_id: Annotated[UUID, described("A new id, by which you find the answer in the canvass.")]
+    result: CanvassResult
+    failed: Annotated[
+        tuple[int, ...],
+        limited(maxItems=MOST_QUESTIONS),
+        described("The questions answered with no, counted from 0."),
+    ] = ()
+    note: Annotated[str, words(0, LONGEST_NOTE)] = ""
+    corrects: Annotated[bool, described("It replaces an earlier result; `note` says why.")] = False
+    done_at: DoneAt | UnsetType = UNSET
+    case_id: UUID | UnsetType = UNSET
+
+
+class AddCanvassPremises(RegistryCommand[CanvassReceipt]):
+    """Add premises that a canvass lacks. The service centre decides whether they enter the register."""
+
+    method: ClassVar[str] = "add_canvass_premises"
+    command_id: UUID
+    canvass_id: UUID
+    target_id: Annotated[UUID, described("A new id, so that you can answer for it while offline.")]
+    building: Code
+    name: Annotated[str, words(1, LONGEST_TITLE)]
+    use: BusinessKind
+    location: Annotated[str, words(0, LONGEST_TITLE)] = ""
+
+
+class EndCanvass(RegistryCommand[CanvassReceipt]):
+    """结束排查: take a canvass off your community's phones. What was not visited stays so in its totals."""
+
+    method: ClassVar[str] = "end_canvass"
+    command_id: UUID
+    canvass_id: UUID
+    reopens: Annotated[bool, described("Undo the ending instead.")] = False

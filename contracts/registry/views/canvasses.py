@@ -1,0 +1,139 @@
+"""Views of canvasses 排查: the same few questions, asked door to door.
+
+Grid workers see the part in their grids, and a service centre that in its community.
+"""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.facts import BuildingPremises
+from contracts.registry.views.rounds import Dweller
+from contracts.vocabulary import Name
+
+MOST_QUESTIONS, LONGEST_TITLE, LONGEST_QUESTION, LONGEST_NOTE = 10, 60, 100, 1_000
+
+
+class CanvassSubject(StrEnum):
+    """What a canvass visits."""
+
+    PEOPLE = "people"  # 人员
+    DOORS = "doors"  # 住户
+    PREMISES = "premises"  # 商铺和场所
+
+
+class CanvassResult(StrEnum):
+    """What a visit found. Only `not_home` leaves the target on the list."""
+
+    PASSED = "passed"  # 正常
+    FAILED = "failed"  # 有问题
+    NOT_HOME = "not_home"  # 没人在
+    REFUSED = "refused"  # 不愿接受
+    GONE = "gone"  # 已关停、空置或迁走
+
+
+class CanvassReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The canvass that a command has started or changed."""
+
+    canvass_id: UUID
+
+
+class CanvassAnswerView(msgspec.Struct, frozen=True, kw_only=True):
+    """A visit or a correction; `failed` holds the questions answered with no, counted from 0."""
+
+    answer_id: UUID
+    day: date
+    author: str
+    result: CanvassResult
+    failed: tuple[int, ...]
+    note: str
+    corrects: bool
+    case_id: UUID | None
+
+
+class CanvassTargetView(msgspec.Struct, frozen=True, kw_only=True):
+    """A person, door or premises, with the result that counts and all answers, oldest first.
+
+    `is_unlisted` marks premises that the register does not have.
+    """
+
+    target_id: UUID
+    building: str
+    address: Name
+    person: Dweller | None
+    premises: BuildingPremises | None
+    is_unlisted: bool
+    result: CanvassResult | None
+    failed: tuple[int, ...]
+    answers: tuple[CanvassAnswerView, ...]
+
+
+class CanvassCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """Targets by result, and for each question how many failed it."""
+
+    total: int
+    unvisited: int
+    passed: int
+    failed: int
+    not_home: int
+    refused: int
+    gone: int
+    failed_by_question: tuple[int, ...]
+
+
+class CanvassBuilding(msgspec.Struct, frozen=True, kw_only=True):
+    """The progress in a building."""
+
+    code: str
+    name: Name
+    counts: CanvassCounts
+
+
+class CanvassSummary(msgspec.Struct, frozen=True, kw_only=True):
+    """A canvass with its progress in your grids; `office` is who asked for it."""
+
+    canvass_id: UUID
+    title: str
+    office: str
+    subject: CanvassSubject
+    questions: tuple[str, ...]
+    due_on: date
+    total: int
+    remaining: int
+    is_ended: bool
+    is_overdue: bool
+
+
+class CanvassView(CanvassSummary, frozen=True, kw_only=True):
+    """A canvass with its totals and targets in your grids."""
+
+    counts: CanvassCounts
+    buildings: tuple[CanvassBuilding, ...]
+    targets: tuple[CanvassTargetView, ...]
+
+
+class CanvassSummaries(msgspec.Struct, frozen=True, kw_only=True):
+    """Running canvasses by due date, then those that have ended."""
+
+    items: tuple[CanvassSummary, ...]
+
+
+class RunningCanvasses(msgspec.Struct, frozen=True, kw_only=True):
+    """The running canvasses by due date, with all that a phone needs offline."""
+
+    items: tuple[CanvassView, ...]
+
+
+class CanvassCaseDraft(msgspec.Struct, frozen=True, kw_only=True):
+    """The report for a failed answer; `case_id` is null if all of it has been reported already."""
+
+    case_id: UUID | None
+    grid: str
+    building: str
+    household: str | None
+    text: str
+    category: str | None
+    confidential: bool
+    occurred_at: datetime

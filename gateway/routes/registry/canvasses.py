@@ -1,0 +1,119 @@
+"""Canvasses 排查: door-to-door checks."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+from msgspec.structs import asdict, replace
+
+from chassis.refusal import Conflict
+from chassis.rpc_client import RemoteRefusal
+from contracts.envelope import uuid7
+from contracts.intake.commands.cases import ReportCase
+from contracts.intake.views.cases import Channel
+from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
+from contracts.registry.queries.canvasses import (
+    DraftCanvassCase,
+    GetCanvass,
+    ListCanvasses,
+    ListRunningCanvasses,
+)
+from contracts.registry.views.canvasses import CanvassCaseDraft, CanvassReceipt
+from contracts.vocabulary import Role
+from gateway.app_services import app_services, principal, send_command, send_query
+from gateway.auth.access import only
+from gateway.http.headers import command_id
+from gateway.http.responses import answer
+from gateway.routes.common import WORDS
+from gateway.routes.locating import place_of_report
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
+from gateway.schemas.fields import Strict, evidence
+
+routes = Routes("canvasses", "Door-to-door checks 排查 of people, doors or premises.")
+
+_CARERS, _CENTRE = only(Role.GRID_WORKER, Role.CLERK), only(Role.CLERK)
+_TARGET = "0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a11"
+
+routes.query("/canvasses", ListCanvasses, _CENTRE)
+routes.query("/canvasses/<uuid:canvass_id>", GetCanvass, _CENTRE, problems=("not_found",))
+routes.query("/round/canvasses", ListRunningCanvasses, _CARERS)
+routes.command(
+    "/canvasses",
+    StartCanvass,
+    _CENTRE,
+    makes="canvass",
+    status=201,
+    problems=WORDS,
+    example={
+        "title": "商铺消防排查",
+        "subject": "premises",
+        "questions": ["通道畅通"],
+        "due_on": "2026-03-31",
+    },
+)
+routes.command(
+    "/canvasses/<uuid:canvass_id>/premises",
+    AddCanvassPremises,
+    _CARERS,
+    problems=("not_found", "conflict", *WORDS),
+    example={"target_id": _TARGET, "building": "c02-g01-s01", "name": "示例便利店", "use": "shop"},
+)
+routes.command(
+    "/canvasses/<uuid:canvass_id>/ending",
+    EndCanvass,
+    _CENTRE,
+    problems=("not_found",),
+    example={"reopens": False},
+)
+
+
+@routes.view(
+    "POST",
+    "/canvasses/<uuid:canvass_id>/answers",
+    _CARERS,
+    body=body_of(
+        AnswerCanvass,
+        without=("command_id", "canvass_id", "case_id"),
+        base=Strict.from_dict({"evidence": evidence()}),
+    ),
+    answer=CanvassReceipt,
+    keyed=True,
+    problems=("not_found", "unknown_media", *WORDS),
+    example={"target_id": _TARGET, "answer_id": "5b1c2f0a-7d34-4e6b-9c58-1a2b3c4d5e6f", "result": "passed"},
+)
+def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
+    """Record a visit to a target, or correct its result. The visit enters the diary.
+
+    Questions that fail there for the first time become one case, with the `evidence`. The case of a person
+    or a door is confidential.
+    """
+    uploads = body.pop("evidence")
+    message = AnswerCanvass(command_id=command_id(principal().subject), canvass_id=canvass_id, **body)
+    if message.failed:
+        # The case comes first, so that no failure is ever on record without one.
+        draft = send_query(DraftCanvassCase(given=message))
+        if draft.case_id is not None:
+            report_once(_build_report(draft, uploads))
+            message = replace(message, case_id=draft.case_id)
+    return answer(send_command(message))
+
+
+def _build_report(draft: CanvassCaseDraft, uploads: list[UUID]) -> ReportCase:
+    files = app_services().uploads.evidence(uploads, owner=principal().subject, on_record=False)
+    fields = asdict(draft) | {"evidence": files}
+    return ReportCase(
+        command_id=uuid7(), channel=Channel.APP, separate=True, **fields, **place_of_report(fields)
+    )
+
+
+def report_once(report: ReportCase) -> None:
+    """Report a case unless its id exists. If its category is refused, a dispatcher chooses one."""
+    try:
+        send_command(report)
+    except RemoteRefusal as refusal:
+        if refusal.code == Conflict.code:
+            return
+        if report.category is None:
+            raise
+        report_once(replace(report, command_id=uuid7(), category=None))

@@ -1,0 +1,167 @@
+"""A canvass, its targets and their answers. Pure."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date, datetime
+from uuid import UUID, uuid5
+
+import msgspec
+
+from chassis.refusal import Invalid
+from contracts.registry.commands.canvasses import AnswerCanvass, StartCanvass
+from contracts.registry.views.canvasses import (
+    LONGEST_NOTE,
+    LONGEST_QUESTION,
+    LONGEST_TITLE,
+    MOST_QUESTIONS,
+    CanvassCounts,
+    CanvassSubject,
+    CanvassTargetView,
+)
+from contracts.registry.views.canvasses import CanvassResult as Result
+from contracts.registry.views.facts import BuildingPremises
+from services.offline import LONGEST_AGO, counted_at
+from services.registry.care.rounds.commitment import validate_due_date
+from services.wording import fit_text
+
+_RESULTS = {
+    Result.PASSED: "全部正常",
+    Result.FAILED: "以下各项不符合",
+    Result.NOT_HOME: "没人在",
+    Result.REFUSED: "不愿接受排查",
+    Result.GONE: "已关停、空置或迁走",
+}
+
+
+class Canvass(msgspec.Struct, frozen=True, kw_only=True):
+    """A canvass 排查. It belongs to no community: whoever has one of its buildings has that part."""
+
+    canvass_id: UUID
+    title: str
+    office: str
+    subject: CanvassSubject
+    questions: tuple[str, ...]
+    due_on: date
+    category: str | None
+    started_by: UUID | None
+    started_at: datetime
+
+
+class Answer(msgspec.Struct, frozen=True, kw_only=True):
+    """A visit or a correction, with the diary entry and the case that it led to."""
+
+    answer_id: UUID
+    at: datetime
+    by: UUID
+    result: Result
+    failed: tuple[int, ...]
+    note: str
+    corrects: bool
+    entry_id: UUID
+    case_id: UUID | None = None
+
+
+class Target(msgspec.Struct, frozen=True, kw_only=True):
+    """A person, door or premises to visit; its `answers` are in the order in which they arrived."""
+
+    target_id: UUID
+    canvass_id: UUID
+    building: str
+    household: str | None = None
+    person_id: UUID | None = None
+    premises: BuildingPremises | None = None
+    answers: tuple[Answer, ...] = ()
+
+    @property
+    def current(self) -> Answer | None:
+        """The answer that counts.
+
+        Two phones may answer without knowing of each other. Only a correction replaces a finding with
+        something less.
+        """
+        start = max((index for index, each in enumerate(self.answers) if each.corrects), default=0)
+        return max(self.answers[start:], key=_weight, default=None)
+
+    @property
+    def is_done(self) -> bool:
+        """Whether it needs no further visit."""
+        return self.current is not None and self.current.result is not Result.NOT_HOME
+
+    @property
+    def answered_at(self) -> datetime | None:
+        """The time of its first answer."""
+        return self.answers[0].at if self.answers else None
+
+
+def _weight(answer: Answer) -> tuple[bool, bool, datetime]:
+    return answer.result is Result.FAILED, answer.result is not Result.NOT_HOME, answer.at
+
+
+def new_canvass(command: StartCanvass, *, by: UUID | None, now: datetime) -> Canvass:
+    """Return a validated canvass. Raises: Invalid, TextTooShort, TextTooLong."""
+    if not 1 <= len(command.questions) <= MOST_QUESTIONS:
+        raise Invalid("write one to ten questions", field="questions")
+    return Canvass(
+        canvass_id=command.canvass_id,
+        title=fit_text(command.title, "title", 2, LONGEST_TITLE),
+        office=fit_text(command.office, "office", 0, LONGEST_TITLE),
+        subject=command.subject,
+        questions=tuple(fit_text(each, "questions", 2, LONGEST_QUESTION) for each in command.questions),
+        due_on=validate_due_date(command.due_on, "due_on", now=now),
+        category=command.category,
+        started_by=by,
+        started_at=now,
+    )
+
+
+def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datetime) -> Answer:
+    """Return a validated answer. Raises: Invalid, TextTooShort, TextTooLong."""
+    failed = set(command.failed)
+    if bool(failed) != (command.result is Result.FAILED) or not failed <= set(range(len(canvass.questions))):
+        raise Invalid("tick the questions that failed, or choose another result", field="failed")
+    return Answer(
+        answer_id=command.answer_id,
+        at=counted_at(command.done_at, after=now - LONGEST_AGO, now=now) or now,
+        by=by,
+        result=command.result,
+        failed=tuple(sorted(failed)),
+        note=fit_text(command.note, "note", 1 if command.corrects else 0, LONGEST_NOTE),
+        corrects=command.corrects,
+        entry_id=uuid5(command.target_id, str(command.answer_id)),
+        case_id=command.case_id or None,
+    )
+
+
+def unreported(target: Target, answer: Answer) -> tuple[int, ...]:
+    """Return the questions that fail for the first time at a target."""
+    reported = {question for each in target.answers if each.case_id for question in each.failed}
+    return tuple(each for each in answer.failed if each not in reported)
+
+
+def case_id_of(target: Target, questions: tuple[int, ...]) -> UUID:
+    """Return the id of the case about failed questions; it is the same for every retry and phone."""
+    return uuid5(target.target_id, f"case {questions}")
+
+
+def describe(canvass: Canvass, target: Target, answer: Answer) -> str:
+    """Return an answer in words, for the diary and for a case. It does not name the person."""
+    premises = f"{target.premises.name} {target.premises.location}".strip() if target.premises else ""
+    heading = " · ".join(filter(None, (canvass.title, premises, _RESULTS[answer.result])))
+    questions = (f"{canvass.questions[each]}：否" for each in answer.failed)
+    return "\n".join(filter(None, (heading, *questions, answer.note)))
+
+
+def count(targets: Sequence[CanvassTargetView], *, questions: int) -> CanvassCounts:
+    """Add up the results that count."""
+    results = Counter(each.result for each in targets)
+    failures = Counter(question for each in targets for question in each.failed)
+    return CanvassCounts(
+        total=len(targets),
+        unvisited=results[None],
+        passed=results[Result.PASSED],
+        failed=results[Result.FAILED],
+        not_home=results[Result.NOT_HOME],
+        refused=results[Result.REFUSED],
+        gone=results[Result.GONE],
+        failed_by_question=tuple(failures[each] for each in range(questions)),
+    )

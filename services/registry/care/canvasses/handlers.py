@@ -1,0 +1,131 @@
+"""Command handlers for canvasses."""
+
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import own_account
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, Invalid, NotFound
+from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
+from contracts.registry.commands.rounds import CorrectEntry, WriteEntry
+from contracts.registry.views.canvasses import LONGEST_TITLE, CanvassReceipt, CanvassSubject
+from contracts.registry.views.canvasses import CanvassResult as Result
+from contracts.registry.views.facts import BuildingPremises
+from contracts.registry.views.rounds import Met
+from services.registry.care.canvasses import repository
+from services.registry.care.canvasses.canvass import Answer, Target, describe, new_answer, new_canvass
+from services.registry.care.canvasses.creation import create_canvass
+from services.registry.care.canvasses.queries import OffTheList, grid_in_care, progress_at_centre
+from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
+from services.registry.care.rounds import handlers as diary
+from services.registry.care.rounds.authority import may_correct
+from services.registry.care.rounds.repository import Entries
+from services.registry.care.rounds.residents import has_lived_in
+from services.registry.residents.people.authority import served_community
+from services.wording import fit_text
+
+# Refusing a canvass is not declining the regular visits, which would put them off for half a year.
+_MET = {Result.PASSED: Met.SPOKE, Result.FAILED: Met.SPOKE, Result.NOT_HOME: Met.NOT_HOME}
+
+
+def start_canvass(message: StartCanvass, uow: UnitOfWork) -> CanvassReceipt:
+    """发起排查: start a canvass in the caller's community. Raises: Forbidden, Invalid, a text's length."""
+    buildings = repository.buildings_in(uow.connection, [served_community(uow.principal)])
+    if message.places:
+        buildings &= repository.buildings_in(uow.connection, message.places)
+    canvass = new_canvass(message, by=uow.principal.account, now=uow.now)
+    if not create_canvass(canvass, uow, buildings=buildings, people=message.people, uses=message.uses):
+        raise Invalid("nothing in your register matches; widen the place or the conditions", field="subject")
+    return CanvassReceipt(canvass_id=canvass.canvass_id)
+
+
+def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
+    """Record an answer and its visit, also after the end: it may have waited for a network.
+
+    Raises: Forbidden, OffTheList, Invalid, a text's length.
+    """
+    canvass, target = uow.store(Canvasses).get(message.canvass_id), uow.store(Targets).get(message.target_id)
+    if canvass is None or target is None or target.canvass_id != canvass.canvass_id:
+        raise OffTheList
+    grid = grid_in_care(uow.connection, uow.principal, target.building)
+    answer = new_answer(canvass, message, by=own_account(uow.principal), now=uow.now)
+    if all(each.answer_id != answer.answer_id for each in target.answers):
+        entry_id = _write_diary(target, answer, uow, grid=grid, heard=describe(canvass, target, answer))
+        answers = (*target.answers, replace(answer, entry_id=entry_id))
+        uow.store(Targets).put(target.target_id, replace(target, answers=answers))
+    return CanvassReceipt(canvass_id=canvass.canvass_id)
+
+
+def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, heard: str) -> UUID:
+    """Write the visit into the diary, or correct its entry if the caller may; return the entry's id."""
+    entries, met = uow.store(Entries), _MET.get(answer.result) if target.household else None
+    earlier = entries.get(target.current.entry_id) if answer.corrects and target.current else None
+    if (
+        earlier
+        and earlier.household == target.household
+        and not earlier.withdrawn_at
+        and may_correct(uow.principal, earlier)
+    ):
+        correction = CorrectEntry(command_id=answer.entry_id, entry_id=earlier.entry_id, heard=heard, met=met)
+        entry_id = diary.correct_entry(correction, uow).entry_id
+    else:
+        # The register may have been corrected since: the visit then counts for no household.
+        is_misplaced = target.person_id and not has_lived_in(
+            uow.connection, target.person_id, target.household
+        )
+        visit = WriteEntry(
+            command_id=answer.entry_id,
+            entry_id=answer.entry_id,
+            household=grid if is_misplaced else target.household or grid,
+            met=None if is_misplaced else met,
+            heard=heard,
+            done_at=answer.at,
+        )
+        entry_id = diary.write_entry(visit, uow).entry_id
+    entry = entries.get(entry_id)
+    assert entry is not None, "it has just been written"
+    person_id, case_id = target.person_id or entry.person_id, entry.case_id or answer.case_id
+    entries.put(entry_id, replace(entry, person_id=person_id, case_id=case_id))
+    return entry_id
+
+
+def add_premises(message: AddCanvassPremises, uow: UnitOfWork) -> CanvassReceipt:
+    """Add unlisted premises to a canvass. Raises: Forbidden, NotFound, Conflict, a text's length."""
+    grid_in_care(uow.connection, uow.principal, message.building)
+    canvass = uow.store(Canvasses).get(message.canvass_id)
+    part = uow.store(Parts).get((message.canvass_id, message.building))
+    if canvass is None or part is None or canvass.subject is not CanvassSubject.PREMISES:
+        raise NotFound
+    if uow.store(Targets).get(message.target_id) is not None:
+        raise Conflict
+    premises = BuildingPremises(
+        premises_id=message.target_id,
+        name=fit_text(message.name, "name", 1, LONGEST_TITLE),
+        use=message.use,
+        location=fit_text(message.location, "location", 0, LONGEST_TITLE),
+    )
+    target = Target(
+        target_id=message.target_id, canvass_id=part.canvass_id, building=part.building, premises=premises
+    )
+    uow.store(Targets).put(target.target_id, target)
+    return CanvassReceipt(canvass_id=canvass.canvass_id)
+
+
+def end_canvass(message: EndCanvass, uow: UnitOfWork) -> CanvassReceipt:
+    """结束排查: end or reopen a canvass in the caller's community. Raises: Forbidden, NotFound."""
+    for building in progress_at_centre(uow.connection, uow.principal, message.canvass_id).buildings:
+        part = Part(canvass_id=message.canvass_id, building=building)
+        if not message.reopens:
+            part = replace(part, ended_at=uow.now, ended_by=uow.principal.account)
+        uow.store(Parts).put((part.canvass_id, building), part)
+    return CanvassReceipt(canvass_id=message.canvass_id)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(StartCanvass, start_canvass),
+    command(AnswerCanvass, answer_canvass),
+    command(AddCanvassPremises, add_premises),
+    command(EndCanvass, end_canvass),
+)

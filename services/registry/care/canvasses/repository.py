@@ -1,0 +1,189 @@
+"""Canvasses in PostgreSQL. Titles and questions are encrypted too: they tell why somebody is on the list.
+
+No row names a grid or a community, so a canvass follows its buildings through a reorganisation.
+"""
+
+import re
+from collections.abc import Collection
+from datetime import datetime
+from typing import ClassVar, NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
+
+from chassis.data.table_store import TableStore
+from contracts.registry.views.facts import BuildingPremises
+from contracts.registry.views.privacy import HomeNote
+from services.registry.care.canvasses.canvass import Canvass, Target
+from services.registry.residents.people.sealed_store import SealedStore
+from services.registry.residents.property.buildings import BuildingRecords, blank_record
+
+metadata = sa.MetaData()
+_TIME = TIMESTAMP(timezone=True)
+
+canvasses = sa.Table(
+    "canvass",
+    metadata,
+    sa.Column("canvass_id", sa.UUID, primary_key=True),
+    sa.Column("title", BYTEA, nullable=False),
+    sa.Column("office", BYTEA, nullable=False),
+    sa.Column("subject", sa.Text, nullable=False),
+    sa.Column("questions", BYTEA, nullable=False),
+    sa.Column("due_on", sa.Date, nullable=False),
+    sa.Column("category", sa.Text),
+    sa.Column("started_by", sa.UUID),
+    sa.Column("started_at", _TIME, nullable=False),
+)
+parts = sa.Table(
+    "canvass_part",
+    metadata,
+    sa.Column("canvass_id", sa.UUID, primary_key=True),
+    sa.Column("building", sa.Text, primary_key=True),
+    sa.Column("ended_at", _TIME),
+    sa.Column("ended_by", sa.UUID),
+)
+targets = sa.Table(
+    "canvass_target",
+    metadata,
+    sa.Column("target_id", sa.UUID, primary_key=True),
+    sa.Column("canvass_id", sa.UUID, nullable=False),
+    sa.Column("building", sa.Text, nullable=False),
+    sa.Column("household", sa.Text),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("premises", BYTEA),
+    sa.Column("answers", BYTEA, nullable=False),
+    sa.Column("is_done", sa.Boolean, nullable=False),
+    sa.Column("answered_at", _TIME),
+)
+
+_BUILDINGS = sa.text("""
+SELECT b.code FROM place b JOIN place grid ON grid.code = b.parent
+WHERE b.tier = 'building' AND b.valid_to IS NULL
+AND (b.code = ANY(:places) OR grid.code = ANY(:places) OR grid.parent = ANY(:places))
+""")
+_DOORS = sa.text("""
+SELECT home.code, doorway.parent FROM place doorway JOIN place home ON home.parent = doorway.code
+WHERE doorway.parent = ANY(:buildings) AND home.valid_to IS NULL
+""")
+_GRID = sa.text("SELECT place_above(:building, 'grid')")
+_HAS_LEFT = """t.person_id IS NOT NULL AND NOT EXISTS (
+    SELECT FROM residence r JOIN person USING (person_id)
+    WHERE r.person_id = t.person_id AND r.household = t.household AND r.valid_to IS NULL AND died_on IS NULL
+)"""
+_DEPARTED = sa.text(f"""
+SELECT target_id FROM canvass_target t
+WHERE canvass_id = :canvass_id AND building = ANY(:buildings) AND NOT is_done AND {_HAS_LEFT}
+""")  # noqa: S608 - a constant
+_PROGRESS = sa.text(f"""
+SELECT canvass_id, array_agg(DISTINCT building ORDER BY building), bool_and(ended_at IS NOT NULL),
+    count(target_id), count(*) FILTER (WHERE NOT is_done AND NOT ({_HAS_LEFT}))
+FROM canvass_part JOIN place ON code = building LEFT JOIN canvass_target t USING (canvass_id, building)
+WHERE parent = ANY(:grids) AND (CAST(:only AS uuid) IS NULL OR canvass_id = :only)
+AND (NOT :running OR ended_at IS NULL) GROUP BY canvass_id
+""")  # noqa: S608 - a constant
+_IN_BUILDINGS = """
+WHERE canvass_id = %(canvass_id)s AND building = ANY(%(buildings)s)
+"""
+_OF_PERSON = """
+WHERE canvass_id IN (
+    SELECT canvass_id FROM canvass_target JOIN place ON code = building
+    WHERE person_id = %(person_id)s AND (%(grids)s::text[] IS NULL OR parent = ANY(%(grids)s))
+) ORDER BY started_at DESC
+"""
+
+
+class Part(msgspec.Struct, frozen=True, kw_only=True):
+    """The part of a canvass in one building."""
+
+    canvass_id: UUID
+    building: str
+    ended_at: datetime | None = None
+    ended_by: UUID | None = None
+
+
+class Progress(NamedTuple):
+    """How far a canvass has come in some grids."""
+
+    canvass_id: UUID
+    buildings: list[str]
+    is_ended: bool
+    total: int
+    remaining: int
+
+
+class Canvasses(SealedStore[UUID, Canvass], table=canvasses, upsert=True):
+    """Canvasses by id. They never change."""
+
+    sealed = ("title", "office", "questions")
+    as_json = ("questions",)
+
+
+class Parts(TableStore[tuple[UUID, str], Part], table=parts, upsert=True):
+    """Parts by canvass and building."""
+
+    flush_order: ClassVar[int] = 1
+
+
+class Targets(SealedStore[UUID, Target], table=targets, lock="UPDATE", upsert=True):
+    """Targets by id, locked."""
+
+    flush_order: ClassVar[int] = 1
+    sealed = as_json = ("premises", "answers")
+
+
+def buildings_in(connection: Connection, places: Collection[str]) -> set[str]:
+    """Return the buildings that are among these places or lie in them."""
+    return set(connection.scalars(_BUILDINGS, {"places": list(places)}))
+
+
+def doors_in(connection: Connection, buildings: Collection[str]) -> dict[str, str]:
+    """Return the households of buildings, each with its building."""
+    return {row[0]: row[1] for row in connection.execute(_DOORS, {"buildings": list(buildings)})}
+
+
+def premises_in(connection: Connection, buildings: Collection[str]) -> list[tuple[str, BuildingPremises]]:
+    """Return the registered premises of buildings, each after its building."""
+    records = BuildingRecords.find(connection, [blank_record(each).record_id for each in buildings])
+    return [(record.building, each) for record in records.values() for each in record.premises]
+
+
+def grid_of(connection: Connection, building: str) -> str | None:
+    """Return the grid in which a building lies today."""
+    grid: str | None = connection.scalar(_GRID, {"building": building})
+    return grid
+
+
+def progress(
+    connection: Connection, grids: Collection[str], *, only: UUID | None = None, running: bool = False
+) -> list[Progress]:
+    """Return the progress in these grids of all canvasses, the `running` ones, or `only` one."""
+    given = {"grids": list(grids), "only": only, "running": running}
+    return [Progress(*row) for row in connection.execute(_PROGRESS, given)]
+
+
+def targets_of(connection: Connection, found: Progress) -> list[Target]:
+    """Return the targets of a canvass in some grids, by address."""
+    return sorted(Targets.read(connection, _IN_BUILDINGS, found._asdict()), key=_walking_order)
+
+
+def _walking_order(target: Target) -> tuple[str, UUID]:
+    """Pad the numbers of an address, so that door 10 follows door 9."""
+    address = f"{target.building} {target.premises.location if target.premises else target.household}"
+    return re.sub(r"\d+", lambda number: number[0].zfill(6), address), target.target_id
+
+
+def departed(connection: Connection, found: Progress) -> set[UUID]:
+    """Return the ids of the targets who died or moved before they were reached."""
+    return set(connection.scalars(_DEPARTED, found._asdict()))
+
+
+def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
+    """Return a note for each canvass that lists a person; its answers are among the diary's notes."""
+    found = Canvasses.read(connection, _OF_PERSON, {"person_id": person_id, "grids": grids})
+    return tuple(
+        HomeNote(at=each.started_at, text=" · ".join((f"列入排查：{each.title}", *each.questions)))
+        for each in found
+    )
