@@ -6,7 +6,7 @@ from functools import partial
 
 from chassis.local_time import local_day
 from demo.actors import Actors
-from demo.life import care, decisions, organisation, service, votes
+from demo.life import canvass, care, decisions, organisation, service, votes
 from demo.life.setting import Days
 from demo.users import Users
 
@@ -17,7 +17,17 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
     (-33, 9.4, (service.open_offices, organisation.begin, care.form_team, votes.announce_finished)),
     (-21, 15.2, (votes.collect_finished, votes.announce_running, decisions.begin, care.plan_visits)),
     (-19, 10.3, (votes.count_finished, decisions.record_small_hearing, organisation.carry_on, care.help_out)),
-    (-2, 10.7, (votes.certify_finished, votes.hand_out_running, decisions.consult, service.announce_clinic)),
+    (
+        -2,
+        10.7,
+        (
+            votes.certify_finished,
+            votes.hand_out_running,
+            decisions.consult,
+            service.announce_clinic,
+            canvass.start,
+        ),
+    ),
     (-1, 16.6, (care.make_round, care.start_watch, care.ask_for_help, service.announce_water_cut)),
 )
 

@@ -15,6 +15,7 @@ const PHONE_PAGES: Record<string, Page> = {
   '/diary/:id': () => import('../phone/round/NewDiaryEntry.vue'),
   '/errands': () => import('../phone/round/Errands.vue'),
   '/errands/:id': () => import('../phone/round/Errand.vue'),
+  '/canvasses/:id': () => import('../phone/canvass/CanvassPage.vue'),
   '/watches': () => import('../phone/care/WatchPage.vue'),
   '/watches/:id': () => import('../phone/care/NewWatch.vue'),
   '/orders': () => import('../phone/Orders.vue'),

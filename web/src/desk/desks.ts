@@ -122,6 +122,8 @@ const DESKS: readonly Desk[] = [
     roles: [],
     page: () => import('./decisions/consultation/Courtyards.vue'),
   },
+  // Reached from the register.
+  { name: 'people', to: '/desk/canvasses', roles: [], page: () => import('./canvass/Canvasses.vue') },
   // Reached from the imports.
   { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/HistoryImports.vue') },
   { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/RedirectToWindow.vue') },

@@ -59,7 +59,7 @@ const appendVersion = (versions: Version[] = [], version: Version): Version[] =>
 ]
 
 /** The content of these entries is deleted from the device once they have arrived. */
-const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand']
+const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass']
 
 /** Return the changes that strip an anonymous report's content, so that the phone's next user cannot read it. */
 export const strippedContent = ({ kind, attachments }: Entry): Partial<Entry> => ({
@@ -75,6 +75,11 @@ function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
   return {
     ...entry,
     ...((entry.isPrivate || isAboutHousehold) && { body: {}, sent: null, form: null }),
+    // Its result ticks off the target until the list can be read again.
+    ...(entry.kind === 'canvass' && {
+      body: { ...entry.body, note: '' },
+      attachments: entry.attachments.map(each => ({ ...each, preview: '' })),
+    }),
     ...(isAboutHousehold && { title: words.entryKinds[entry.kind] }),
     ...(!!entry.body.anonymous && strippedContent(entry)),
     state: 'arrived',

@@ -7,6 +7,7 @@ import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round
 import { evictPicturesExcept, cachePicture, loadCachedPicture, photosToCache } from '../media/pictureCache'
 import { dueHouseholds, latestEntriesUrl, redactDiary, redactHomes, redactLedger } from '../place/offlineLedger'
 import { HOUR_MS, MINUTE_MS, isPast } from '../time/clock'
+import { redactCanvasses } from './canvass/offlineCopy'
 
 /** Unchanged data is refetched after this time, so that it stays cached for nearly three days offline. */
 const FRESH_MS = HOUR_MS
@@ -141,6 +142,7 @@ export const prefetchDay = (isGridWorker: boolean): Promise<void> =>
       const dangers = await fetchAndCache(url('/cases', { live_danger: true, limit: PAGE_SIZE }))
       const checks = await fetchAndCache(url('/desks/checks', { order: 'due', limit: PAGE_SIZE }))
       const round = await fetchAndCache('/round')
+      await fetchAndCache('/round/canvasses', redactCanvasses)
       await fetchAndCache('/watches')
       if (round) await fetchHouseholds(round)
       await fetchAndCache(url('/cases', { mine: true, limit: PAGE_SIZE }))

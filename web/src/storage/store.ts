@@ -28,6 +28,7 @@ export type Kind =
   | 'complete'
   | 'topic'
   | 'statement'
+  | 'canvass'
   | 'diary'
   | 'visits'
   | 'errand'

@@ -156,6 +156,7 @@ export const en: typeof zh = {
     support: 'Support',
     confidentiality: 'Confidentiality',
     check: 'Check passed',
+    canvass: 'Door-to-door check',
     failCheck: 'Check failed',
     satisfied: 'Rating',
     dissatisfied: 'Not solved',

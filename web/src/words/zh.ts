@@ -162,6 +162,7 @@ export const zh = {
     support: '我也遇到',
     confidentiality: '保密设置',
     check: '核查通过',
+    canvass: '排查',
     failCheck: '核查不通过',
     satisfied: '评价',
     dissatisfied: '没有解决',

@@ -1,6 +1,16 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  premisesUses: {
+    shop: '商店',
+    restaurant: '餐饮',
+    lodging: '住宿',
+    office: '办公',
+    workshop: '作坊或仓库',
+    school: '教育或托管',
+    clinic: '医疗或养老',
+    other: '其他',
+  },
   fields: {
     sex: '性别',
     hukou: '户籍类型',
@@ -26,6 +36,16 @@ const zh = {
 }
 
 const en: typeof zh = {
+  premisesUses: {
+    shop: 'Shop',
+    restaurant: 'Restaurant',
+    lodging: 'Lodging',
+    office: 'Office',
+    workshop: 'Workshop or warehouse',
+    school: 'School or childcare',
+    clinic: 'Clinic or care home',
+    other: 'Other',
+  },
   fields: {
     sex: 'Sex',
     hukou: 'Household registration',

@@ -5,12 +5,13 @@ import { api } from '../../api/client'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem, PersonView } from '../../api/types'
+import { t as canvass } from '../../care/canvass/words'
 import { communities, readNames } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { useChoice } from '../../router/choice'
-import { account, isOffered, places } from '../../session/session'
+import { account, hasRole, isOffered, places } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
@@ -191,6 +192,7 @@ useKeys([
           <option v-for="each in communityOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
+        <a v-if="hasRole('clerk')" href="/desk/canvasses">{{ canvass.title }}</a>
       </div>
       <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">

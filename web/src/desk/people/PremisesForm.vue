@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { SaveBuildingPremisesLimits } from '../../api/lengths'
 import type { BuildingPremises } from '../../api/types'
+import { t as facts } from '../../care/facts/words'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
@@ -42,7 +43,7 @@ async function save() {
       v-bind="SaveBuildingPremisesLimits.name"
       required
     />
-    <SelectField v-model="values.use" name="use" :label="t.premisesUse" :options="t.premisesUses" />
+    <SelectField v-model="values.use" name="use" :label="t.premisesUse" :options="facts.premisesUses" />
     <TextField
       v-model="values.location"
       name="location"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { BuildingPremises } from '../../api/types'
+import { t as facts } from '../../care/facts/words'
 import PremisesForm from './PremisesForm.vue'
 import { t } from './words'
 
@@ -29,7 +30,7 @@ function onSaved() {
       />
       <p v-else>
         <strong>{{ entry.name }}</strong>
-        <span class="soft">{{ [t.premisesUses[entry.use], entry.location].filter(Boolean).join(' · ') }}</span>
+        <span class="soft">{{ [facts.premisesUses[entry.use], entry.location].filter(Boolean).join(' · ') }}</span>
         <button
           type="button"
           class="button plain"

@@ -107,16 +107,6 @@ const zh = {
   premisesHow: '请勿填写个人姓名和电话。',
   premisesUse: '用途',
   premisesLocation: '楼内位置',
-  premisesUses: {
-    shop: '商店',
-    restaurant: '餐饮',
-    lodging: '住宿',
-    office: '办公',
-    workshop: '作坊或仓库',
-    school: '教育或托管',
-    clinic: '医疗或养老',
-    other: '其他',
-  },
 
   // Corrections
   correct: '更正',
@@ -296,16 +286,6 @@ const en: typeof zh = {
   premisesHow: 'Do not enter personal names or phone numbers.',
   premisesUse: 'Use',
   premisesLocation: 'Where in the building',
-  premisesUses: {
-    shop: 'Shop',
-    restaurant: 'Restaurant',
-    lodging: 'Lodging',
-    office: 'Office',
-    workshop: 'Workshop or warehouse',
-    school: 'School or childcare',
-    clinic: 'Clinic or care home',
-    other: 'Other',
-  },
 
   correct: 'Correct',
   correctHow: 'Fill in only what is wrong. The rest stays as it is, and the earlier values stay on record.',

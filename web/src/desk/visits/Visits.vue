@@ -2,7 +2,7 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useListQuery } from '../../api/query'
 import { filteredUrl, type Filter } from '../../api/routes'
-import { account } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { words } from '../../words/words'
 import { toQueueRows } from '../queue/cases'
 import { useQueue } from '../queue/queue'
@@ -10,6 +10,7 @@ import Queue from '../queue/Queue.vue'
 import Visit from './Visit.vue'
 import { t } from './words'
 
+const OverdueCanvasses = defineAsyncComponent(() => import('../canvass/OverdueCanvasses.vue'))
 const Filters = defineAsyncComponent(() => import('../queue/Filters.vue'))
 
 // 回访: the queue of results to check and reporters to call, for clerks and inspectors.
@@ -52,7 +53,10 @@ function onDone(message: string) {
 
 <template>
   <Queue :title="t.title" :rows="rows" :queue="queue" :query="casesQuery" :empty-text="t.nothing">
-    <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="grid" /></template>
+    <template #tools>
+      <OverdueCanvasses v-if="hasRole('clerk')" />
+      <Filters v-model="filter" list="cases" :views="VIEWS" by="grid" />
+    </template>
     <Visit v-if="selectedKey" :id="selectedKey" ref="visit" :key="selectedKey" @done="onDone" />
   </Queue>
 </template>

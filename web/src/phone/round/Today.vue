@@ -21,6 +21,7 @@ import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import ListRow from '../../ui/ListRow.vue'
 import { localized, nameOf, words } from '../../words/words'
+import CanvassCards from '../canvass/CanvassCards.vue'
 import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
 import Frame from '../Frame.vue'
@@ -142,6 +143,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
       </h2>
       <CheckRows :page="checksQuery.data.value" />
     </section>
+    <CanvassCards />
     <section>
       <h2>{{ t.due }}</h2>
       <ul v-if="unsentPromises.length" class="card-list">

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import type { CanvassSummary, CanvassTargetView } from '../../api/types'
+import { formatFullDate } from '../../time/format'
+import { resultName } from './labels'
+import { t } from './words'
+
+/** Every visit to a target and every correction, oldest first. */
+defineProps<{ canvass: CanvassSummary; target: CanvassTargetView }>()
+</script>
+
+<template>
+  <ul v-if="target.answers.length" class="stack">
+    <li v-for="answer in target.answers" :key="answer.answer_id">
+      <p class="soft">
+        {{
+          [
+            formatFullDate(answer.day),
+            answer.author,
+            answer.corrects && t.correction,
+            resultName(answer.result, canvass),
+          ]
+            .filter(Boolean)
+            .join(' · ')
+        }}
+      </p>
+      <p v-for="index in answer.failed" :key="index">{{ t.failedQuestion(canvass.questions[index]!) }}</p>
+      <p v-if="answer.note" class="user-text">{{ answer.note }}</p>
+      <a v-if="answer.case_id" :href="`/cases/${answer.case_id}`">{{ t.openCase }}</a>
+    </li>
+  </ul>
+</template>

@@ -1,0 +1,19 @@
+import type { CanvassSummary, CanvassTargetView } from '../../api/types'
+import { formatFullDate } from '../../time/format'
+import { localized } from '../../words/words'
+import { t } from './words'
+
+export const targetName = ({ premises, person, address }: CanvassTargetView): string =>
+  premises?.name ?? (person ? t.person(person.name, person.age) : localized(address))
+
+/** Return where a target is; nothing for a door, whose name is its address. */
+export const targetPlace = ({ premises, person, address }: CanvassTargetView): string =>
+  premises || person ? [localized(address), premises?.location].filter(Boolean).join(' ') : ''
+
+export const resultName = (result: keyof typeof t.results | null, { subject }: CanvassSummary): string =>
+  result === 'gone' ? t.gone[subject] : t.results[result ?? 'unvisited']
+
+export const formatProgress = ({ total, remaining }: CanvassSummary): string => t.progress(total - remaining, total)
+
+export const formatTerms = (canvass: CanvassSummary): string =>
+  [canvass.office, t.due(formatFullDate(canvass.due_on)), canvass.is_overdue && t.overdue].filter(Boolean).join(' · ')

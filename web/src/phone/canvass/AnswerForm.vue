@@ -1,0 +1,133 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { AnswerCanvassLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { AnswerCanvass, CanvassTargetView, CanvassView } from '../../api/types'
+import AnswerHistory from '../../care/canvass/AnswerHistory.vue'
+import { resultName, targetName, targetPlace } from '../../care/canvass/labels'
+import DangerWarning from '../../danger/DangerWarning.vue'
+import AppForm from '../../forms/AppForm.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { uuid } from '../../lib/uuid'
+import Photos from '../../media/Photos.vue'
+import { isDone } from './canvasses'
+import { t } from './words'
+
+/** Records a visit with one tap, or corrects its result. */
+const props = defineProps<{ canvass: CanvassView; target: CanvassTargetView }>()
+const emit = defineEmits<{ done: [] }>()
+
+const OTHER_RESULTS = ['not_home', 'gone', 'refused'] as const
+
+const form = useForm({
+  draft: `canvass ${props.target.target_id}`,
+  initial: { failed: [...props.target.failed], note: '' },
+  files: ['evidence'],
+})
+const { values, files } = form
+// Fixed on opening: a colleague's answer that arrives meanwhile must not turn this one into its correction.
+const corrects = isDone(props.target)
+const isEditing = ref(!corrects || !!history.state?.draft)
+const reported = computed(() => props.target.answers.flatMap(({ failed }) => failed))
+const makesCase = computed(() => values.failed.some(each => !reported.value.includes(each)))
+const failureLabel = computed(() => (makesCase.value ? t.report : t.save))
+/** The result of the pressed button; null for the primary one. */
+const otherResult = ref<AnswerCanvass['result'] | null>(null)
+
+function setAnswer(question: number, answer: string) {
+  const others = values.failed.filter(each => each !== question)
+  values.failed = answer === 'no' ? [...others, question] : others
+}
+
+async function save() {
+  const { canvass, target } = props
+  const result = values.failed.length ? 'failed' : (otherResult.value ?? 'passed')
+  await form.enqueue({
+    kind: 'canvass',
+    path: url('/canvasses/{canvass_id}/answers', canvass),
+    title: [targetName(target), resultName(result, canvass), values.note].filter(Boolean).join(' · '),
+    body: { target_id: target.target_id, answer_id: uuid(), result, corrects, ...values },
+    times: { done_at: Date.now() },
+    shots: { evidence: makesCase.value ? files.evidence : [] },
+  })
+  emit('done')
+}
+</script>
+
+<template>
+  <p v-if="targetPlace(target)" class="soft">{{ targetPlace(target) }}</p>
+  <AnswerHistory :canvass="canvass" :target="target" />
+  <button v-if="!isEditing" type="button" class="button" @click="isEditing = true">{{ t.correct }}</button>
+  <AppForm v-else :form="form" :action="save">
+    <div>
+      <div v-for="(question, index) in canvass.questions" :key="index" class="question">
+        <span aria-hidden="true">{{ question }}</span>
+        <ChoiceField
+          :model-value="values.failed.includes(index) ? 'no' : 'yes'"
+          :label="question"
+          hide-label
+          :options="t.answers"
+          @update:model-value="setAnswer(index, $event)"
+        />
+      </div>
+    </div>
+    <TextField
+      v-model="values.note"
+      name="note"
+      :label="corrects ? t.reason : t.note"
+      rows="2"
+      v-bind="AnswerCanvassLimits.note"
+      :required="corrects"
+    />
+    <DangerWarning :text="values.note" />
+    <template v-if="makesCase">
+      <Photos v-model="files.evidence" :label="t.photo" compact />
+      <p v-if="!target.premises" class="soft">{{ t.confidential }}</p>
+    </template>
+    <p v-else-if="reported.length" class="soft">{{ values.failed.length ? t.reported : t.caseStays }}</p>
+    <div class="results">
+      <button class="button main" :disabled="form.busy" @click="otherResult = null">
+        {{ values.failed.length ? failureLabel : t.allWell }}
+      </button>
+      <template v-if="!values.failed.length">
+        <button
+          v-for="each in OTHER_RESULTS"
+          :key="each"
+          class="button"
+          :disabled="form.busy"
+          @click="otherResult = each"
+        >
+          {{ resultName(each, canvass) }}
+        </button>
+      </template>
+    </div>
+  </AppForm>
+</template>
+
+<style scoped>
+.question {
+  display: grid;
+  align-items: center;
+  gap: var(--gap-2);
+  margin-top: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr) auto;
+  overflow-wrap: anywhere;
+}
+.results {
+  position: sticky;
+  bottom: 0;
+  padding: var(--gap-2) 0;
+  background: var(--paper);
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+.results .button {
+  flex: auto;
+}
+.results .main {
+  width: 100%;
+}
+</style>

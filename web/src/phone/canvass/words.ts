@@ -1,0 +1,51 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  notRunning: '这项排查已结束，或已不在您的网格。',
+  find: '名称或门牌',
+  allBuildings: '全部楼栋',
+  groups: { toVisit: '待排查', again: '今天没人在，还要再去', done: '已完成' },
+  nothingLeft: '这里没有待排查的了。',
+  answers: { yes: '是', no: '否' },
+  photo: '拍照',
+  allWell: '全部正常',
+  report: '记下问题并上报',
+  save: '保存',
+  note: '备注（可不填）',
+  reason: '更正原因',
+  correct: '更正',
+  confidential: '将作为保密案件上报，不会公开。',
+  reported: '这些问题已经上报，不会重复立案。有新情况请在案件里补充。',
+  caseStays: '更正不会撤回已上报的案件；如果报错了，请到案件里撤回。',
+  add: '添加名单上没有的店',
+  name: '名称',
+  use: '类型',
+  location: '位置（可不填）',
+  addAndCheck: '添加并排查',
+}
+
+const en: typeof zh = {
+  notRunning: 'This check has ended, or is no longer in your grid.',
+  find: 'Name or door',
+  allBuildings: 'All buildings',
+  groups: { toVisit: 'To visit', again: 'Nobody in today: call again', done: 'Done' },
+  nothingLeft: 'Nothing is left to visit here.',
+  answers: { yes: 'Yes', no: 'No' },
+  photo: 'Photo',
+  allWell: 'All is well',
+  report: 'Save and report',
+  save: 'Save',
+  note: 'Note (optional)',
+  reason: 'Reason for the correction',
+  correct: 'Correct',
+  confidential: 'This becomes a confidential case and is never public.',
+  reported: 'This has been reported and makes no second case. Add any news to the case.',
+  caseStays: 'A correction leaves the case open. If it was a mistake, withdraw it on its page.',
+  add: 'Add an unlisted shop',
+  name: 'Name',
+  use: 'Kind',
+  location: 'Where in the building (optional)',
+  addAndCheck: 'Add and check',
+}
+
+export const t = bilingual(zh, en)

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+import type { CanvassView } from '../src/api/types'
+import { groupOf, withOutbox } from '../src/phone/canvass/canvasses'
+import { redactCanvasses } from '../src/phone/canvass/offlineCopy'
+import type { Entry } from '../src/storage/store'
+import { DAY_MS } from '../src/time/clock'
+
+const CANVASS = {
+  canvass_id: 'fire',
+  due_on: '2020-01-01',
+  targets: [{ target_id: 'door', result: null, failed: [], answers: [] }],
+} as unknown as CanvassView
+
+const answer = (result: string, changes: Partial<Entry> = {}) =>
+  ({
+    path: '/canvasses/fire/answers',
+    state: 'waiting',
+    keptAt: Date.now(),
+    body: { target_id: 'door', answer_id: result, result, note: 'bedridden' },
+    ...changes,
+  }) as Entry
+
+test('an answer counts once, before and after it has arrived, unless it is refused', () => {
+  const arrived = [answer('passed', { state: 'arrived' })]
+  expect(withOutbox(CANVASS, [answer('passed')])).toMatchObject({ remaining: 0, is_overdue: false })
+  expect(withOutbox(withOutbox(CANVASS, arrived), arrived).targets[0]!.answers).toHaveLength(1)
+  expect(withOutbox(CANVASS, [answer('passed', { state: 'refused' })])).toMatchObject({
+    remaining: 1,
+    is_overdue: true,
+  })
+})
+
+test('whoever was not in comes round again', () => {
+  const groupAfter = (keptAt: number) => groupOf(withOutbox(CANVASS, [answer('not_home', { keptAt })]).targets[0]!)
+  expect([groupAfter(Date.now()), groupAfter(Date.now() - DAY_MS)]).toEqual(['again', 'toVisit'])
+})
+
+test('the offline copy has no notes about a household', async () => {
+  const copy = await redactCanvasses({ items: [withOutbox(CANVASS, [answer('passed')])] })
+  expect(JSON.stringify(copy)).not.toContain('bedridden')
+})
