@@ -19,6 +19,7 @@ function district() {
     '/cases/c1/evidence': { items: [{ media_id: state.photo, kind: 'photo', stage: 'report', url: state.photo }] },
     '/department/orders/o1/evidence': { items: [{ media_id: 'm', kind: 'photo', stage: 'report', url: state.photo }] },
     '/round': { items: [{ kind: 'visit', household: state.due }] },
+    '/round/canvasses': { items: [] },
     '/round/homes': {
       items: ['due', 'other'].map(code => ({ code, name_zh: `${code} flat`, visits: `${code} visits` })),
     },
@@ -69,6 +70,7 @@ test.each([
   [true, url('/offices/{code}', { code: 'g1' })],
   [true, '/district' as const],
   [true, '/round/homes' as const],
+  [true, '/round/canvasses' as const],
   [true, url('/cases', { mine: true, limit: 20 })],
   [false, url('/department/orders/{order_id}', ORDER)],
 ])("the day's work opens without a network and without having been opened (%s, %s)", async (isWorker, address) => {

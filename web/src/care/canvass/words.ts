@@ -14,7 +14,7 @@ const zh = {
   person: (name: string, age: number): string => `${name} ${age}岁`,
   progress: (done: number, total: number): string => `已完成 ${done}/${total}`,
   due: (day: string): string => `${day}截止`,
-  overdue: '已逾期',
+  overdue: '已超期',
   unlisted: '台账里没有',
   correction: '更正',
   failedQuestion: (question: string): string => `${question}：否`,

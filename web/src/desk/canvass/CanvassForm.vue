@@ -22,7 +22,7 @@ const emit = defineEmits<{ started: [canvassId: string] }>()
 const DEFAULT_DAYS = 7
 
 const form = useForm({
-  draft: 'new canvass',
+  draft: 'new-canvass',
   initial: () => ({
     title: props.like?.title ?? '',
     office: props.like?.office ?? '',
