@@ -160,6 +160,13 @@ REASONS = {
         "is not just one complete number (a landline needs its area code); the row counts without it",
         "不是单独一个完整的号码（固定电话要加区号）；不登记这一格，其余内容不受影响",
     ),
+    "date_left_out": Text(
+        "is not a complete date; the row counts without it", "不是完整的日期；不登记这一格，其余内容不受影响"
+    ),
+    "vacancy_left_out": Text(
+        "is called empty, but has residents in the file or on record; it is not marked as empty",
+        "写着空置，但文件里或登记中还有人住；不标为空置，请核实",
+    ),
     "relation_left_out": Text(
         "is unclear; a new resident is registered as “other”, and a relation on record stays",
         "看不出是户主的什么人；新登记的记为“其他”，已登记的关系不变",

@@ -73,7 +73,7 @@ from gateway.web_client import WebClient
 
 T = TypeVar("T")
 _REFERENCE_TIMEOUT_S = 1.0
-_MOST_FORM_PARTS = 10
+_MOST_FORM_PARTS = 16
 # Pages ask for the overview 0.4 seconds after a change, which must be in it.
 _NEARBY_AGE_S = 5.0
 _OVERVIEW_AGE_S = 0.25

@@ -35,6 +35,13 @@ class Row(NamedTuple):
     delimited: bool = False
 
 
+class Worksheet(NamedTuple):
+    """The non-empty rows of a sheet. Text files and web pages give it no name."""
+
+    name: str
+    rows: list[Row]
+
+
 def half_width(text: str) -> str:
     """Convert full-width letters, digits, signs and spaces to half width: `１２３ Ｘ` -> `123 X`.
 

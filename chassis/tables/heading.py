@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
+from copy import copy
 from typing import NamedTuple
 
 from chassis.tables.cells import Row, compact
@@ -31,6 +32,8 @@ class Layout:
     given there.
 
     `extras` are alternatives that alone make no line, and whose heading may also name a group of columns.
+    `notes` can be chosen for a column, but are not among a line's cells. An `exclusive` layout reads each
+    name from its most preferred heading only.
     """
 
     def __init__(
@@ -43,7 +46,10 @@ class Layout:
         one_of: Sequence[str] = (),
         extras: Sequence[str] = (),
         stand_ins: Mapping[str, str] | None = None,
+        notes: Sequence[str] = (),
+        exclusive: bool = False,
     ) -> None:
+        self.fields, self.exclusive = (*columns, *notes), exclusive
         self.one_of, self.stand_ins = tuple(one_of), stand_ins or {}
         self.reports_hidden = reports_hidden
         self.columns, self.needed, self.alternatives = columns, tuple(needed), frozenset(alternatives)
@@ -55,6 +61,13 @@ class Layout:
             for heading in (name, name.replace("_", " "), *headings)
         }
         self._order = {heading: order for order, heading in enumerate(self._names)}
+
+    def with_headings(self, headings: Mapping[str, str]) -> "Layout":
+        """Return a layout that also accepts these headings, given by column name."""
+        wider = copy(self)
+        added = {_normalise(text): name for name, text in headings.items() if text and name in self.columns}
+        wider._names = self._names | added  # noqa: SLF001 - a copy of this object
+        return wider
 
     def name_of(self, heading: str) -> str | None:
         """Return the column name for a heading, or None."""
@@ -107,6 +120,16 @@ def find(rows: Sequence[Row], layout: Layout) -> Heading | None:
     return max(found, key=lambda each: len(_column_names(each)), default=None)
 
 
+def guess(rows: Sequence[Row]) -> Heading:
+    """Return the first of the widest rows at the top, for a table whose headings are unknown."""
+    filled = [sum(bool(cell.text) for cell in row.cells) for row in rows[:_FIRST_ROWS]]
+    at = filled.index(max(filled))
+    cells = enumerate(rows[at].cells)
+    return Heading(
+        tuple(Column(index, cell.text[:_LONGEST], None) for index, cell in cells if cell.text), at + 1
+    )
+
+
 def check(heading: Heading | None, layout: Layout, rows: Sequence[Row]) -> Heading:
     """Check that all needed columns are there. Raises: UnfitFile, with the headings that `rows` have."""
     names = set() if heading is None else _column_names(heading)
@@ -151,16 +174,21 @@ def _candidate_headings(rows: Sequence[Row], layout: Layout) -> Iterator[Heading
 
 
 def _build_heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
+    columns = [Column(position, text, None) for position, text in enumerate(texts) if text]
+    return Heading(with_usual_names(columns, layout), below)
+
+
+def with_usual_names(columns: Sequence[Column], layout: Layout) -> tuple[Column, ...]:
+    """Return the columns with the names that a layout gives their headings."""
     columns = [
-        Column(position, text, layout.name_of(text) if len(text) <= _LONGEST else None)
-        for position, text in enumerate(texts)
-        if text
+        each._replace(name=layout.name_of(each.heading) if len(each.heading) <= _LONGEST else None)
+        for each in columns
     ]
     if not any(each.name in layout.one_of for each in columns):
         columns = [
             each._replace(name=layout.stand_ins.get(compact(each.heading), each.name)) for each in columns
         ]
-    return Heading(tuple(columns), below)
+    return tuple(columns)
 
 
 def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[str] | None:

@@ -1,10 +1,11 @@
-"""Parses the web pages and XML 2003 workbooks that office systems export under the name .xls.
+"""Parses the web pages and XML 2003 workbooks that are named .xls, and sparse .ods files.
 
 It runs in the subprocess of `workbook_program.py`, so it imports nothing of ours. It fetches nothing.
 """
 
 import io
 import re
+from collections.abc import Iterator
 from contextlib import suppress
 from datetime import datetime
 from html.parser import HTMLParser
@@ -26,6 +27,7 @@ class Sheet:
     """Values by row number, the `hidden` rows, and the top, bottom and column of each `merged` cell."""
 
     def __init__(self) -> None:
+        self.name = ""
         self.rows: dict[int, list[object]] = {}
         self.hidden: set[int] = set()
         self.merged: list[tuple[int, int, int]] = []
@@ -55,19 +57,67 @@ class Sheet:
 def xml_sheets(text: str) -> list[Sheet]:
     """Return the visible sheets of an XML 2003 workbook. One that declares a document type is refused."""
     sheets, sheet, is_visible = [], Sheet(), True
-    for _, element in iterparse(io.StringIO(_FORBIDDEN.sub("", text).lstrip()), forbid_dtd=True):
-        element.tag = element.tag.rpartition("}")[2]
-        element.attrib = {name.rpartition("}")[2]: value for name, value in element.items()}
+    for element in _elements(text):
         if element.tag == "Row":
             _add_xml_row(sheet, element)
             element.clear()
         elif element.tag == "Visible":
             is_visible = "Hidden" not in (element.text or "")
         elif element.tag == "Worksheet":
+            sheet.name = element.get("Name", "")
             if is_visible:
                 sheets.append(sheet)
             sheet, is_visible = Sheet(), True
     return sheets
+
+
+def _elements(text: str) -> Iterator[Element]:
+    """Yield each element at its end, without namespaces."""
+    for _, element in iterparse(io.StringIO(_FORBIDDEN.sub("", text).lstrip()), forbid_dtd=True):
+        element.tag = element.tag.rpartition("}")[2]
+        element.attrib = {name.rpartition("}")[2]: value for name, value in element.items()}
+        yield element
+
+
+def ods_sheets(text: str) -> list[Sheet]:
+    """Return the visible sheets in the `content.xml` of an OpenDocument workbook."""
+    sheets, sheet, hidden_styles = [], Sheet(), set[str | None]()
+    for element in _elements(text):
+        if element.tag == "style" and element.find("table-properties[@display='false']") is not None:
+            hidden_styles.add(element.get("name"))
+        elif element.tag == "table-row":
+            _add_ods_row(sheet, element)
+            element.clear()
+        elif element.tag == "table":
+            sheet.name = element.get("name", "")
+            if element.get("style-name") not in hidden_styles:
+                sheets.append(sheet)
+            sheet = Sheet()
+    return sheets
+
+
+def _add_ods_row(sheet: Sheet, row: Element) -> None:
+    values: list[object] = []
+    column = 0
+    for cell in row:
+        width = min(_count(cell.get("number-columns-repeated")) or 1, _LAST_COLUMN - column)
+        if (value := _ods_value(cell)) != "":
+            values.extend([""] * (column - len(values)))
+            values.extend([value] * width)
+        column += width
+    last = sheet.number + (_count(row.get("number-rows-repeated")) or 1)
+    while values and sheet.number < last:
+        sheet.start_row(sheet.number + 1, hidden=row.get("visibility") in {"collapse", "filter"})
+        sheet.rows[sheet.number] = values
+    sheet.number = last
+
+
+def _ods_value(cell: Element) -> object:
+    if day := cell.get("date-value"):
+        return datetime.fromisoformat(day)
+    if number := cell.get("value"):
+        return float(number)
+    return "\n".join("".join(each.itertext()) for each in cell.findall("p"))
 
 
 def _add_xml_row(sheet: Sheet, row: Element) -> None:

@@ -1,19 +1,16 @@
 """Reads an uploaded table of any format into lines with named columns."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from itertools import islice
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from chassis.tables import heading as headings
-from chassis.tables import text_file, workbook
 from chassis.tables.cells import Cell, Row, compact
 from chassis.tables.errors import UnfitFile
 from chassis.tables.heading import Column, Heading, Layout
+from chassis.tables.matching import Match, match_file
 from chassis.yielding import iter_yielding
 
-# Rows of titles, notes, totals and repeated headings that a file may have besides.
-_FURTHER_ROWS = 500
 _ROWS_NAMED, _MOST_UNNAMED = 10, 100
 _MOST_RECORDS, _LARGEST_RECORDS = 100_000, 16 * 1024 * 1024
 _TOTAL_ALONE = re.compile(r"((总|合|小|共|累)计|(sub|grand)?total)[:：]?", re.IGNORECASE)
@@ -59,17 +56,25 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     """Read a table in whatever form it was saved. Raises: UnfitFile."""
     if len(content) > largest_bytes:
         raise UnfitFile("too_large")
-    rows, heading = find_sheet(sheets_in(content, layout.knows, most_rows=most_rows), layout)
-    table = table_of(rows, heading, layout, most_rows=most_rows)
+    return aligned_table_of(
+        match_file(content, layout, remembered={}, most_rows=most_rows), most_rows=most_rows
+    )
+
+
+def aligned_table_of(match: Match, *, most_rows: int) -> Table:
+    """Return the lines of a sheet, and refuse it if any of them is shifted. Raises: UnfitFile."""
+    table = table_of(match, most_rows=most_rows)
     if shifted := [line for line in table.lines if line.shifted]:
         raise UnfitFile("surplus_cells", rows=_row_numbers(shifted))
     return table
 
 
-def table_of(rows: Sequence[Row], heading: Heading, layout: Layout, *, most_rows: int) -> Table:
+def table_of(match: Match, *, most_rows: int) -> Table:
     """Return the lines below a heading. Raises: UnfitFile."""
+    match.require_settled()
+    rows, heading, layout = match.rows, match.heading, match.layout
     named = sorted(
-        (column for column in heading.columns if column.name is not None),
+        (column for column in heading.columns if column.name in layout.columns),
         key=lambda column: layout.order_of(column.heading),
     )
     lines, passed_over = [], []
@@ -102,40 +107,6 @@ def _row_numbers(lines: Sequence[Line]) -> str:
 def _column_letters(position: int) -> str:
     before, last = divmod(position, 26)
     return (_column_letters(before - 1) if before else "") + chr(ord("A") + last)
-
-
-def sheets_in(content: bytes, knows: Callable[[str], bool], *, most_rows: int) -> list[list[Row]]:
-    """Return the sheets of a file that have rows; `knows` tests a heading. Raises: UnfitFile."""
-    most = most_rows + _FURTHER_ROWS + 1
-    if workbook.is_workbook(content):
-        sheets = workbook.sheets_of(content, most_rows=most)
-    elif workbook.is_markup(content):
-        sheets = workbook.markup_sheets_of(content, knows, most_rows=most)
-    else:
-        sheets = [list(islice(iter_yielding(text_file.rows_of(content, knows)), most))]
-    if not any(sheets):
-        raise UnfitFile("no_rows")
-    return [rows for rows in sheets if rows]
-
-
-def find_sheet(sheets: Sequence[Sequence[Row]], layout: Layout) -> tuple[Sequence[Row], Heading]:
-    """Return the rows and the heading of the sheet that holds the table.
-
-    Raises: UnfitFile, also if several sheets have a matching heading.
-    """
-    found = [(rows, headings.find(rows, layout)) for rows in sheets]
-    whole = [(rows, each) for rows, each in found if each is not None and _has_needed_columns(each, layout)]
-    if len([rows for rows, each in whole if len(rows) > each.below]) > 1:
-        raise UnfitFile("several_sheets")
-    best = max(whole, key=lambda each: len(each[0]) - each[1].below, default=None)
-    if best is None:
-        headings.check(found[0][1], layout, sheets[0])
-        raise UnfitFile("column_missing")
-    return best
-
-
-def _has_needed_columns(heading: Heading, layout: Layout) -> bool:
-    return not layout.missing({column.name for column in heading.columns})
 
 
 def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool:

@@ -10,13 +10,14 @@ from pathlib import Path
 
 import msgspec
 
-from chassis.tables.cells import Row
+from chassis.tables.cells import Row, Worksheet
 from chassis.tables.errors import UnfitFile
 from chassis.tables.isolation import run_isolated
 from chassis.tables.text_file import decode
 
 _PROGRAM = Path(__file__).with_name("workbook_program.py")
 _MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
+_ODS = b"META-INF/manifest.xml"
 _WITHIN_S = 60.0
 _MARKUP = re.compile(
     rb"[\s\xef\xbb\xbf\xfe\xff]*(?:(?P<archive>MIME-Version:)|<[?!]|"
@@ -26,7 +27,7 @@ _MARKUP = re.compile(
 _XML_WORKBOOK = re.compile(rb"<(\w+:)?Workbook[\s>]")
 _BIG5 = re.compile(rb"(charset|encoding)=.?big5", re.IGNORECASE)
 _FIRST_BYTES, _FIRST_ROWS = 4096, 40
-_decoder = msgspec.msgpack.Decoder(str | list[list[Row]])
+_decoder = msgspec.msgpack.Decoder(str | list[Worksheet])
 
 
 def is_workbook(content: bytes) -> bool:
@@ -39,19 +40,19 @@ def is_markup(content: bytes) -> bool:
     return _MARKUP.match(content[:_FIRST_BYTES].replace(b"\0", b"")) is not None
 
 
-def markup_sheets_of(content: bytes, knows: Callable[[str], bool], *, most_rows: int) -> list[list[Row]]:
+def markup_sheets_of(content: bytes, knows: Callable[[str], bool], *, most_rows: int) -> list[Worksheet]:
     """Return the sheets of an HTML or XML file; `knows` tests a heading. Raises: UnfitFile."""
     content = _as_utf8(content)
     if (start := _MARKUP.match(content)) and start["archive"]:
         raise UnfitFile("not_a_workbook")
     if _XML_WORKBOOK.search(content[:_FIRST_BYTES]):
         return sheets_of(content, most_rows=most_rows, markup="xml")
-    sheets: list[list[Row]] = []
-    for rows in filter(None, sheets_of(content, most_rows=most_rows, markup="html")):
-        if sheets and _continues(rows, sheets[-1], knows):
-            sheets[-1] += rows
-        else:
-            sheets.append(rows)
+    sheets: list[Worksheet] = []
+    for table in sheets_of(content, most_rows=most_rows, markup="html"):
+        if table.rows and sheets and _continues(table.rows, sheets[-1].rows, knows):
+            sheets[-1].rows.extend(table.rows)
+        elif table.rows:
+            sheets.append(table)
     return sheets
 
 
@@ -74,13 +75,16 @@ def _continues(rows: list[Row], before: list[Row], knows: Callable[[str], bool])
     )
 
 
-def sheets_of(content: bytes, *, most_rows: int, markup: str = "") -> list[list[Row]]:
+def sheets_of(content: bytes, *, most_rows: int, markup: str = "") -> list[Worksheet]:
     """Return up to `most_rows` non-empty rows from each visible sheet. Raises: UnfitFile."""
     written = run_isolated(("-I", str(_PROGRAM)), content, str(most_rows), markup, within_s=_WITHIN_S)
     try:
-        found: str | list[list[Row]] = _decoder.decode(written)
-    except msgspec.DecodeError as error:
-        raise UnfitFile("too_large") from error
+        found: str | list[Worksheet] = _decoder.decode(written)
+    except msgspec.DecodeError:
+        found = "too_large"
+    if found in ("too_large", "not_a_workbook") and not markup and _ODS in content:
+        # The fast parser allocates the whole rectangle around the cells, so one far-off cell defeats it.
+        return sheets_of(content, most_rows=most_rows, markup="ods")
     if isinstance(found, str):
         raise UnfitFile(found)
     return found

@@ -42,7 +42,7 @@ _DIGITS: Final = 15
 
 Cells = list[tuple[str, bool]]
 Merged = tuple[int, int, int]
-Sheets = list[list[tuple[int, Cells, bool]]]
+Sheets = list[tuple[str, list[tuple[int, Cells, bool]]]]
 
 
 def main(input_fd: int, output_fd: int, most_rows: int, markup: str) -> None:
@@ -60,12 +60,17 @@ def main(input_fd: int, output_fd: int, most_rows: int, markup: str) -> None:
 
 
 def _markup_sheets(content: bytes, most_rows: int, markup: str) -> str | Sheets:
-    """Return the sheets of a file in UTF-8 whose `markup` is `html` or `xml`, or an error code."""
+    """Return the sheets of a file whose `markup` is `ods`, or `html` or `xml` in UTF-8, or an error code."""
     found: Sheets = []
     try:
+        if markup == "ods":
+            with zipfile.ZipFile(io.BytesIO(content)) as packed:
+                if packed.getinfo("content.xml").file_size > LARGEST_UNPACKED:
+                    return "too_large"
+                content = packed.read("content.xml")
         for sheet in runpy.run_path(str(_MARKUP))[f"{markup}_sheets"](content.decode()):
             rows = _non_empty_rows(sheet.rows.items(), sheet.merged, most_rows)
-            found.append([(number, cells, number in sheet.hidden) for number, cells in rows])
+            found.append((sheet.name, [(number, cells, number in sheet.hidden) for number, cells in rows]))
     except MemoryError:
         return "too_large"
     except Exception:  # noqa: BLE001 - damaged files raise anything
@@ -97,7 +102,7 @@ def sheets_of(content: bytes, most_rows: int) -> str | Sheets:
     except Exception:  # noqa: BLE001 - damaged files raise anything
         return "not_a_workbook"
     return [
-        [(number, cells, number in hidden.get(name, ())) for number, cells in rows]
+        (name, [(number, cells, number in hidden.get(name, ())) for number, cells in rows])
         for name, rows in found.items()
     ]
 

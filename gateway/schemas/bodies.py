@@ -15,6 +15,7 @@ from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import MediaKind
 from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
+from gateway.schemas.tables import SheetForm
 
 
 def _length_validator(least: int, most: int) -> validate.Length:
@@ -258,18 +259,21 @@ class UploadForm(Strict):
     kind = OneOf(MediaKind, load_default=None)
 
 
+_ROW_NUMBERS = validate.Regexp(r"^[0-9]{1,7}(,[0-9]{1,7})*$", error="not_a_number")
+
+
 class _ListOfPeople(Strict):
     """A base schema that adds the answers to a file's questions."""
 
     present_rows = Text(
-        validate=validate.Regexp(r"^[0-9]{1,7}(,[0-9]{1,7})*$", error="not_a_number"),
+        validate=_ROW_NUMBERS,
         metadata={"description": "Rows with the fault `may_be_gone` whose people are still here, as `3,17`."},
     )
 
     @post_load
     def _parse_rows(self, form: dict[str, Any], **_: object) -> dict[str, Any]:
-        if "present_rows" in form:
-            form["present_rows"] = tuple(map(int, form["present_rows"].split(",")))
+        for name in form.keys() & {"present_rows", "separate_rows"}:
+            form[name] = tuple(map(int, form[name].split(",")))
         return form
 
 
@@ -281,10 +285,14 @@ class ImportForm(_ListOfPeople):
     correct = QueryFlag(load_default=False)
 
 
-class LongImportForm(ImportForm):
+class LongImportForm(ImportForm, SheetForm):
     """The options of an import, whether to skip rows with errors, and the language of the result."""
 
     skip_faulty = QueryFlag(load_default=False)
+    grid = Text(
+        validate=_length_validator(1, 80),
+        metadata={"description": "The grid of the addresses that name none."},
+    )
     language = OneOf(Language, load_default=Language.ZH)
 
 
@@ -308,10 +316,14 @@ class ReferenceJobForm(ReferenceForm):
     """The same for a file that is checked or loaded in the background."""
 
 
-class StaffForm(_ListOfPeople):
+class StaffForm(_ListOfPeople, SheetForm):
     """Whether a list of staff is only checked, and the keys of unlisted posts to end, with commas between."""
 
     dry_run = QueryFlag(load_default=False)
+    separate_rows = Text(
+        validate=_ROW_NUMBERS,
+        metadata={"description": "Rows with the warning `same_name` that are another person, as `3,17`."},
+    )
     ending = Text(validate=_length_validator(1, 100_000))
 
 

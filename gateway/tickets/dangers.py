@@ -39,7 +39,7 @@ class DangerRow(NamedTuple):
 
 def find(sheet: Sheet, known: Mapping[str, TicketCase]) -> dict[int, DangerRow]:
     """Return the rows with a danger in any cell, also in columns and rows that are otherwise not read."""
-    if sheet.missing:
+    if not sheet.match.is_settled:
         return {}
     read = {each.number: each for each in sheet.lines}
     lines = [

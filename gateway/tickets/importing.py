@@ -3,15 +3,16 @@
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
-from functools import partial
+from functools import cache, partial
 from itertools import islice
 from uuid import UUID
 
 import msgspec
 
-from chassis.rpc_client import RemoteRefusal
+from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from chassis.tables.errors import Unreadable
 from chassis.tables.values import is_phone, phone_of
+from chassis.working_calendar import Calendar, Hours, Year
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import (
     AddHistory,
@@ -36,7 +37,8 @@ from contracts.intake.views.hotline import (
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from contracts.registry.queries.reference import GetCalendarYear, ListCategories, ListDepartments, ListPlaces
+from contracts.tables import TableMatch
 from contracts.vocabulary import Name, Role
 from gateway.app_services import app_services, send_command, send_query
 from gateway.emergencies import current_places
@@ -124,6 +126,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     waiting_dangers: tuple[WaitingDanger, ...] = ()
     warnings: tuple[SheetFault, ...] = ()
     updated: int = 0
+    match: TableMatch | None = None
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
@@ -131,11 +134,12 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
 
     `grids` has the grids that were chosen by hand, by row number.
     """
+    sheet = _with_deadlines(sheet)
     known = _cases_of([number for line in sheet.lines if (number := rows.number_in(line))])
     found = dangers.find(sheet, known)
     plan = plan_of(sheet, known, found, Placing(current_places(), grids))
     plan = plan._replace(entries=_without_raised(plan.entries))
-    if dry_run or sheet.missing:
+    if dry_run or not sheet.match.is_settled:
         report = _check(sheet, plan, key)
     else:
         _remember(sheet, SheetKind.TICKETS, key)
@@ -164,6 +168,23 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
             sorted(plan.warnings, key=lambda each: (each.row not in found, each.row))[:_MOST_FAULTS]
         ),
     )
+
+
+def _with_deadlines(sheet: Sheet) -> Sheet:
+    """Turn limits such as 5个工作日 into times. Without the calendar they only warn: a danger cannot wait."""
+    calendar_from = cache(_calendar_from)
+    try:
+        return sheet._replace(lines=[rows.with_deadline(each, calendar_from) for each in sheet.lines])
+    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        return sheet
+
+
+def _calendar_from(year: int) -> Calendar:
+    views = [send_query(GetCalendarYear(year=each)) for each in (year, year + 1)]
+    years = (
+        Year(year=each.year, holidays=each.holidays, working_weekends=each.working_weekends) for each in views
+    )
+    return Calendar.of(years, hours=Hours.parse(views[0].working_hours))
 
 
 def _without_raised(entries: list[Entry]) -> list[Entry]:
@@ -353,7 +374,7 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
     faulty = {each.row for each in faults}
     unread = (each for line in sheet.lines if line.number not in faulty for each in rows.warnings_of(line))
     report = partial(_report, sheet, faults, samples=samples, warnings=tuple(islice(unread, _MOST_FAULTS)))
-    if dry_run or sheet.missing:
+    if dry_run or not sheet.match.is_settled:
         return report(new=len(cases))
     _remember(sheet, SheetKind.HISTORY, key)
     with_codes = _coder()
@@ -467,7 +488,8 @@ def _report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> She
     report = SheetReport(
         headings=tuple(dict.fromkeys(each.heading for each in sheet.heading.columns)),
         columns=sheet.columns,
-        missing=sheet.missing,
+        missing=sheet.match.missing,
+        match=sheet.match.view(),
         rows=len(sheet.lines),
         faulty=sum(each.cause is not SheetCause.PHONE for each in faults),
         faults=tuple(sorted(listed, key=lambda each: each.row)),

@@ -14,10 +14,13 @@ import msgspec
 
 from chassis.local_time import SHANGHAI
 from chassis.masking import MASK, masked
-from chassis.tables.cells import compact, half_width
+from chassis.numerals import in_digits
+from chassis.tables.cells import Cell, compact, half_width
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
 from chassis.tables.values import day_of, name_of
+from chassis.working_calendar import Calendar
+from chassis.working_time import Limit, Unit, due
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, ticket_key
 from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 
@@ -37,6 +40,8 @@ _CLOCK = re.compile(
 _SERIAL = re.compile(r"\d{5}([.,]\d+)")
 _END_OF_DAY, _NOON = timedelta(days=1, seconds=-1), 12
 _WITHOUT_YEAR = re.compile(r"(\d{1,2})月(\d{1,2})[日号]")
+_LIMIT = re.compile("([1-9][0-9]?)个?(工作日|自然日|天|小时)[以之]?内?(?:办结)?")
+_UNITS = {"工作日": Unit.WORKING_DAYS, "自然日": Unit.DAYS, "天": Unit.DAYS, "小时": Unit.HOURS}
 _HALF_A_YEAR = timedelta(days=183)
 _PHONE_WITH_REMARK = re.compile(r"[^\d*+]*(\+?\d[\d()-]{8,18}\d)[^\d*]*")
 _UNREACHABLE = re.compile("停机|空号|停用|注销|错|有误")
@@ -147,6 +152,15 @@ def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
         urgency=_urgency(line),
     )
     return ticket, faults
+
+
+def with_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Line:
+    """Replace a limit such as 5个工作日 by its end, counted from the report in that year's calendar."""
+    limit = _LIMIT.fullmatch(in_digits(compact(line.text("due") or "").replace("两", "二")))
+    if limit is None or (reported := _moment(line, "reported")) is None:
+        return line
+    end = due(reported, Limit(int(limit[1]), _UNITS[limit[2]]), calendar_from(reported.year)).at
+    return line._replace(cells={**line.cells, "due": Cell(end.isoformat())})
 
 
 def warnings_of(line: Line) -> list[SheetFault]:

@@ -3,14 +3,15 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from chassis.tables import heading as headings
 from chassis.tables import reader
 from chassis.tables.cells import Row
 from chassis.tables.errors import UnfitFile
 from chassis.tables.heading import Heading, Layout
+from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import Line
 from chassis.yielding import iter_yielding
 from contracts.intake.views.hotline import SheetKind
+from contracts.tables import NO_CHOICE, TableChoice
 from gateway.tickets.secrecy import with_secrecy
 
 NEEDED = ("number", "text")
@@ -41,66 +42,42 @@ _USUAL = {
         "closed": "结案时间 办结时间 结案日期 办结日期",
     },
 }
-_FIRST_ROWS, _LONGEST_HEADING = 40, 60
-# A heading that nobody has named yet is told by being short.
-_SHORT = 12
+_LAYOUTS = {
+    kind: Layout({name: each.split() for name, each in usual.items()}, needed=NEEDED, exclusive=True)
+    for kind, usual in _USUAL.items()
+}
 
 
 class Sheet(NamedTuple):
     """A table with the heading from which each field is read; an empty one if it is not read.
 
-    It has no `lines` while a needed field has no heading.
+    It has no `lines` until its `match` is settled.
     """
 
     rows: Sequence[Row]
     heading: Heading
     columns: dict[str, str]
+    match: Match
     lines: Sequence[Line] = ()
-
-    @property
-    def missing(self) -> tuple[str, ...]:
-        """The needed fields without a heading."""
-        return tuple(name for name in NEEDED if not self.columns[name])
 
 
 def read(
-    content: bytes, kind: SheetKind, *, remembered: Mapping[str, str], chosen: Mapping[str, str]
+    content: bytes, kind: SheetKind, choice: TableChoice = NO_CHOICE, *, remembered: Mapping[str, str]
 ) -> Sheet:
-    """Read a file. A field has the `chosen` heading, else the `remembered` one, else a usual one.
-
-    Raises: UnfitFile.
-    """
-    usual = {name: each.split() for name, each in _USUAL[kind].items()}
-    known = {
-        name: [*filter(None, (chosen.get(name), remembered.get(name))), *each] for name, each in usual.items()
+    """Read a file. Raises: UnfitFile."""
+    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, most_rows=MOST_ROWS[kind])
+    rows, heading = match.rows, match.heading
+    if len(heading.columns) < len(NEEDED):
+        raise UnfitFile("not_a_table")
+    columns = dict.fromkeys(_USUAL[kind], "") | {
+        each.name: each.heading for each in heading.columns if each.name
     }
-    sheets, rows, heading = _find_heading(content, Layout(known, needed=()), MOST_ROWS[kind])
-    texts = [each.heading for each in heading.columns]
-    columns = dict.fromkeys(usual, "")
-    for name, heading_text in chosen.items():
-        if name in columns and heading_text in texts:
-            columns[name] = heading_text
-    # A field that was left out last time stays so, unless this file has other columns.
-    is_same_form = all(_first_of(texts, [each]) for each in remembered.values() if each)
-    for candidates in ({name: [each] for name, each in remembered.items() if each}, usual):
-        for name in usual:
-            if not columns[name] and name not in chosen and not (is_same_form and remembered.get(name) == ""):
-                free = [each for each in texts if each not in columns.values()]
-                columns[name] = _first_of(free, candidates.get(name, ()), name)
-    sheet = Sheet(rows, heading, columns)
-    if sheet.missing:
+    sheet = Sheet(rows, heading, columns, match)
+    if match.missing or (choice.ask and not match.is_settled):
         return sheet
-    layout = Layout({name: [each] for name, each in columns.items() if each}, needed=NEEDED)
-    found, heading = reader.find_sheet(sheets, layout)
-    rows = list(found)
-    # A layout also takes a field's own name for a heading, whatever was chosen.
-    named = (
-        each if each.heading in columns.values() else each._replace(name=None) for each in heading.columns
-    )
-    heading = heading._replace(columns=tuple(named))
-    lines = reader.table_of(rows, heading, layout, most_rows=MOST_ROWS[kind]).lines
+    lines = reader.table_of(match, most_rows=MOST_ROWS[kind]).lines
     lines = _with_long_rows_marked(lines, rows[heading.below - 1])
-    return Sheet(rows, heading, columns, [with_secrecy(each, heading) for each in iter_yielding(lines)])
+    return sheet._replace(lines=[with_secrecy(each, heading) for each in iter_yielding(lines)])
 
 
 def _with_long_rows_marked(lines: list[Line], heading_row: Row) -> list[Line]:
@@ -113,43 +90,5 @@ def _with_long_rows_marked(lines: list[Line], heading_row: Row) -> list[Line]:
 
 def columns_to_remember(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
     """Return the mapping for the next file. A field counts as left out only if this file offered it."""
-    texts = [each.heading for each in sheet.heading.columns]
-    return {
-        name: heading
-        for name, heading in sheet.columns.items()
-        if heading or _first_of(texts, _USUAL[kind][name].split(), name)
-    }
-
-
-def _first_of(texts: Sequence[str], wanted: Sequence[str], name: str = "_") -> str:
-    """Return the heading among `texts` that is the most preferred of `wanted`, however it is spelled."""
-    if not wanted:
-        return ""
-    layout = Layout({name: wanted}, needed=())
-    return min(filter(layout.knows, texts), key=layout.order_of, default="")
-
-
-def _find_heading(
-    content: bytes, known: Layout, most_rows: int
-) -> tuple[list[list[Row]], list[Row], Heading]:
-    """Return the sheets, and the one with the most known headings; without any, the widest first row."""
-    sheets = reader.sheets_in(content, known.knows, most_rows=most_rows)
-    found = [(rows, heading) for rows in sheets if (heading := headings.find(rows, known))]
-    best = max(found, key=lambda each: _count_known(each[1]), default=None)
-    if best is not None and _count_known(best[1]) > 1:
-        return sheets, *best
-    sheets = reader.sheets_in(content, lambda text: 0 < len(text) <= _SHORT, most_rows=most_rows)
-    rows = max(sheets, key=len)
-    filled = [sum(bool(cell.text) for cell in row.cells) for row in rows[:_FIRST_ROWS]]
-    at = filled.index(max(filled))
-    if filled[at] < len(NEEDED):
-        raise UnfitFile("not_a_table")
-    cells = enumerate(rows[at].cells)
-    columns = (
-        headings.Column(index, cell.text[:_LONGEST_HEADING], None) for index, cell in cells if cell.text
-    )
-    return sheets, rows, Heading(tuple(columns), at + 1)
-
-
-def _count_known(heading: Heading) -> int:
-    return len({each.name for each in heading.columns} - {None})
+    offered = {_LAYOUTS[kind].name_of(each.heading) for each in sheet.heading.columns}
+    return {name: heading for name, heading in sheet.columns.items() if heading or name in offered}

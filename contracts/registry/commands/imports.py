@@ -12,6 +12,7 @@ from contracts.intake.commands.exports import Language
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.imports import ImportReceipt
 from contracts.registry.views.people import ImportKind
+from contracts.tables import TableChoice
 
 
 class StartImport(RegistryCommand[ImportReceipt]):
@@ -31,3 +32,5 @@ class StartImport(RegistryCommand[ImportReceipt]):
     dry_run: bool = False
     language: Language = Language.ZH
     present_rows: tuple[int, ...] | UnsetType = UNSET
+    choice: TableChoice | UnsetType = UNSET
+    grid: str | UnsetType = UNSET

@@ -7,6 +7,7 @@ from contracts.limits import limited
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.imports import ImportSample
 from contracts.registry.views.staffing import InvitationSlips, ListedStaff
+from contracts.tables import NO_CHOICE, TableChoice
 
 LARGEST_STAFF_FILE_BYTES = 2 * 2**20
 
@@ -29,6 +30,8 @@ class LoadStaff(RegistryWritingQuery[ListedStaff]):
     dry_run: bool = False
     ending: tuple[str, ...] = ()
     present_rows: tuple[int, ...] = ()
+    separate_rows: tuple[int, ...] = ()
+    choice: TableChoice = NO_CHOICE
 
 
 class IssueSlips(RegistryWritingQuery[InvitationSlips]):

@@ -9,6 +9,7 @@ import msgspec
 
 from contracts.limits import described
 from contracts.registry.views.people import ColumnRead, ImportKind, NewPlaces, RowFault
+from contracts.tables import TableMatch
 
 
 class ImportState(StrEnum):
@@ -28,6 +29,14 @@ class ImportReceipt(msgspec.Struct, frozen=True, kw_only=True):
     import_id: UUID
     state: ImportState
     rows: int
+
+
+class RowMention(msgspec.Struct, frozen=True, kw_only=True):
+    """The name in a row, and its words about a death or a move. Only a dry run with `ask` has them."""
+
+    row: int
+    name: str
+    words: str
 
 
 class ImportView(msgspec.Struct, frozen=True, kw_only=True):
@@ -58,7 +67,11 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
         tuple[RowFault, ...], described("Cells that are left out; their rows still count.")
     ] = ()
     warned: Annotated[int, described("How many rows have warnings.")] = 0
+    completed: Annotated[int, described("How many of the known persons get facts that they lacked.")] = 0
+    vacant: Annotated[int, described("How many flats are newly marked as empty.")] = 0
     questions: Annotated[tuple[int, ...], described("Faulty rows that `present_rows` can confirm.")] = ()
+    mentions: tuple[RowMention, ...] = ()
+    match: TableMatch | None = None
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):

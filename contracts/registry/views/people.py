@@ -127,6 +127,8 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
         tuple[RowFault, ...], described("Cells that are left out; their rows still count.")
     ] = ()
     warned: Annotated[int, described("How many rows have warnings.")] = 0
+    completed: Annotated[int, described("How many of the known persons get facts that they lacked.")] = 0
+    vacant: Annotated[int, described("How many flats are newly marked as empty.")] = 0
 
 
 class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):

@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.appointments import Appointment
+from contracts.tables import TableMatch
 
 
 class StaffOutcome(StrEnum):
@@ -58,12 +59,13 @@ class FaultyStaffRow(msgspec.Struct, frozen=True, kw_only=True):
 class ListedStaff(msgspec.Struct, frozen=True, kw_only=True):
     """The people of a file and its faulty rows, both in the file's order.
 
-    `warnings` name the cells that are left out of rows that still count.
+    `warnings` name the cells that are left out of rows that still count, and rows joined by name alone.
     """
 
     people: tuple[ListedPerson, ...]
     faults: tuple[FaultyStaffRow, ...]
     warnings: tuple[FaultyStaffRow, ...] = ()
+    match: TableMatch | None = None
 
 
 class InvitationSlip(msgspec.Struct, frozen=True, kw_only=True):

@@ -8,8 +8,6 @@ from flask import Response, request
 from marshmallow import fields, validate
 
 from chassis.local_time import local_day
-from chassis.refusal import Invalid
-from chassis.tables.errors import UnfitFile
 from contracts.intake.commands.hotline import RemoveHistory
 from contracts.intake.hotline_queries import FindHistory, GetColumns, ListHistoryImports, ListTickets
 from contracts.intake.views.hotline import HistoricalCases, HistoryReceipt, SheetKind, TicketCases
@@ -22,6 +20,7 @@ from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Day, Nothing, QueryFlag, Strict, Text
+from gateway.schemas.tables import SheetForm, pop_choice, pop_pairs
 from gateway.tickets import importing, sheet
 from gateway.tickets.importing import SheetReport
 
@@ -32,15 +31,6 @@ _READS_HISTORY = only(*map(Role, DISTRICT.roles or ()), Role.HOTLINE, Role.CLERK
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _PROBLEMS = ("unsupported_media_type", "key_reused")
 _REMOVAL_TIMEOUT_S = 25.0
-
-
-class SheetForm(Strict):
-    """The columns of a spreadsheet, where they are neither the usual nor the remembered ones."""
-
-    columns = Text(
-        load_default="{}",
-        metadata={"description": 'JSON with the heading of each field: `{"number": "工单号", "phone": ""}`.'},
-    )
 
 
 class TicketsForm(SheetForm):
@@ -83,7 +73,7 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
     A danger to life in any cell goes to the dispatchers first, also from a faulty row or a known ticket.
     Other rows with faults are left out. The columns are remembered.
     """
-    key, grids = command_id(principal().subject), _pairs(form, "grids")
+    key, grids = command_id(principal().subject), pop_pairs(form, "grids")
     found = _read_sheet(form, SheetKind.TICKETS)
     return answer(importing.import_tickets(found, grids, key=key, dry_run=form["dry_run"]))
 
@@ -100,8 +90,7 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
 def city_ticket_results(form: dict[str, Any]) -> Response:
     """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
     found = _read_sheet(form, SheetKind.TICKETS)
-    if found.missing:
-        raise UnfitFile("column_missing")
+    found.match.require_settled()
     return _workbook(importing.results_of(found), "12345-results")
 
 
@@ -171,12 +160,5 @@ def find_history(body: dict[str, Any]) -> Response:
 
 
 def _read_sheet(form: dict[str, Any], kind: SheetKind) -> sheet.Sheet:
-    content, chosen = only_file(request).stream.read(), _pairs(form, "columns")
-    return sheet.read(content, kind, remembered=send_query(GetColumns(kind=kind)).columns, chosen=chosen)
-
-
-def _pairs(form: dict[str, Any], name: str) -> dict[str, str]:
-    try:
-        return msgspec.json.decode(form[name], type=dict[str, str])
-    except msgspec.DecodeError as error:
-        raise Invalid("a JSON object of strings is expected", field=name) from error
+    content, choice = only_file(request).stream.read(), pop_choice(form)
+    return sheet.read(content, kind, choice, remembered=send_query(GetColumns(kind=kind)).columns)

@@ -12,6 +12,7 @@ from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
 from contracts.registry.views.imports import ImportReceipt, ImportView
 from contracts.registry.views.people import ImportKind
+from contracts.tables import NO_CHOICE
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
@@ -22,6 +23,7 @@ from gateway.http.responses import answer
 from gateway.routes.registry.people import explain_faults
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import LongImportForm
+from gateway.schemas.tables import pop_choice
 from gateway.settings import MIB
 
 routes = Routes("imports", "Long files of persons and units, imported in the background.")
@@ -71,6 +73,8 @@ def start_import(form: dict[str, Any]) -> Response:
     content = seal_for(key.public, only_file(request).stream.read())
     if len(content) > _LARGEST_PACKED_BYTES:
         raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
+    if (choice := pop_choice(form)) != NO_CHOICE:
+        form["choice"] = choice
     message = StartImport(
         command_id=command, import_id=derived_id(command, "import"), content=content, **form
     )

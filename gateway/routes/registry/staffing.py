@@ -21,6 +21,7 @@ from gateway.routes.registry.accounts import update_sessions
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import StaffForm
 from gateway.schemas.derived import body_of
+from gateway.schemas.tables import pop_choice
 
 routes = Routes("staffing", "Accounts from a list of staff, and their invitation slips.")
 
@@ -57,7 +58,8 @@ def load_staff(form: dict[str, Any]) -> Response:
     if len(content) > LARGEST_STAFF_FILE_BYTES:
         raise PayloadTooLarge(limit_bytes=LARGEST_STAFF_FILE_BYTES)
     ending = tuple(form.pop("ending").split(",")) if "ending" in form else ()
-    query = LoadStaff(content=content, site=public_url(), ending=ending, **form)
+    choice = pop_choice(form)
+    query = LoadStaff(content=content, site=public_url(), ending=ending, choice=choice, **form)
     found = send_query(query, timeout_s=_TIMEOUT_S)
     for each in found.people:
         is_changed = each.outcome is StaffOutcome.EXTENDED or any(post.ended for post in each.unlisted)

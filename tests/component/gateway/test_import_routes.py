@@ -104,3 +104,13 @@ def test_an_import_begins_with_an_empty_table_of_its_kind(cell: Cell, clerk: str
         'attachment; filename="units.xlsx"',
     )
     assert code_of(cell.get("/people/import-samples/cars", token=clerk)) == "not_found"
+
+
+def test_a_form_with_every_option_is_not_too_large(cell: Cell, clerk: str) -> None:
+    cell.rpc.tell("registry", "import_key", ImportKey(public=Recipient().public))
+    receipt = ImportReceipt(import_id=IMPORT_ID, state=ImportState.QUEUED, rows=1)
+    cell.rpc.tell("registry", "start_import", receipt)
+    form = dict.fromkeys(("dry_run", "correct", "skip_faulty", "ask"), "true")
+    form |= {"language": "zh", "present_rows": "5", "grid": "1", "sheet": "1", "columns": '{"name": "住户"}'}
+    assert hand_in(cell, clerk, FILE, path="/people/import-jobs", **form).status_code == 202
+    assert cell.rpc.last().command.choice.columns == {"name": "住户"}

@@ -18,6 +18,7 @@ from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColu
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.hotline import SheetKind
+from contracts.tables import TableChoice
 from contracts.vocabulary import RefusalReason
 from gateway import emergencies
 from gateway.gazetteer import Gazetteer
@@ -46,7 +47,7 @@ def with_times(spell: Callable[[datetime], object]) -> Rows:
 
 
 def read(content: bytes, remembered: dict[str, str] | None = None, **chosen: str) -> sheet.Sheet:
-    return sheet.read(content, SheetKind.TICKETS, remembered=remembered or {}, chosen=chosen)
+    return sheet.read(content, SheetKind.TICKETS, TableChoice(columns=chosen), remembered=remembered or {})
 
 
 def parsed(content: bytes) -> tuple[list[TicketRow], list[SheetFault]]:
@@ -192,7 +193,7 @@ def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file()
         [["转办清单"], ["单据", "所述事项", "电话"], ["A1", "路灯不亮", "12345"]], delimiter="\t"
     )
     first = read(content)
-    assert (first.missing, [each.heading for each in first.heading.columns]) == (
+    assert (first.match.missing, [each.heading for each in first.heading.columns]) == (
         ("number", "text"),
         ["单据", "所述事项", "电话"],
     )
@@ -231,6 +232,8 @@ def test_a_file_that_is_no_table_is_refused() -> None:
     [
         (("", "一区1栋门口"), "g1"),
         (("一区12号楼",), "g2"),
+        (("一区12-2-501漏水",), "g2"),
+        (("一区12-2-2026",), None),
         (("河边", "从一区1号楼到一区12号楼"), None),
         (("菜市场",), None),
         (("菜市场旁的一区1号楼",), "g1"),

@@ -1,6 +1,8 @@
 """Untidy files are read, or say which row to correct; nothing in them is dropped silently."""
 
 import io
+import zipfile
+from datetime import date
 from types import SimpleNamespace
 from uuid import uuid4
 from xml.etree import ElementTree as ET
@@ -9,15 +11,21 @@ import pytest
 from openpyxl import Workbook, load_workbook
 
 from chassis.tables.errors import UnfitFile
+from chassis.tables.workbook import sheets_of
+from chassis.working_calendar import Year
 from contracts.details import detail_of
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
+from contracts.registry.queries.reference import GetCalendarYear
+from contracts.tables import TableChoice
 from gateway import emergencies
 from gateway.site import news
 from gateway.tickets import dangers, importing, plan, results, sheet
+from services.registry.places.calendar.queries import view
 from services.registry.residents.imports.sample import workbook_of
 from tests.component.gateway.test_ticket_sheets import one, read
 from tests.component.registry.test_tables import a_workbook, fault, saved, table, texts
+from tests.support.ledger import untidy_ledger
 
 PAGE = """<html><meta charset="{}"><style>td {{}}</style><table><tr><td colspan=3>名單
 <tr><th>日期<th>姓名<th>phone</tr><tr><td rowspan="2">a<br>b<td><b>王</b>小花&nbsp;<td>007
@@ -132,9 +140,54 @@ def test_an_unclear_time_warns_and_is_not_guessed(text):
     report = checked(content)
     assert (report.new, report.samples[0].at) == (1, None)
     assert causes(report.warnings) == [(2, "reported"), (2, "due")]
-    found = sheet.read(content, SheetKind.HISTORY, remembered={}, chosen={})
+    found = sheet.read(content, SheetKind.HISTORY, remembered={})
     report = importing.import_history(found, key=uuid4(), import_id=uuid4(), start=0, dry_run=True)
     assert (report.new, causes(report.warnings)) == (1, [(2, "reported"), (2, "closed")])
+
+
+@pytest.mark.parametrize("limit", ["5个工作日", "五个工作日内"])
+def test_working_days_are_counted_from_the_report_by_the_calendar(monkeypatch, limit):
+    def ask(query):
+        if not isinstance(query, GetCalendarYear):
+            return others(query)
+        holidays = (date(2026, 5, 1),) if query.year == 2026 else ()
+        return view(Year(year=query.year, holidays=holidays), hours="09:00-17:00")
+
+    others = importing.send_query
+    monkeypatch.setattr(importing, "send_query", ask)
+    report = checked(f"工单编号,诉求内容,来电时间,办理期限\nA1,灯不亮,2026-04-28,{limit}".encode())
+    assert (str(report.samples[0].at), report.warnings) == ("2026-05-06 17:00:00+08:00", ())
+
+
+def test_one_of_several_sheets_is_chosen():
+    columns = {"number": "序", "text": "住户"}
+    choices = (TableChoice(ask=True, sheet=at, columns=columns) for at in (None, 2))
+    asked, chosen = (sheet.read(untidy_ledger(), SheetKind.HISTORY, each, remembered={}) for each in choices)
+    assert (asked.match.sheet, asked.lines) == (None, ())
+    assert [each.text("text") for each in chosen.lines] == ["司马秋"]
+
+
+@pytest.mark.parametrize(("down", "across"), [(1_000_000, 16_000), (60_000, 1000)])
+def test_a_far_off_cell_does_not_make_an_ods_file_too_large(down, across):
+    cell = '<table:table-cell office:value-type="string"><text:p>{}</text:p></table:table-cell>'.format
+    row, file = "<table:table-row>{}{}</table:table-row>".format, io.BytesIO()
+    content = (
+        '<office:document-content xmlns:office="o" xmlns:table="t" xmlns:text="x">'
+        '<table:table table:name="甲">'
+        + row(cell("编号"), cell("内容"))
+        + f'<table:table-row table:number-rows-repeated="{down}"><table:table-cell/></table:table-row>'
+        + row(f'<table:table-cell table:number-columns-repeated="{across}"/>', cell("。"))
+        + "</table:table></office:document-content>"
+    )
+    with zipfile.ZipFile(file, "w") as packed:
+        packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        packed.writestr("META-INF/manifest.xml", "<manifest/>")
+        packed.writestr("content.xml", content)
+    ((name, found),) = sheets_of(file.getvalue(), most_rows=10)
+    assert (name, [(each.number, each.cells[-1].text) for each in found]) == (
+        "甲",
+        [(1, "内容"), (down + 2, "。")],
+    )
 
 
 def test_a_deadline_without_a_year_follows_its_report():

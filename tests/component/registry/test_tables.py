@@ -90,7 +90,7 @@ def test_a_workbook_says_which_cells_are_numbers_and_shows_them_as_the_spreadshe
     ):
         book.active.append(row)
     book.active["A6"].number_format = "000000"
-    (rows,) = sheets_of(saved(book), most_rows=MOST)
+    ((_, rows),) = sheets_of(saved(book), most_rows=MOST)
     assert [row.number for row in rows] == [1, 2, 3, 5, 6]
     assert rows[1].cells == [Cell("王小花"), Cell("13800000001", numeric=True)]
     assert rows[2].cells == [Cell("2012-06-01"), Cell("68.3", numeric=True)]
@@ -121,7 +121,7 @@ def test_what_says_that_a_cell_is_empty_is_no_content(nothing: str) -> None:
 
 
 def test_the_format_of_before_2007_is_read_with_its_merged_cells() -> None:
-    (rows,) = sheets_of((FILES / "persons.xls").read_bytes(), most_rows=MOST)
+    ((_, rows),) = sheets_of((FILES / "persons.xls").read_bytes(), most_rows=MOST)
     assert rows[1] == Row(
         2, [Cell("c02-g01-s01-d1-h101"), Cell("户主"), Cell("王小花"), Cell(""), Cell("1965-03-02")]
     )
@@ -283,7 +283,7 @@ def test_a_hidden_row_is_found_in_the_format_of_before_2007() -> None:
     content = bytearray((FILES / "persons.xls").read_bytes())
     # The record ROW of the second row, and its flag for no height.
     content[content.index(struct.pack("<HHH", 0x0208, 16, 1)) + 16] |= 0x20
-    (rows,) = sheets_of(bytes(content), most_rows=MOST)
+    ((_, rows),) = sheets_of(bytes(content), most_rows=MOST)
     assert [row.number for row in rows if row.hidden] == [2]
 
 
@@ -296,5 +296,5 @@ def test_a_filtered_row_is_found_in_an_open_document() -> None:
         packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
         packed.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
         packed.writestr("content.xml", f'<x><table:table table:name="一">{body}</table:table></x>')
-    (rows,) = sheets_of(stream.getvalue(), most_rows=MOST)
+    ((_, rows),) = sheets_of(stream.getvalue(), most_rows=MOST)
     assert [row.hidden for row in rows] == [False, False, True, False]

@@ -121,7 +121,6 @@ def test_every_row_that_is_not_right_is_named_and_nothing_is_taken(estate: Datab
         (5, "household", "unknown_household"),
         (6, "id_number", "numeric_cell"),
         (6, "name", "required"),
-        (6, "since", "not_a_date"),
         (7, "id_number", "check_digit"),
         (8, "birthday", "differs_from_id_number"),
         (9, "id_number", "of_another_name"),

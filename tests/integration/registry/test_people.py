@@ -244,7 +244,12 @@ def test_every_encrypted_column_is_sealed_again_since_its_key_is_destroyed(estat
     persons = {("person", column) for column in (*SEALED, "facts")}
     hashes = {(table, column) for table, column in found if re.search("hash|index$", column)}
     # Encrypted for registry as a recipient, and deleted after a day.
-    files = {("import_job", "content"), ("import_job", "result"), ("reference_job", "content")}
+    files = {
+        ("import_job", "content"),
+        ("import_job", "result"),
+        ("import_job", "excerpts"),
+        ("reference_job", "content"),
+    }
     public = {("district_profile", "emblem")}
     assert found - hashes - files - public == resealed | persons
 

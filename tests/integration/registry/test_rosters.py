@@ -10,18 +10,21 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.registry.commands.people import ImportRows
-from contracts.registry.queries.people import FindHomes, ListPersons
+from contracts.registry.queries.people import FindHomes, GetBuildingFacts, ListPersons
 from contracts.registry.views.imports import ImportView
 from contracts.registry.views.people import ImportKind
+from contracts.tables import TableChoice
 from contracts.vocabulary import Role
 from services.registry.places.organisation.place import check_tree
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.imports import background
 from services.registry.residents.people.homes import find_homes
 from services.registry.residents.people.queries import list_persons
+from services.registry.residents.property.buildings import building_facts
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_import_jobs import seen, started
 from tests.integration.registry.test_imports import CLERK, HOME, HUSBAND, WIFE, a_csv, counts, taken
+from tests.support.ledger import HEADINGS, untidy_ledger
 from tests.support.messages import a_command, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, registering
 
@@ -114,3 +117,46 @@ def test_flats_and_their_owners_are_imported_by_address(founded: Database) -> No
     assert taken(founded, a_csv(heading, *owners), ImportKind.UNITS)["known"] == 1
     found = "SELECT name_zh, u.valid_from FROM property_unit u JOIN place p ON p.code = u.place"
     assert rows(founded, found) == [("示例里1号楼101", date(1999, 1, 1))]
+
+
+def test_a_ledgers_columns_are_asked_for_once_and_its_words_are_stored_encrypted(founded: Database) -> None:
+    content, ask = untidy_ledger(), TableChoice(ask=True)
+    first = imported(founded, content, CLERK, choice=ask).match
+    assert first is not None
+    assert (first.sheets, first.sheet, first.missing) == (("说明", "东院", "西院"), 1, ("name", "home"))
+    terms = {"choice": TableChoice(ask=True, sheet=1, columns=HEADINGS), "grid": "c02-g03"}
+    (mention,) = imported(founded, content, CLERK, dry_run=True, **terms).mentions
+    assert (mention.row, mention.name, mention.words) == (5, "司马春", "父亲已故")
+    stored = rows(founded, "SELECT import_job::text, excerpts FROM import_job")
+    assert not any("司马".encode() in text.encode() + excerpts for text, excerpts in stored)
+    done = imported(founded, content, CLERK, present_rows=(5,), **terms)
+    assert (done.new, done.vacant, [each.code for each in done.warnings]) == (2, 1, ["date_left_out"])
+    again = imported(founded, content, CLERK, choice=ask).match
+    assert again is not None
+    assert (again.sheet, again.missing) == (None, ())
+    west = imported(founded, content, CLERK, choice=TableChoice(ask=True, sheet=2), grid="c02-g03")
+    assert (west.faults, west.new) == ((), 1)
+    assert started(founded, content)["fields"]["file"] == "column_missing"
+
+
+def test_a_flat_is_marked_as_empty_only_while_nobody_lives_there(estate: Database) -> None:
+    assert imported(estate, a_csv(("住址", "姓名"), (AT_HOME, "")), CLERK).vacant == 0
+    empty = a_csv(("住址", "姓名", "备注"), (AT_HOME, "", "空置"))
+    assert [imported(estate, empty, CLERK).vacant for _ in range(2)] == [1, 0]
+    assert building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == (HOME,)
+    imported(estate, a_csv(("住址", "姓名", "身份证号"), (AT_HOME, "王小花", WIFE)), CLERK)
+    assert [each.code for each in imported(estate, empty, CLERK).warnings] == ["vacancy_left_out"]
+    assert building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == ()
+
+
+def test_a_community_adds_missing_facts_and_overwrites_none(estate: Database) -> None:
+    def saying(*facts: str) -> bytes:
+        return a_csv(("住址", "姓名", "身份证号", "独居", "低保"), (AT_HOME, "王小花", WIFE, *facts))
+
+    imported(estate, saying("是", ""))
+    assert [imported(estate, saying("否", "是"), by).completed for by in (OPERATOR, CLERK, CLERK)] == [
+        0,
+        1,
+        0,
+    ]
+    assert imported(estate, saying("是", "是"), CLERK, correct=True).corrected == 0

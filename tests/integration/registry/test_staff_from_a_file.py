@@ -11,6 +11,8 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.registry.queries.accounts import GetInvitee
 from contracts.registry.queries.staffing import IssueSlips, LoadStaff
 from contracts.registry.views.accounts import Invitee
+from contracts.registry.views.staffing import ListedStaff
+from contracts.tables import TableChoice
 from contracts.vocabulary import Role
 from services.registry.accounts.invitations import invitee
 from services.registry.accounts.staffing.handlers import issue_slips, load_staff
@@ -118,3 +120,14 @@ def test_only_an_operator_loads_staff_and_makes_slips(staffed):
         load_staff(staffed, clerk, LoadStaff(content=FILE.encode(), site=SITE))
     with pytest.raises(Forbidden):
         issue_slips(staffed, clerk, IssueSlips(account_ids=(load(staffed).people[0].account_id,), site=SITE))
+
+
+def test_unusual_headings_are_asked_for_once(staffed):
+    def load(**columns: str) -> ListedStaff:
+        choice = TableChoice(ask=True, columns=columns)
+        query = LoadStaff(content="同志,分工\n司马冬,档案员".encode(), site=SITE, choice=choice)
+        return load_staff(staffed, BY_OPERATOR, query)
+
+    assert load().people == ()
+    assert load(name="同志", post="分工").people[0].outcome == "new"
+    assert load().people[0].outcome == "known"

@@ -150,6 +150,7 @@ FAULTS = {
     "login_taken": "张三,调度员,,,,,wangwu",
     "unfit_email": "张三,调度员,,,,,,zhangsan",
     "which_namesake": "张三,调度员\n张三,热线,,,,13800000001\n张三,热线,,,,13800000002",
+    "same_name": "张三,调度员\n张三,热线",
     "namesake": "王五,运维",
     "account_closed": "赵六,调度员",
     "too_many_posts": "孙七,运维,,,,,sunqi",
@@ -165,8 +166,8 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
     )
     text = f"{HEADING.strip()},名字,单位\n{FAULTS[code]}\n周八,档案员\n"
     plan = planned(workbook(text, hidden=True) if code == "hidden_row" else text, *members)
-    [fault] = plan.warnings if code == "unfit_email" else plan.faults
-    assert (fault.row, fault.code) == (2, code)
+    [fault] = plan.warnings if code in {"unfit_email", "same_name"} else plan.faults
+    assert (fault.row, fault.code) == (3 if code == "same_name" else 2, code)
     assert re.search("请|须是", fault.zh)
     assert "{" not in fault.zh + fault.en
     assert plan.people[-1].login == "zhouba"
@@ -252,6 +253,15 @@ def test_namesakes_get_an_account_each_and_keep_it_when_the_rows_are_sorted_othe
     members = [member(each.login, each.name, *each.appointments) for each in first]
     again = planned(HEADING + "".join(reversed(rows)), *members).people
     assert [(each.login, each.outcome) for each in again] == [("zhangsan2", "known"), ("zhangsan", "known")]
+
+
+def test_namesakes_who_were_told_apart_by_hand_stay_apart_in_the_next_import():
+    file = f"{HEADING}张三,网格员,东风,1\n张三,网格员,东风,2\n"
+    members = [
+        member(each.login, each.name, *each.appointments) for each in planned(file, separate_rows={3}).people
+    ]
+    again = planned(file, *members).people
+    assert [(each.login, each.outcome) for each in again] == [("zhangsan", "known"), ("zhangsan2", "known")]
 
 
 def test_a_made_login_leaves_alone_one_that_a_later_row_asks_for():

@@ -94,6 +94,10 @@ REASONS = {
         "The e-mail address is not valid and is left out; correct it, or invite this person with a slip.",
         "邮箱写得不对，不会保存，不影响开通；请改正，或打印邀请单交给本人。",
     ),
+    "same_name": Text(
+        "Row {first} has the same name, so both count as one person. Check that they are.",
+        "与第{first}行同名，请核对是不是同一个人。",
+    ),
     "which_namesake": Text(
         "The file has several people of this name; give this row the phone or the login of one of them. "
         "Add a column 手机号 or 登录名 if there is none.",

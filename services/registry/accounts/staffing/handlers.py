@@ -11,7 +11,9 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.queries import answer, answer_in_context
-from chassis.tables.reader import read
+from chassis.tables.errors import UnfitFile
+from chassis.tables.matching import Match, match_file
+from chassis.tables.reader import aligned_table_of
 from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import (
     LARGEST_STAFF_FILE_BYTES,
@@ -47,8 +49,11 @@ from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import configured
 from services.registry.places.organisation.repository import all_departments, lock_definitions, places_on
+from services.registry.residents.imports import mappings
+from services.registry.residents.imports.presence import read_as
 
 MOST_ROWS = 1000
+_KIND = "staff"
 
 
 def load_staff(database: Database, context: Context, query: LoadStaff) -> ListedStaff:
@@ -57,7 +62,10 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
     Raises: Forbidden, UnfitFile.
     """
     require_operator(context.required())
-    table = read(query.content, LAYOUT, most_rows=MOST_ROWS, largest_bytes=LARGEST_STAFF_FILE_BYTES)
+    match = _match_list(database, query)
+    if query.choice.ask and not match.is_settled:
+        return ListedStaff(people=(), faults=(), match=match.view(read_as))
+    table = aligned_table_of(match, most_rows=MOST_ROWS)
     # One for all: nobody knows its password, and a hash for each would take seconds.
     unknown_hash = "" if query.dry_run else passwords().unknown()
     opened: dict[str, Account] = {}
@@ -65,8 +73,15 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
         if not query.dry_run:
             # The same file may be sent twice at once.
             lock_definitions(uow.connection)
+            mappings.remember(uow.connection, match, kind=_KIND)
         members = staff_reads.members(uow.connection)
-        plan = plan_of(table, _directory(uow), members, present_rows=frozenset(query.present_rows))
+        plan = plan_of(
+            table,
+            _directory(uow),
+            members,
+            present_rows=frozenset(query.present_rows),
+            separate_rows=frozenset(query.separate_rows),
+        )
         unlisted = _unlisted(plan, query, today=local_day(uow.now))
         if not query.dry_run:
             opened = _open(
@@ -78,7 +93,17 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
         [each for each in plan.people if each.login in opened], opened, database, context, query
     )
     people = (_view_of(each, opened.get(each.login), unlisted.get(each.login, ())) for each in plan.people)
-    return ListedStaff(people=tuple(people), faults=tuple(plan.faults), warnings=plan.warnings)
+    return ListedStaff(
+        people=tuple(people), faults=tuple(plan.faults), warnings=plan.warnings, match=match.view(read_as)
+    )
+
+
+def _match_list(database: Database, query: LoadStaff) -> Match:
+    if len(query.content) > LARGEST_STAFF_FILE_BYTES:
+        raise UnfitFile("too_large")
+    with database.reading() as connection:
+        remembered = mappings.remembered(connection, query.choice, kind=_KIND)
+    return match_file(query.content, LAYOUT, query.choice, remembered=remembered, most_rows=MOST_ROWS)
 
 
 def _directory(uow: UnitOfWork) -> Directory:

@@ -69,17 +69,29 @@ class Plan(NamedTuple):
 
     @property
     def warnings(self) -> tuple[FaultyStaffRow, ...]:
-        """The cells that are left out of these people's rows."""
+        """The cells that are left out of these people's rows, and the rows joined by name alone."""
         rows = (row for each in self.people for row in each.rows if row.has_unfit_email)
-        return tuple(RowError("unfit_email").view(row.number, row.name) for row in rows)
+        joined = (
+            RowError("same_name", first=str(each.rows[0].number)).view(row.number, row.name)
+            for each in self.people
+            if each.outcome is not StaffOutcome.KNOWN
+            for row in _joined_by_name(each.rows)
+        )
+        return (*(RowError("unfit_email").view(row.number, row.name) for row in rows), *joined)
 
 
 def plan_of(
-    table: Table, directory: Directory, members: Sequence[Member], *, present_rows: Container[int] = ()
+    table: Table,
+    directory: Directory,
+    members: Sequence[Member],
+    *,
+    present_rows: Container[int] = (),
+    separate_rows: Container[int] = (),
 ) -> Plan:
     """Match the rows of a file with the accounts, including closed ones.
 
     The people of `present_rows` are confirmed to work here, whatever a remark mentions.
+    Each of `separate_rows` is another person than the namesake above it.
     """
     plan, rows = Plan([], []), []
     reader = PresenceReader(table.columns, STAFF)
@@ -93,7 +105,8 @@ def plan_of(
         except RowError as error:
             plan.faults.append(error.view(line.number, name_in(line)))
     accounts = _Accounts(members, reserved={row.login for row in rows})
-    for group in sorted(_groups(rows, plan.faults), key=lambda each: each[0].number):
+    groups = [part for each in _groups(rows, plan.faults) for part in accounts.split(each, separate_rows)]
+    for group in sorted(groups, key=lambda each: each[0].number):
         try:
             plan.people.append(accounts.person_of(group))
         except RowError as error:
@@ -114,6 +127,24 @@ class _Accounts:
         for each in sorted(members, key=lambda each: (len(each.login), each.login)):
             if each.login not in reserved:
                 self._unclaimed[self._names[each.login]].append(each)
+
+    def split(self, rows: Rows, separate_rows: Container[int]) -> list[Rows]:
+        """Split off the rows that are said to be somebody else, or whose posts another namesake holds."""
+        first = self._holders(rows[0])
+        others: dict[frozenset[str] | int, Rows] = defaultdict(list)
+        for row in _joined_by_name(rows):
+            if (holders := self._holders(row)) and first and first.isdisjoint(holders):
+                others[holders].append(row)
+            elif row.number in separate_rows:
+                others[row.number].append(row)
+        return [[row for row in rows if not any(row in each for each in others.values())], *others.values()]
+
+    def _holders(self, row: StaffRow) -> frozenset[str]:
+        return frozenset(
+            each.login
+            for each in self._unclaimed[row.name]
+            if each.account.closed_at is None and any(_holds(each, one) for one in row.appointments)
+        )
 
     def person_of(self, rows: Rows) -> Person:
         """Return who these rows are. Raises: RowError."""
@@ -158,6 +189,11 @@ def _groups(rows: Iterable[StaffRow], faults: list[FaultyStaffRow]) -> Iterator[
             groups.append([row])
     for groups in by_name.values():
         yield from (sorted(each, key=lambda row: row.number) for each in groups)
+
+
+def _joined_by_name(rows: Rows) -> Rows:
+    """Return a person's later rows that share no login, phone or e-mail address with an earlier one."""
+    return [row for at, row in enumerate(rows) if at and not _likeness(row, rows[:at])]
 
 
 def _likeness(row: StaffRow, rows: Rows) -> bool | None:

@@ -16,6 +16,7 @@ from services.registry.accounts.account import LONGEST_NAME, is_login
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of, roles_without_unit
+from services.registry.residents.imports.presence import NOTES
 from services.wording import is_words
 
 LAYOUT = Layout(
@@ -42,6 +43,7 @@ LAYOUT = Layout(
     needed=("name", "post"),
     alternatives=("post", "phone", "unit"),
     reports_hidden=True,
+    notes=NOTES,
 )
 _LONGEST_CELL = 200
 _BETWEEN = re.compile(r"[、,;]")

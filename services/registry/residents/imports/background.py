@@ -5,8 +5,10 @@ is saved and the next process starts the import again.
 """
 
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from typing import TypeVar
 
+import msgspec
 import structlog
 
 from chassis.context import Context
@@ -18,17 +20,27 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from chassis.tables.reader import Table, read
+from chassis.tables.errors import UnfitFile
+from chassis.tables.matching import Match, match_file
+from chassis.tables.reader import aligned_table_of
 from chassis.yielding import iter_yielding
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
-from contracts.registry.views.imports import ImportFile, ImportKey, ImportReceipt, ImportState, ImportView
+from contracts.registry.views.imports import (
+    ImportFile,
+    ImportKey,
+    ImportReceipt,
+    ImportState,
+    ImportView,
+    RowMention,
+)
 from contracts.registry.views.people import ImportKind
+from contracts.tables import NO_CHOICE, TableChoice
 from services.registry.residents.imports import job as imports
-from services.registry.residents.imports import jobs, repository
+from services.registry.residents.imports import jobs, mappings, repository
 from services.registry.residents.imports.errors import NotFinished
 from services.registry.residents.imports.handlers import write
-from services.registry.residents.imports.job import LARGEST_BYTES, MOST_ROWS, MOST_TRIES, Job
+from services.registry.residents.imports.job import LARGEST_BYTES, MOST_ROWS, MOST_TRIES, Excerpts, Job
 from services.registry.residents.imports.jobs import Jobs
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.plan import (
@@ -38,7 +50,9 @@ from services.registry.residents.imports.plan import (
     compare_valid_rows,
     lines_of,
 )
+from services.registry.residents.imports.presence import read_as
 from services.registry.residents.imports.result_file import result_file
+from services.registry.residents.imports.screening import QUESTION, mentions_in
 from services.registry.residents.people.authority import imported_community
 from services.registry.residents.people.settings import person_settings
 
@@ -49,21 +63,30 @@ _STEP = 200
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入: validate a file and queue its import. Raises: Forbidden, UnfitFile, TooManyImports."""
-    imported_community(uow.principal, correct=command.correct)
-    rows = len(_read_encrypted_table(command.content, command.kind).lines)
+    community = imported_community(uow.principal, correct=command.correct)
+    choice = command.choice or NO_CHOICE
+    remembered = mappings.remembered(uow.connection, choice, kind=command.kind, community=community)
+    match = _match_encrypted_file(command.content, command.kind, choice, remembered)
+    rows = (
+        len(aligned_table_of(match, most_rows=MOST_ROWS).lines) if match.is_settled or not choice.ask else 0
+    )
     under_way = jobs.count_unfinished(uow.connection, uow.principal.subject)
     job = imports.new_job(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
     uow.store(Jobs).put(job.import_id, job)
     return job.receipt()
 
 
-def _read_encrypted_table(content: bytes, kind: ImportKind) -> Table:
+def _match_encrypted_file(
+    content: bytes, kind: ImportKind, choice: TableChoice, remembered: dict[str, str]
+) -> Match:
     """Read an encrypted file. Raises: UnfitFile."""
     try:
         found = person_settings().vault.open_file(content, largest=LARGEST_BYTES + 1)
     except UnreadableFileError as error:
         raise Invalid("the file was not encrypted for registry", field="file") from error
-    return read(found, LAYOUTS[kind], most_rows=MOST_ROWS, largest_bytes=LARGEST_BYTES)
+    if len(found) > LARGEST_BYTES:
+        raise UnfitFile("too_large")
+    return match_file(found, LAYOUTS[kind], choice, remembered=remembered, most_rows=MOST_ROWS)
 
 
 def run_queued(database: Database) -> None:
@@ -106,17 +129,40 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
         return lambda each: _with_progress(each, told)
 
     assert job.content is not None, "a finished import is not taken"
-    table = _read_encrypted_table(job.content, job.kind)
-    lines = lines_of(table, job.kind)
     community = imported_community(job.principal, correct=job.correct)
+    remembered = mappings.remembered(uow.connection, job.choice, kind=job.kind, community=community)
+    match = _match_encrypted_file(job.content, job.kind, job.choice, remembered)
+    if not match.is_settled:
+        return imports.refuse(_with_excerpts(job, match))
+    table = aligned_table_of(match, most_rows=MOST_ROWS)
+    lines = lines_of(table, job.kind, grid=job.grid)
     terms = ImportOptions(job.kind, job.correct, community, local_day(uow.now), frozenset(job.present_rows))
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         repository.prefer_indexes(uow.connection)
         write(plan, uow, tell(ImportState.WRITING))
+        mappings.remember(uow.connection, match, kind=job.kind, community=community)
     result = seal_for(_registry_recipient().public, result_file(table, lines, plan.report, job))
-    return imports.finish(job, plan.report, result, now=uow.now)
+    asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
+    mentions = mentions_in(table, job.kind, asked) if job.dry_run else ()
+    return imports.finish(_with_excerpts(job, match, mentions), plan.report, result, now=uow.now)
+
+
+def _with_excerpts(job: Job, match: Match, mentions: tuple[RowMention, ...] = ()) -> Job:
+    if not job.choice.ask:
+        return job
+    excerpts = msgspec.json.encode(Excerpts(match=match.view(read_as), mentions=mentions))
+    return msgspec.structs.replace(job, excerpts=seal_for(_registry_recipient().public, excerpts))
+
+
+def _open_excerpts(job: Job) -> Excerpts:
+    """Return a job's excerpts; none if their key has been retired since."""
+    if job.excerpts is not None:
+        with suppress(UnreadableFileError):
+            opened = person_settings().vault.open_file(job.excerpts, largest=LARGEST_BYTES)
+            return msgspec.json.decode(opened, type=Excerpts)
+    return Excerpts()
 
 
 def _with_progress(items: Iterable[T], report: Callable[[int], None]) -> Iterator[T]:
@@ -147,7 +193,7 @@ def get_import(database: Database, principal: Principal, query: GetImport) -> Im
         job = jobs.job_of(connection, query.import_id, principal.subject)
         if job is None:
             raise NotFound
-        return imports.view(job, jobs.progress_of(connection, query.import_id))
+        return imports.view(job, jobs.progress_of(connection, query.import_id), _open_excerpts(job))
 
 
 def import_file(database: Database, principal: Principal, query: GetImportFile) -> ImportFile:

@@ -4,11 +4,15 @@ from typing import NamedTuple
 
 import msgspec
 
+from contracts.registry.views.facts import PersonFacts
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import Newcomer
 from services.registry.residents.people.correction import Earlier, ended_by_death, replaced_values
+from services.registry.residents.people.facts import known_facts
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.person import Person, Residence, faults_of, merge_details
+
+_CONTACT = frozenset({"emergency_name", "emergency_phone"})
 
 
 class Change(NamedTuple):
@@ -41,3 +45,15 @@ def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change
     for column, code in faults_of(person, demo=True, today=person.birthday.max).items():
         faults.add(each.row, column, code)
     return Change(person, found.latest, residence, earlier)
+
+
+def completion_of(each: Newcomer, found: RegisteredPerson) -> Change | None:
+    """Return the change that gives a resident the facts that a row has and the record lacks, or None."""
+    stated, known = known_facts(each.person.facts), known_facts(found.person.facts)
+    if any(stated.get(field) != known[field] for field in known.keys() & _CONTACT):
+        # One contact's name must not get another's phone.
+        stated = {field: value for field, value in stated.items() if field not in _CONTACT}
+    if found.latest is None or stated.keys() <= known.keys():
+        return None
+    person = msgspec.structs.replace(found.person, facts=PersonFacts(**stated | known))
+    return Change(person, found.latest, found.latest, replaced_values(found.person, person))

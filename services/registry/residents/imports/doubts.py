@@ -76,6 +76,7 @@ class AmbiguityResolver:
             before is not None
             and each.person.id_number is not None
             and before.community == self._households[each.household].community
+            and not each.has_unclear_date
             and each.since in (None, known.latest.valid_from)
             and self._households[each.household].stands_until(known.latest.valid_from)
         )

@@ -36,6 +36,7 @@ from services.registry.residents.people.repository import (
     ResidenceStore,
     correct_residence,
 )
+from services.registry.residents.property.buildings import mark_flats, marked_flats
 from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
 from services.registry.residents.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
 
@@ -74,6 +75,7 @@ def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[
     _demote_changed_heads(plan.changes, uow)
     _save_corrections(pace(plan.changes), uow)
     _save_newcomers(pace(plan.newcomers), uow)
+    _save_vacancies(plan, uow)
     if plan.deeds:
         _save_deeds(plan, uow, pace)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
@@ -116,6 +118,14 @@ def _save_newcomers(newcomers: Iterable[RegisteredPerson], uow: UnitOfWork) -> N
         save_person(person, uow)
         if residence is not None:
             uow.store(ResidenceStore).put(person.person_id, residence)
+
+
+def _save_vacancies(plan: Plan, uow: UnitOfWork) -> None:
+    """Mark the empty flats, and remove the marks of those that get residents."""
+    if homes := {each.household for each in plan.newcomers}:
+        marked = marked_flats(uow.connection)
+        mark_flats({flat: marked[flat] for flat in marked if flat in homes}, uow, is_vacant=False)
+    mark_flats(plan.vacant, uow, is_vacant=True)
 
 
 def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], Iterable[Deed]]) -> None:

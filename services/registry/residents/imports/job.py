@@ -10,9 +10,10 @@ from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.intake.commands.exports import Language
 from contracts.registry.commands.imports import StartImport
-from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView
+from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView, RowMention
 from contracts.registry.views.people import ImportKind, ImportReport
 from contracts.retention import period_of
+from contracts.tables import NO_CHOICE, TableChoice, TableMatch
 from services.registry.residents.imports.screening import QUESTION
 
 AT_A_TIME = 3
@@ -27,6 +28,13 @@ class TooManyImports(Refusal):
     """The account already has the maximum number of unfinished imports."""
 
     code: ClassVar[str] = "too_many_imports"
+
+
+class Excerpts(msgspec.Struct, frozen=True, kw_only=True):
+    """What the preview quotes from a file. It is stored encrypted, like the result."""
+
+    match: TableMatch | None = None
+    mentions: tuple[RowMention, ...] = ()
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
@@ -49,6 +57,9 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
     rows: int
     faulty: int = 0
     present_rows: tuple[int, ...] = ()
+    choice: TableChoice = NO_CHOICE
+    grid: str | None = None
+    excerpts: bytes | None = None
     report: ImportReport | None = None
     content: bytes | None = None
     result: bytes | None = None
@@ -83,6 +94,8 @@ def new_job(command: StartImport, principal: Principal, *, rows: int, under_way:
         expires_at=now + KEPT_FOR,
         rows=rows,
         present_rows=command.present_rows or (),
+        choice=command.choice or NO_CHOICE,
+        grid=command.grid or None,
         content=command.content,
     )
 
@@ -102,12 +115,17 @@ def finish(job: Job, report: ImportReport, result: bytes, *, now: datetime) -> J
     )
 
 
+def refuse(job: Job) -> Job:
+    """Return the import as refused, because its sheet or a column has yet to be chosen."""
+    return msgspec.structs.replace(job, state=ImportState.REFUSED, content=None)
+
+
 def fail(job: Job) -> Job:
     """Return the import as failed after too many tries, without its input file. Nothing was imported."""
     return msgspec.structs.replace(job, state=ImportState.FAILED, content=None)
 
 
-def view(job: Job, progress: Progress) -> ImportView:
+def view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
     """Return the API view of an import and its progress."""
     is_over = job.content is None
     report = job.report or ImportReport(kind=job.kind, rows=job.rows, new=0, known=0, faults=())
@@ -128,6 +146,10 @@ def view(job: Job, progress: Progress) -> ImportView:
         questions=tuple(each.row for each in report.faults if each.code == QUESTION),
         warnings=report.warnings,
         warned=report.warned,
+        completed=report.completed,
+        vacant=report.vacant,
+        match=excerpts.match,
+        mentions=excerpts.mentions,
         columns=report.columns,
         passed_over=report.passed_over,
         other_phones=report.other_phones,

@@ -3,6 +3,7 @@
 from chassis.tables.heading import Layout
 from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.facts import FACT_COLUMNS
+from services.registry.residents.imports.presence import NOTES
 
 # The columns that say where a home is, from the largest place to the smallest.
 ADDRESS = {
@@ -112,6 +113,7 @@ LAYOUTS: dict[ImportKind, Layout] = {
         extras=tuple(FACT_COLUMNS),
         stand_ins={"地址": "home"},
         reports_hidden=True,
+        notes=NOTES,
     ),
     ImportKind.UNITS: Layout(
         {
@@ -150,5 +152,6 @@ LAYOUTS: dict[ImportKind, Layout] = {
         alternatives=("home",),
         stand_ins={"地址": "home"},
         reports_hidden=True,
+        notes=NOTES,
     ),
 }

@@ -26,6 +26,7 @@ class Newcomer(NamedTuple):
     relation: Relation
     since: date | None
     has_relation: bool = True
+    has_unclear_date: bool = False
 
     def may_be(self, relation: Relation) -> bool:
         """Return whether the row gives this relation to the head, or none."""
@@ -47,7 +48,9 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     # Also a number that is refused because it belongs to nobody contains a birthday.
     is_valid = number is not None and numbers.fault_of(number, demo=True, today=today) is None
     birthday = _parse_birthday(line, faults, number if is_valid else None)
-    since = faults.read(line, "since", day_of, "not_a_date")
+    since = _clear_day(line, "since")
+    if is_unclear := since is None and "since" in line.cells:
+        faults.warn(line.number, "since", "date_left_out")
     died_on = faults.read(line, "died_on", day_of, "not_a_date")
     phone = faults.read(line, "phone", phone_of, "not_a_phone")
     if number is None and phone is None and not faults.of(line.number):
@@ -78,15 +81,20 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
             faults.add(line.number, column, code)
         if since is not None and since < person.birthday:
             faults.add(line.number, "since", "before_birth")
-    return Newcomer(line.number, person, household, relation or Relation.OTHER, since, relation is not None)
+    return Newcomer(
+        line.number, person, household, relation or Relation.OTHER, since, relation is not None, is_unclear
+    )
 
 
 def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | None:
     """Return the birthday from its column, or else from the row's identity number if that is valid."""
     if number is None:
         return faults.read(line, "birthday", day_of, "not_a_date")
+    return _clear_day(line, "birthday") or numbers.birthday_of(number)
+
+
+def _clear_day(line: Line, column: str) -> date | None:
     try:
-        given = day_of(line.text("birthday") or "")
+        return day_of(line.text(column) or "")
     except Unreadable:
-        given = None
-    return given or numbers.birthday_of(number)
+        return None

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import msgspec
 
 from contracts.registry.views.people import Relation
-from services.registry.residents.imports.changes import Change, change_of
+from services.registry.residents.imports.changes import Change, change_of, completion_of
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.doubts import AmbiguityResolver
 from services.registry.residents.imports.newcomer import Newcomer
@@ -28,11 +28,13 @@ class Outcome(NamedTuple):
     """The persons that a file adds, and those that it corrects.
 
     `other_phones` are the rows whose phone differs from the record and is not taken.
+    `completions` only add facts, which a community may do without correcting.
     """
 
     newcomers: list[RegisteredPerson]
     changes: list[Change]
     other_phones: list[int]
+    completions: list[Change]
 
 
 def check(
@@ -53,6 +55,7 @@ def check(
     changes: dict[int, Change] = {}
     other_phones: list[int] = []
     done = set[UUID]()
+    completions: dict[UUID, Change] = {}
     doubts = AmbiguityResolver(newcomers, known.register, known.households, correct=correct)
     for each in newcomers:
         if faults.of(each.row):
@@ -70,13 +73,15 @@ def check(
                 done.add(found.person.person_id)
             elif each.person.phone not in {None, found.person.phone}:
                 other_phones.append(each.row)
+            if community and not correct and (completion := completion_of(each, found)):
+                completions.setdefault(found.person.person_id, completion)
         else:
             arrival = _with_new_residence(each, found, known.households[each.household], faults, today=today)
             fresh[each.row] = arrival
             done.add(arrival.person.person_id)
             known.register.add(arrival)
     _check_heads(fresh, changes, set(known.heads), faults)
-    return Outcome([*fresh.values()], [*changes.values()], other_phones)
+    return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()])
 
 
 def _match_fault(

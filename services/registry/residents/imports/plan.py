@@ -1,12 +1,13 @@
 """Compares a file with the data on record to find its changes and faults. Writes nothing."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple, TypeVar
 
 import msgspec
 from sqlalchemy import Connection
 
+from chassis.tables.cells import Cell
 from chassis.tables.reader import Line, Table, read
 from chassis.tables.values import code_of
 from chassis.yielding import YieldingList
@@ -26,6 +27,7 @@ from services.registry.residents.imports.persons import ExistingRecords
 from services.registry.residents.imports.presence import read_as
 from services.registry.residents.imports.screening import screen_owners, screen_residents
 from services.registry.residents.imports.units import Deed
+from services.registry.residents.imports.vacancies import flats_to_mark
 from services.registry.residents.people import repository as people
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.person import Household
@@ -59,6 +61,7 @@ class Plan(NamedTuple):
     changes: list[Change]
     deeds: list[Deed]
     placed: Placed
+    vacant: Mapping[str, str] = {}
 
 
 def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
@@ -68,11 +71,13 @@ def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: st
     return compare_rows(connection, table, lines_of(table, asked.kind), terms)
 
 
-def lines_of(table: Table, kind: ImportKind) -> list[Line]:
-    """Return the rows of a file, each with what merged cells say of its home."""
-    if kind is ImportKind.PERSONS:
-        return fill_addresses(fill_households(table.lines), homes=True)
-    return fill_addresses(table.lines, homes=False)
+def lines_of(table: Table, kind: ImportKind, *, grid: str | None = None) -> list[Line]:
+    """Return the rows of a file, each with what merged cells say of its home; `grid` is the default."""
+    is_roster = kind is ImportKind.PERSONS
+    lines = fill_addresses(fill_households(table.lines) if is_roster else table.lines, homes=is_roster)
+    if grid is None:
+        return lines
+    return YieldingList(line._replace(cells={"grid": Cell(grid), **line.cells}) for line in lines)
 
 
 def compare_rows(
@@ -125,13 +130,16 @@ def _compare_persons(
         each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
     )
     known = _load_existing(connection, newcomers, placed.new_households())
-    new, changes, other_phones = persons.check(
+    new, changes, other_phones, completions = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
+    vacant = flats_to_mark(connection, placed, faults)
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
-    passed_over = tuple(sorted((*report.passed_over, *placed.vacant)))
+    passed_over = tuple(sorted((*report.passed_over, *(line.number for line in placed.vacant))))
     report = msgspec.structs.replace(report, other_phones=tuple(other_phones), passed_over=passed_over)
-    return Plan(report, new, changes, [], placed)
+    if not report.faults:
+        report = msgspec.structs.replace(report, completed=len(completions), vacant=len(vacant))
+    return Plan(report, new, changes + completions, [], placed, vacant)
 
 
 def compare_valid_rows(

@@ -32,6 +32,7 @@ _LENIENT = ("relation", "phone", "post", "email")
 _BRACKET = re.compile(r"[(\[【]")
 _SIGNS = " ()[]【】-—,、/.。"
 _LONGEST_READ = 500
+NOTES = ("status", "remark")
 
 
 class Wording:
@@ -58,12 +59,14 @@ class Absence(NamedTuple):
 def read_as(column: Column) -> str | None:
     """Return the name under which a column is read, including `status` and `remark`.
 
-    These two are in no layout: a file may have several of each, and they alone do not make a row a person.
+    These two are not among a line's cells: a file may have several of each, and they alone make no person.
     """
     return column.name or _kind_of_note(column)
 
 
 def _kind_of_note(column: Column) -> str | None:
+    if column.name in NOTES:
+        return column.name
     heading = _bare_heading(column)
     if any(each.fullmatch(heading) for each in (_STATUS, _IF_PRESENT, _IF_GONE)):
         return "status"

@@ -6,13 +6,16 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from chassis.tables.cells import Cell, compact
 from chassis.tables.errors import Unreadable
 from chassis.tables.heading import Column
-from chassis.tables.reader import Line
+from chassis.tables.reader import Line, Table
 from chassis.tables.values import is_phone, phone_of
+from contracts.registry.views.imports import RowMention
+from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.presence import OWNERS, RESIDENTS, Absence, PresenceReader
 from services.registry.residents.imports.relations import relation_of
 
 QUESTION = "may_be_gone"
+_LONGEST_NAME = 64
 _OWN = re.compile(r"本人:?")
 _OTHERS = (
     "儿子|女儿|子女|[长次其][子女]|儿媳|女婿|[孙侄][子女]"
@@ -68,6 +71,17 @@ def screen_residents(
                 # Nothing else identifies this person, so the parser reports what is wrong with the phone.
                 cells["phone"] = cell
         yield line._replace(cells=cells)
+
+
+def mentions_in(table: Table, kind: ImportKind, rows: Container[int]) -> tuple[RowMention, ...]:
+    """Return who these rows are about, and the words that raise a question."""
+    wording, name = (RESIDENTS, "name") if kind is ImportKind.PERSONS else (OWNERS, "owner_name")
+    reader = PresenceReader(table.columns, wording, name)
+    return tuple(
+        RowMention(row=line.number, name=(line.text(name) or "")[:_LONGEST_NAME], words=absence.text)
+        for line, absence in (reader.read(each) for each in table.lines if each.number in rows)
+        if absence is not None and not absence.is_certain
+    )
 
 
 def _record(absence: Absence, row: int, faults: Faults, *, code: str, present_rows: Container[int]) -> None:

@@ -3,6 +3,7 @@
 A building has one encrypted row, so that the database does not show which of its flats are empty.
 """
 
+from collections.abc import Mapping
 from datetime import date, datetime
 from typing import ClassVar
 from uuid import NAMESPACE_URL, UUID, uuid5
@@ -19,6 +20,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
+from chassis.yielding import iter_yielding
 from contracts.registry.commands.facts import RemoveBuildingPremises, SaveBuildingPremises, SetVacancy
 from contracts.registry.queries.people import GetBuildingFacts
 from contracts.registry.views.facts import BuildingFacts, BuildingPremises, BuildingReceipt
@@ -74,13 +76,27 @@ def building_facts(database: Database, principal: Principal, query: GetBuildingF
 
 def set_vacancy(message: SetVacancy, uow: UnitOfWork) -> BuildingReceipt:
     """Mark a flat as empty, or remove the mark. Raises: Forbidden, NotFound."""
-    record = _load_record(message.household, uow)
+    building = _find_building(uow.connection, uow.principal, message.household)
     if not households(uow.connection, [message.household]):
         raise NotFound
-    vacant = record.vacant | {message.household: local_day(uow.now)}
-    if not message.is_vacant:
-        del vacant[message.household]
-    return _save_record(replace(record, vacant=vacant), uow)
+    mark_flats({message.household: building}, uow, is_vacant=message.is_vacant)
+    return BuildingReceipt(building=building)
+
+
+def marked_flats(connection: Connection) -> dict[str, str]:
+    """Return the building of each flat in the district that has been marked as empty."""
+    records = iter_yielding(BuildingRecords.read(connection, "", {}))
+    return {flat: each.building for each in records for flat in each.vacant}
+
+
+def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool) -> None:
+    """Set or remove the marks of flats, given with their buildings. The caller checks the authority."""
+    for flat, building in iter_yielding(sorted(buildings.items())):
+        record = _lock_record(building, uow)
+        vacant = record.vacant | {flat: local_day(uow.now)}
+        if not is_vacant:
+            del vacant[flat]
+        _save_record(replace(record, vacant=vacant), uow)
 
 
 def save_premises(message: SaveBuildingPremises, uow: UnitOfWork) -> BuildingReceipt:
@@ -113,7 +129,11 @@ def _find_building(connection: Connection, principal: Principal, place: str) -> 
 
 
 def _load_record(place: str, uow: UnitOfWork) -> BuildingRecord:
-    blank = blank_record(_find_building(uow.connection, uow.principal, place))
+    return _lock_record(_find_building(uow.connection, uow.principal, place), uow)
+
+
+def _lock_record(building: str, uow: UnitOfWork) -> BuildingRecord:
+    blank = blank_record(building)
     uow.connection.execute(_LOCK, {"building": blank.building})
     return uow.store(BuildingRecords).get(blank.record_id) or blank
 

@@ -4,10 +4,10 @@ import re
 from collections import defaultdict
 from collections.abc import Sequence
 
+from chassis.tables.addresses import plain
 from contracts.registry.events import Tier
 from services.registry.places.organisation.names import PlaceNames, community_key
 from services.registry.places.organisation.place import Place
-from services.registry.residents.imports.addresses.spelling import plain
 
 _STREET = re.compile("^-?.{2,8}?街道(办事处)?")
 _REMARK = re.compile(r"[(（].*")

@@ -7,12 +7,12 @@ from datetime import date
 from itertools import count
 from typing import NamedTuple
 
+from chassis.tables import addresses
+from chassis.tables.addresses import Address, estate_key, plain
 from chassis.tables.errors import Unreadable
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import LONGEST_CODE
-from services.registry.residents.imports.addresses import spelling
 from services.registry.residents.imports.addresses.areas import Areas
-from services.registry.residents.imports.addresses.spelling import Address, estate_key, plain
 
 # The code of a building leaves room for those of its doorways and homes.
 _LONGEST_GRID_CODE = 16
@@ -57,7 +57,7 @@ class Directory:
                 self._index(each, *self._read(each.name_zh))
 
     def _read(self, name: str) -> tuple[str, str]:
-        return spelling.building_of(self.areas.split(plain(name))[1])
+        return addresses.building_of(self.areas.split(plain(name))[1])
 
     def _index(self, building: Site, estate: str, number: str) -> None:
         community = self.community_of(building)
@@ -154,5 +154,5 @@ def _number_of(part: Site, whole: Site) -> str:
     name = plain(part.name_zh)
     own = name.removeprefix(plain(whole.name_zh)).strip("-")
     if part.tier == Tier.DOORWAY:
-        return spelling.doorway_of(own)
-    return spelling.flat_of(own) or spelling.flat_of(_BEFORE_THE_FLAT.sub("", name)) or name
+        return addresses.doorway_of(own)
+    return addresses.flat_of(own) or addresses.flat_of(_BEFORE_THE_FLAT.sub("", name)) or name

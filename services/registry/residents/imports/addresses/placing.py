@@ -4,18 +4,19 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from chassis.tables.errors import Unreadable
-from chassis.yielding import iter_yielding
-from services.registry.residents.imports.addresses.areas import Areas
-from services.registry.residents.imports.addresses.directory import Directory, Site
-from services.registry.residents.imports.addresses.spelling import (
+from chassis.tables.addresses import (
     LONGEST,
     Address,
     address_of,
     estate_key,
     joined,
 )
+from chassis.tables.errors import Unreadable
+from chassis.yielding import iter_yielding
+from services.registry.residents.imports.addresses.areas import Areas
+from services.registry.residents.imports.addresses.directory import Directory, Site
 from services.registry.residents.imports.columns import Faults
+from services.wording import is_words
 
 COMMUNITY, GRID, HOME = "community", "grid", "home"
 _NAMES_ITS_FLOOR = re.compile("[-－层楼]|[0-9]{3}")
@@ -118,13 +119,21 @@ def _address(written: Written, areas: Areas) -> tuple[list[str], Address]:
         cells = (estate, building, doorway, home)
     else:
         cells = (home, "", "", "")
-    named, text = areas.split(joined(*cells))
+    named, text = areas.split(_printable(*cells))
     if not text:
         raise Unreadable("required")
     address = address_of(text)
     if home and estate and address.estate in {"", "平房"}:
-        address = address._replace(estate=areas.split(joined(estate))[1] + address.estate)
+        address = address._replace(estate=areas.split(_printable(estate))[1] + address.estate)
     return named, address
+
+
+def _printable(*cells: str) -> str:
+    """Join cells into a text that can name a place. Raises: Unreadable."""
+    text = joined(*cells)
+    if text and not is_words(text, LONGEST):
+        raise Unreadable("length")
+    return text
 
 
 def _is_whole(home: str) -> bool:

@@ -3,11 +3,11 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
+from chassis.tables.addresses import estate_key
 from chassis.yielding import iter_yielding
 from contracts.registry.events import Tier
 from contracts.registry.views.people import GrownBuilding, NewPlaces
 from services.registry.residents.imports.addresses.directory import Directory
-from services.registry.residents.imports.addresses.spelling import estate_key
 
 MOST_LISTED = 500
 # Neighbouring estates differ in these on purpose: 东区 and 西区, 1期 and 2期.

@@ -24,7 +24,8 @@ from services.registry.residents.people.person import Household
 _CODES = {ImportKind.PERSONS: ("household",), ImportKind.UNITS: ("place", "code")}
 _IS_ADDRESS = re.compile(r"[\u4e00-\u9fff#].*\d|\d.*[\u4e00-\u9fff#]|单元|^\d+-\d+-\d+$")
 _LOOKED_AT = 100
-_NOBODY = frozenset({None, "空", "空户", "空房", "空置", "空置房", "闲置", "无人", "无人居住", "未入住"})
+SAYS_VACANT = frozenset({"空户", "空房", "空置", "空置房", "空关", "房屋空置", "闲置", "无人居住", "未入住"})
+_NOBODY = frozenset({None, "空", "无人", *SAYS_VACANT})
 _OF_A_HOME = frozenset({*ADDRESS, *FACT_COLUMNS, "household", "name"})
 
 
@@ -32,13 +33,13 @@ class Placed(NamedTuple):
     """The rows with the codes of their homes; `directory` is None if no row has an address.
 
     `homes` has the codes by their lower case, in which cells are read. `vacant` are the rows of a roster that
-    name a home and nobody in it.
+    name a home and nobody in it, each with that home as its `household`.
     """
 
     lines: Sequence[Line]
     directory: Directory | None = None
     homes: Mapping[str, str] = {}
-    vacant: tuple[int, ...] = ()
+    vacant: Sequence[Line] = ()
 
     def new_households(self) -> dict[str, Household]:
         """Return the homes that the rows add."""
@@ -85,11 +86,13 @@ def place_rows(
             for line in lines
             if line.number in homes or line.number not in written
         )
-    return Placed(placed, directory, {code.lower(): code for code in homes.values()}, tuple(sorted(vacant)))
+    empty = [_with(line, household=homes[line.number]) for line in lines if line.number in vacant]
+    return Placed(placed, directory, {code.lower(): code for code in homes.values()}, empty)
 
 
 def _is_vacant(line: Line) -> bool:
-    return line.text("name") in _NOBODY and not line.hidden and line.cells.keys() <= _OF_A_HOME
+    name = line.text("name")
+    return (name and name.strip("()（）")) in _NOBODY and not line.hidden and line.cells.keys() <= _OF_A_HOME
 
 
 def _code_cell(line: Line, columns: Sequence[str]) -> str:

@@ -6,7 +6,6 @@ from typing import NamedTuple
 from chassis.numerals import NUMERAL, in_digits
 from chassis.tables.cells import half_width
 from chassis.tables.errors import Unreadable
-from services.wording import is_words
 
 LONGEST = 80
 _NUMERAL = f"{NUMERAL}+"
@@ -39,6 +38,20 @@ _REMARK = re.compile(r"\([^()]*\)$")
 # What a spreadsheet makes of 3-2-1 and of 2-1.
 _DATE = re.compile(r"(19|20)\d\d[-/]\d\d?[-/]\d\d?( 0?0:00(:00)?)?|\d\d?月\d\d?日")
 _SHORTEST_WITH_FLOOR = 3
+
+BUILDING = "号楼"
+_PUNCTUATION = re.compile(r"[^\w#]+")
+_IDLE_GAP = re.compile(r"(?<!\d) | (?!\d)")
+# 三栋楼 are three buildings, but 三栋楼下 is below building 3.
+_NUMBER = re.compile(
+    f"的?第?({NUMERAL}{{1,6}}(?![栋幢](?:居民)?楼(?![上下前后内外道顶梯门]))|(?<![0-9])[0-9]{{1,6}})"
+    "(?=[号栋幢#区期]|网格)"
+)
+_BUILDING = re.compile("(?<=[0-9a-z])(?:号楼|号?[栋幢座]|#楼?)")
+# 3-2-501 within a sentence, but neither a date nor a part of a longer number or address.
+_DASHED_IN_TEXT = re.compile(
+    r"(?<![-0-9A-Za-z楼栋幢座#])[0-9]{1,3}-[0-9]-(?!20[1-9][0-9])[0-9]{3,4}(?![-0-9])"
+)
 
 
 class Address(NamedTuple):
@@ -82,10 +95,7 @@ def joined(start: str, building: str = "", doorway: str = "", flat: str = "") ->
         doorway += "单元"
     if building.startswith(start):
         start = ""
-    text = "-".join(filter(None, (start, building, doorway, flat)))
-    if text and not is_words(text, LONGEST):
-        raise Unreadable("length")
-    return text
+    return "-".join(filter(None, (start, building, doorway, flat)))
 
 
 def _without_repeated(flat: str, building: str, doorway: str) -> str:
@@ -169,3 +179,15 @@ def doorway_of(name: str) -> str:
 def estate_key(estate: str) -> str:
     """Return what is equal in all spellings of an estate's name: `桥头一区` and `桥头1区小区`."""
     return in_digits(estate.replace("小区", ""))
+
+
+def searchable(text: str) -> str:
+    """Return a sentence with its addresses in one spelling: `桥头一区 二栋` is `桥头1区2号楼`."""
+    text = _DASHED_IN_TEXT.sub(lambda found: _spelled_out(address_of(found[0])), half_width(text))
+    text = _IDLE_GAP.sub("", _PUNCTUATION.sub(" ", text.casefold()))
+    text = _NUMBER.sub(lambda found: f" {in_digits(found[1])}", text)
+    return _BUILDING.sub(BUILDING, _IDLE_GAP.sub("", text.replace("  ", " ")))
+
+
+def _spelled_out(address: Address) -> str:
+    return f"{address.number}{BUILDING}{address.doorway}单元{address.flat}"

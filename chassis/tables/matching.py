@@ -1,0 +1,153 @@
+"""The first steps of every import: finds the sheet, and matches its columns with the fields of a layout.
+
+A field is read from the chosen heading, else from the remembered one, else from its usual ones.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from itertools import islice
+from typing import NamedTuple
+
+from chassis.tables import heading as headings
+from chassis.tables import text_file, workbook
+from chassis.tables.cells import Row, Worksheet
+from chassis.tables.errors import UnfitFile
+from chassis.tables.heading import Column, Heading, Layout
+from chassis.yielding import iter_yielding
+from contracts.tables import NO_CHOICE, MatchedColumn, TableChoice, TableMatch
+
+# Rows of titles, notes, totals and repeated headings that a file may have besides.
+_FURTHER_ROWS = 500
+# An unknown heading is recognised by being short.
+_SHORT = 12
+
+
+class Match(NamedTuple):
+    """A sheet with named columns; `overrides` are the chosen and remembered headings that apply to it.
+
+    `sheet` is its index in `sheets`, or None if another sheet fits too and none was chosen.
+    """
+
+    layout: Layout
+    rows: Sequence[Row]
+    heading: Heading
+    overrides: dict[str, str]
+    sheets: tuple[str, ...] = ()
+    sheet: int | None = None
+
+    @property
+    def names(self) -> set[str]:
+        """The fields that have a column."""
+        return {each.name for each in self.heading.columns if each.name}
+
+    @property
+    def missing(self) -> tuple[str, ...]:
+        """The needed fields without a column."""
+        names, one_of = self.names, self.layout.one_of
+        needed = (*self.layout.needed, *(one_of[:1] if names.isdisjoint(one_of) else ()))
+        return tuple(each for each in needed if each not in names)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether the rows can be read without a further choice."""
+        return self.sheet is not None and not self.missing
+
+    def require_settled(self) -> None:
+        """Refuse a file that needs a further choice. Raises: UnfitFile."""
+        if self.sheet is None:
+            raise UnfitFile("several_sheets")
+        headings.check(self.heading, self.layout, self.rows)
+
+    def view(self, field_of: Callable[[Column], str | None] = lambda column: column.name) -> TableMatch:
+        """Return the match as the API shows it."""
+        columns = () if self.sheet is None else self.heading.columns
+        return TableMatch(
+            sheets=self.sheets,
+            sheet=self.sheet,
+            columns=tuple(MatchedColumn(heading=each.heading, field=field_of(each)) for each in columns),
+            fields=self.layout.fields,
+            missing=self.missing,
+        )
+
+
+def match_file(
+    content: bytes,
+    layout: Layout,
+    choice: TableChoice = NO_CHOICE,
+    *,
+    remembered: Mapping[str, str],
+    most_rows: int,
+) -> Match:
+    """Return the match of the chosen sheet, or else of the one that fits best. Raises: UnfitFile."""
+    known = layout.with_headings(remembered).with_headings(choice.columns)
+    sheets = _sheets_in(content, known, most_rows=most_rows + _FURTHER_ROWS + 1)
+    matches = []
+    for _, rows in sheets:
+        heading = _known_heading(rows, known) or headings.guess(rows)
+        overrides = _overrides(heading, layout, chosen=choice.columns, remembered=remembered)
+        matches.append(Match(layout, rows, _name_columns(heading, layout, overrides), overrides))
+    at = max(range(len(matches)), key=lambda at: _fit(matches[at])) if choice.sheet is None else choice.sheet
+    if at not in range(len(matches)):
+        raise UnfitFile("no_rows")
+    is_ambiguous = choice.sheet is None and sum(map(_is_importable, matches)) > 1
+    return matches[at]._replace(sheets=tuple(name for name, _ in sheets), sheet=None if is_ambiguous else at)
+
+
+def _is_importable(match: Match) -> bool:
+    return not match.missing and len(match.rows) > match.heading.below
+
+
+def _fit(match: Match) -> tuple[int, ...]:
+    return _is_importable(match), not match.missing, len(match.names), len(match.rows)
+
+
+def _sheets_in(content: bytes, layout: Layout, *, most_rows: int) -> list[Worksheet]:
+    """Return the sheets that have rows. Raises: UnfitFile."""
+    if workbook.is_workbook(content):
+        sheets = workbook.sheets_of(content, most_rows=most_rows)
+    else:
+        sheets = _text_sheets(content, layout.knows, most_rows)
+        if not any(_known_heading(rows, layout) for _, rows in sheets):
+            sheets = _text_sheets(content, lambda text: 0 < len(text) <= _SHORT, most_rows)
+    if filled := [each for each in sheets if each.rows]:
+        return filled
+    raise UnfitFile("no_rows")
+
+
+def _text_sheets(content: bytes, knows: Callable[[str], bool], most_rows: int) -> list[Worksheet]:
+    if workbook.is_markup(content):
+        return workbook.markup_sheets_of(content, knows, most_rows=most_rows)
+    return [Worksheet("", list(islice(iter_yielding(text_file.rows_of(content, knows)), most_rows)))]
+
+
+def _known_heading(rows: Sequence[Row], layout: Layout) -> Heading | None:
+    """Return the heading, unless so little of it is known that it may be a title or a row of data."""
+    heading = headings.find(rows, layout)
+    names = {each.name for each in heading.columns if each.name} if heading else set()
+    return heading if len(names - layout.extras) > 1 or not layout.missing(names) else None
+
+
+def _overrides(
+    heading: Heading, layout: Layout, *, chosen: Mapping[str, str], remembered: Mapping[str, str]
+) -> dict[str, str]:
+    texts = [each.heading for each in heading.columns]
+    found = {name: _spelling_of(text, texts) for name, text in remembered.items() if text}
+    overrides = {name: text for name, text in found.items() if text and text not in chosen.values()}
+    # A field that was left out last time stays so, unless this file has other columns.
+    if found and all(found.values()):
+        overrides |= {name: "" for name, text in remembered.items() if not text}
+    overrides |= {name: text if text in texts else "" for name, text in chosen.items()}
+    return {name: text for name, text in overrides.items() if name in layout.fields}
+
+
+def _spelling_of(wanted: str, texts: Sequence[str]) -> str:
+    """Return a heading as this file spells it; empty if the file lacks it."""
+    return wanted if wanted in texts else next(filter(Layout({"_": [wanted]}, needed=()).knows, texts), "")
+
+
+def _name_columns(heading: Heading, layout: Layout, overrides: Mapping[str, str]) -> Heading:
+    names = {text: name for name, text in overrides.items()}
+    usual = headings.with_usual_names(heading.columns, layout)
+    for _, text, name in sorted(usual, key=lambda each: layout.order_of(each.heading)):
+        if name and name not in overrides and not (layout.exclusive and name in names.values()):
+            names.setdefault(text, name)
+    return heading._replace(columns=tuple(each._replace(name=names.get(each.heading)) for each in usual))

@@ -1,0 +1,33 @@
+"""The sheet, columns and grid that were chosen for an import, and the columns that are remembered."""
+
+from alembic import op
+
+revision = "0071"
+down_revision = "0070"
+branch_labels = None
+depends_on = None
+
+MAPPINGS = """
+CREATE TABLE IF NOT EXISTS column_mapping (
+    kind text NOT NULL,
+    scope text NOT NULL,
+    columns jsonb NOT NULL,
+    PRIMARY KEY (kind, scope)
+)
+"""
+CHOICES = """
+ALTER TABLE import_job
+    ADD COLUMN IF NOT EXISTS choice jsonb NOT NULL DEFAULT '{}',
+    ADD COLUMN IF NOT EXISTS grid text,
+    ADD COLUMN IF NOT EXISTS excerpts bytea
+"""
+
+
+def upgrade() -> None:
+    op.execute(MAPPINGS)
+    op.execute(CHOICES)
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE import_job DROP COLUMN choice, DROP COLUMN grid, DROP COLUMN excerpts")
+    op.execute("DROP TABLE column_mapping")
