@@ -35,9 +35,9 @@ def open_tickets(district: District, prefix: str) -> dict[str, Any]:
 
 
 def check_phone_warning(desk: Page, heading: str) -> None:
-    desk.get_by_label("电话", exact=True).select_option("")
+    desk.get_by_label(heading, exact=True).select_option("")
     desk.get_by_text("再导入一次也补不上电话").wait_for()
-    desk.get_by_label("电话", exact=True).select_option(heading)
+    desk.get_by_label(heading, exact=True).select_option(label="电话")
     desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
     desk.get_by_text("第5行的电话不完整或不止一个。 能改的请先改好").wait_for()
 
@@ -72,9 +72,9 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
         hand_in(desk, content)
         desk.get_by_text("请在下面选出哪一列是“编号”").wait_for()
-        desk.get_by_label("编号", exact=True).select_option("市级单据")
+        desk.get_by_label("市级单据", exact=True).select_option(label="编号")
         desk.get_by_text("共60行：59行可以导入，1行需要处理。").wait_for()
-        check_phone_warning(desk, str(rows[0][4]))
+        check_phone_warning(desk, "联系 电话")
         desk.locator("#grid-4").click()
         desk.get_by_role("dialog").get_by_role("combobox").fill("桥头第一网格")
         desk.keyboard.press("Enter")

@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, open_tab
 from tests.e2e.phone import show_as
+from tests.support.ledger import HEADINGS, untidy_ledger
 
 pytestmark = pytest.mark.extended
 
@@ -39,7 +40,6 @@ def check_file(desk: Page, rows: Iterable[str]) -> None:
     content = "\r\n".join(rows).encode("gb18030")
     file = {"name": "儿童.csv", "mimeType": "text/csv", "buffer": content}
     desk.get_by_label("文件", exact=True).set_input_files([file])
-    desk.get_by_role("button", name="检查文件").click()
 
 
 def in_both_languages(desk: Page) -> None:
@@ -47,7 +47,7 @@ def in_both_languages(desk: Page) -> None:
     for language in ("en", "zh-CN"):
         show_as(desk, language, elder=False)
         desk.reload()
-        desk.locator(f"html[lang={language}] .page :is(form, .result)").wait_for()
+        desk.locator(f"html[lang={language}] .page .flow").wait_for()
         check(desk)
 
 
@@ -61,13 +61,13 @@ def test_the_right_row_is_imported_and_the_wrong_one_comes_back(district: Distri
     check_file(desk, ROWS)
     desk.get_by_role("heading", name="已检查，1行有错误").wait_for()
     expect(desk.get_by_role("row", name="4 出生日期")).to_be_visible()
+    expect(desk.get_by_label("民族")).to_have_value("")
     assert names_at_home(district) == []
 
     desk.get_by_role("button", name="只导入正确的1行").click()
     desk.get_by_role("heading", name="已导入，1行除外").wait_for()
     assert names_at_home(district) == ["诸*"]
     in_both_languages(desk)
-    assert desk.get_by_text("民族").locator("..").inner_text().split() == ["民族", "未使用"]
 
     with desk.expect_download() as download:
         desk.get_by_role("link", name="下载有错误的行").click()
@@ -77,7 +77,6 @@ def test_the_right_row_is_imported_and_the_wrong_one_comes_back(district: Distri
 
 
 def test_whoever_leaves_finds_the_file_again(desk: Page) -> None:
-    desk.get_by_role("button", name="选择另一份文件").click()
     check_file(desk, [*ROWS[:2], *ROWS[3:] * LONG])
     desk.get_by_role("progressbar").wait_for()
     check(desk)
@@ -103,3 +102,24 @@ def test_an_operator_sees_which_buildings_a_roster_would_add(district: District,
         expect(page.get_by_role("row", name="示例花圆4号楼")).to_contain_text("与“示例花园”相似")
         expect(page.get_by_role("row", name="4 住址")).to_contain_text("缺少单元")
         check(page)
+
+
+def test_a_predecessors_untidy_ledger_gets_in_sheet_by_sheet(desk: Page) -> None:
+    desk.reload()
+    desk.get_by_label("哪个网格的台账").select_option("c02-g03")
+    desk.get_by_label("文件", exact=True).set_input_files(
+        {"name": "台账.xlsx", "mimeType": "application/zip", "buffer": untidy_ledger()}
+    )
+    desk.get_by_text("请在下面选出哪一列是“姓名”和“住址”").wait_for()
+    for field, heading in HEADINGS.items():
+        desk.get_by_label(heading, exact=True).select_option(field)
+    desk.get_by_label("第5行 司马春：“父亲已故”").check()
+    check(desk)
+    desk.get_by_role("button", name="确认并重新检查").click()
+    desk.locator(".result").get_by_role("button", name="导入", exact=True).click()
+    desk.get_by_role("heading", name="已新建1栋楼、3套住房").wait_for()
+    expect(desk.locator(".result .counts")).to_contain_text("新登记2标为空置1")
+
+    desk.get_by_label("工作表").select_option(label="西院")
+    desk.locator(".result").get_by_role("button", name="导入", exact=True).click()
+    desk.get_by_role("heading", name="已新建1栋楼、1套住房").wait_for()

@@ -56,7 +56,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         page.get_by_label("工作人员名单").set_input_files(file)
         page.get_by_text("不认识岗位“保安”").wait_for()
         summary, details = page.locator(".staff-file").inner_text().split("导入1人")
-        assert "欧阳清波（第2、4行）" in summary
+        assert "第4行 欧阳清波 · 与第2行同名" in summary
         assert LOGIN in details
         check(page)
         page.get_by_role("button", name="导入1人").click()

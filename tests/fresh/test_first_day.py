@@ -128,7 +128,6 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_label("文件", exact=True).set_input_files(
         new.file("花名册.csv", roster(300, grids, real=True))
     )
-    press(page, "检查文件")
     page.get_by_text("将新建3栋楼、150套住房").wait_for()
     press(page, "导入")
 

@@ -15,7 +15,7 @@ const JOB = {
   faults: [],
   columns: [],
   passed_over: [],
-  questions: [4],
+  mentions: [3, 4].map(row => ({ row, name: '王小花', words: '配偶已故' })),
   warned: 1,
   warnings: [{ row: 2, text: 'left out' }],
 }
@@ -25,14 +25,14 @@ test('a new answer is checked with the earlier ones before the file can be impor
   const page = document.body.appendChild(document.createElement('div'))
   const app = createApp(ImportResult, {
     job: JOB,
-    file: 'a.csv',
+    hasFile: true,
     presentRows: [3],
     busy: false,
     isUnanswered: false,
-    error: '',
     onAnswer,
   })
   app.mount(page)
+  expect(page.textContent).toContain(t.mention(4, '王小花', '配偶已故'))
   expect(page.textContent).toContain(t.inRows('left out', '2'))
   expect(page.textContent).toContain(t.takeRight(2))
 

@@ -7,7 +7,12 @@ import { isMapFile } from '../src/desk/reference/mapFile'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
 
-const ROSTER = { file: new File(['姓名'], '居民.csv'), kind: 'persons', correct: false }
+const ROSTER = {
+  source: { file: new File(['姓名'], '居民.csv'), columns: {} },
+  grid: '',
+  kind: 'persons',
+  correct: false,
+}
 const TAKE = { dry_run: false, skip_faulty: true }
 
 async function checkedBy(account: string) {

@@ -12,8 +12,8 @@ test('an import that broke off goes on with the counts, dangers and warnings of 
     .mockResolvedValueOnce({ rows: 60, new: 25, faulty: 0, left: 35, ...early })
     .mockRejectedValueOnce(new Error('no network'))
     .mockResolvedValueOnce({ rows: 60, new: 35, faulty: 0, left: 0, faults: [], dangers: [] })
-  const { file, report, importAll } = useSheetImport('tickets')
-  file.value = new File([''], 'tickets.csv')
+  const { source, report, importAll } = useSheetImport('tickets')
+  source.value = { file: new File([''], 'tickets.csv'), columns: {} }
   await expect(importAll()).rejects.toThrow('no network')
   await importAll()
   expect(report.value).toMatchObject({ new: 60, known: 0, ...early })
@@ -23,8 +23,8 @@ test('the next page knows of an import that has not ended', async () => {
   post
     .mockRejectedValueOnce(new Error('closed'))
     .mockResolvedValue({ rows: 1, new: 1, left: 0, faults: [], dangers: [] })
-  const { file, importAll, unfinished } = useSheetImport('history')
-  file.value = new File([''], 'old.csv')
+  const { source, importAll, unfinished } = useSheetImport('history')
+  source.value = { file: new File([''], 'old.csv'), columns: {} }
   // The draft is written only after the stored one has been read.
   await loadLocal('')
   await loadLocal('')
@@ -43,9 +43,9 @@ test.each([
     faults: addresses.map((address, at) => ({ row: at + 2, cause: 'place', address })),
   })
   post.mockResolvedValueOnce(unplaced('东街', '西街')).mockResolvedValueOnce(unplaced('西街', '南街'))
-  const { openFile, mapping } = useSheetImport('tickets')
-  await openFile(new File([''], 'tickets.csv'))
+  const { check, mapping } = useSheetImport('tickets')
+  await check({ file: new File([''], 'tickets.csv'), columns: {} })
   mapping.grids = { 2: 'g01', 3: 'g02' }
-  await openFile(new File([''], name))
+  await check({ file: new File([''], name), columns: {} })
   expect(mapping.grids).toEqual(grids)
 })

@@ -12,9 +12,6 @@ const zh = {
     tickets: '先核对，再导入；导入过的工单不会重复。要反馈办理结果，再选一次同一个文件。',
     history: 'Excel、WPS或CSV文件，最多10万行。先核对，再导入；导入过的编号不会重复。',
   },
-  choose: '选择文件',
-  chooseAgain: '重新选择文件',
-  columns: '各列怎样对应（导入后会记住）',
   fields: {
     number: '编号',
     text: '内容',
@@ -32,9 +29,7 @@ const zh = {
     department: '承办部门',
     closed: '结案时间',
   } as Record<string, string>,
-  notRead: '（不用）',
   noPhones: '还没有选“电话”是哪一列。这样导入就无法回访，再导入一次也补不上电话。表里有电话的，请先在上面选好。',
-  missing: (fields: string[]): string => `请在下面选出哪一列是“${fields.join('”和“')}”。`,
   checked: (rows: number, fresh: number, known: number, faulty: number): string =>
     `共${rows}行：${fresh}行可以导入${known ? `，${known}行以前导入过` : ''}${faulty ? `，${faulty}行需要处理` : ''}。`,
   imported: (rows: number, fresh: number, known: number, faulty: number): string =>
@@ -53,8 +48,8 @@ const zh = {
   understood: '知道了',
   ringCaller: '查看来电人电话',
   resume: '继续导入',
-  left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   working: '正在处理…',
+  left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   take: (n: number): string => `导入${n}行`,
   results: '下载带办理结果的表',
   withoutFile: '没有原文件？按导入日期下载办理结果',
@@ -151,9 +146,6 @@ const en: typeof zh = {
     tickets: 'It is checked first, and no ticket goes in twice. To return the results, choose the same file again.',
     history: 'Excel, WPS or CSV, up to 100,000 rows. It is checked first, and no number goes in twice.',
   },
-  choose: 'Choose a file',
-  chooseAgain: 'Choose another file',
-  columns: 'Which column is which (remembered once you import)',
   fields: {
     number: 'Number',
     text: 'Text',
@@ -171,10 +163,8 @@ const en: typeof zh = {
     department: 'Department',
     closed: 'Closed at',
   },
-  notRead: '(not used)',
   noPhones:
     'No column is chosen for “Phone”. Nobody can be called back, and importing again will not add the phones. If the file has them, choose the column above first.',
-  missing: fields => `Choose the column for “${fields.join('” and “')}” below.`,
   checked: (rows, fresh, known, faulty) =>
     counts(rows, [
       [fresh, 'Ready'],
@@ -202,8 +192,8 @@ const en: typeof zh = {
   understood: 'Dismiss',
   ringCaller: 'Show the caller’s number',
   resume: 'Continue',
-  left: n => `${n} to go; keep this page open.`,
   working: 'Working…',
+  left: n => `${n} to go; keep this page open.`,
   take: n => (n === 1 ? 'Import one row' : `Import ${n} rows`),
   results: 'Download it with the results',
   withoutFile: 'No file at hand? Download the results by day of import',

@@ -1,15 +1,16 @@
 <script setup lang="ts">
-import { onUnmounted, ref, watch } from 'vue'
+import { computed, onUnmounted, reactive, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
-import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
+import SelectField from '../../forms/SelectField.vue'
 import { canDownload } from '../../lib/capabilities'
-import { hasRole, reloadReferenceData } from '../../session/session'
-import { words } from '../../words/words'
+import { findPlace } from '../../place/place'
+import { account, hasRole, isOffered, places, reloadReferenceData } from '../../session/session'
+import { nameOf, words } from '../../words/words'
+import ImportFlow from './flow/ImportFlow.vue'
+import type { ImportSource } from './flow/source'
 import ImportResult from './ImportResult.vue'
 import {
   startImport,
@@ -22,19 +23,38 @@ import {
   clearImport,
   restoreImport,
 } from './job'
+import { gridWithCommunity } from './preview'
 import { t } from './words'
 
 // Imports a spreadsheet of people or flats: a dry run first, then a background job.
 
 const emit = defineEmits<{ saved: [] }>()
-const file = ref<File>()
-const form = useForm({ draft: false, initial: { kind: 'persons', correct: false }, keepValues: true })
-const { values } = form
+const source = shallowRef<ImportSource>()
+const options = reactive({ kind: 'persons', correct: false, grid: '' })
+const grids = computed(() =>
+  places.value
+    .filter(
+      each =>
+        each.tier === 'grid' && isOffered(each) && (hasRole('operator') || each.parent === account.value?.community),
+    )
+    .map(each => ({
+      value: each.code,
+      label: hasRole('operator')
+        ? gridWithCommunity({ community: nameOf(findPlace(each.parent)), grid: nameOf(each) })
+        : nameOf(each),
+    })),
+)
 const isRestored = ref(false)
 const importing = useAction()
+const isBusy = computed(() => importing.busy || !!runningState.value)
 const polling = new AbortController()
 onUnmounted(() => polling.abort())
 void restoreImport().then(() => {
+  if (checkedFile.value) {
+    const { kind, correct, grid } = checkedFile.value
+    Object.assign(options, { kind, correct, grid })
+    source.value = checkedFile.value.source
+  }
   isRestored.value = true
   void pollImport(polling.signal)
 })
@@ -48,19 +68,17 @@ watch(runningState, (state, previousState) => {
   emit('saved')
 })
 
-function onFileSelected(event: Event) {
-  file.value = (event.target as HTMLInputElement).files?.[0]
-  form.error = ''
+async function check(next: ImportSource) {
+  source.value = next
+  await clearImport()
+  // With `skip_faulty`, the valid rows are counted even if others have errors.
+  await startImport({ source: next, ...options }, { dry_run: true, skip_faulty: true })
+  void pollImport(polling.signal)
 }
 
-async function checkFile() {
-  const { name, lastModified } = file.value!
-  const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) throw new Error(t.changedFile)
-  const copy = new File([bytes], name, { lastModified })
-  // With `skip_faulty`, the valid rows are counted even if others have errors.
-  await startImport({ file: copy, ...values }, { dry_run: true, skip_faulty: true })
-  void pollImport(polling.signal)
+/** A preview follows the options. After an import they are meant for the next sheet or file. */
+function onOptionChange() {
+  if (source.value && job.value?.dry_run !== false) void importing.run(() => check(source.value!))
 }
 
 async function checkAgain(presentRows: number[]) {
@@ -72,64 +90,79 @@ async function importCheckedFile() {
   await startImport(checkedFile.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
   void pollImport(polling.signal)
 }
-
-function startOver() {
-  file.value = undefined
-  importing.error = ''
-  void clearImport()
-}
 </script>
 
 <template>
   <article class="page">
     <header>
       <h2>{{ t.title }}</h2>
-      <p class="soft">{{ t.start }}</p>
+      <p class="soft">
+        {{ t.start }}
+        <a v-if="canDownload" :href="href(url('/people/import-samples/{kind}', { kind: options.kind }))" download>
+          {{ t.sample }}
+        </a>
+      </p>
     </header>
     <p v-if="!isRestored">{{ words.loading }}</p>
-    <section v-else-if="runningState" class="way">
-      <div role="status">
-        <h3>{{ t.states[runningState] }}</h3>
-      </div>
-      <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[runningState]" />
-      <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
-      <p v-if="isPollingFailing" class="fault">{{ t.lost }}</p>
-      <p class="soft">{{ t.leave }}</p>
-    </section>
-    <ImportResult
-      v-else-if="job"
-      :job="job"
-      :file="checkedFile?.file.name"
-      :present-rows="checkedFile?.presentRows ?? []"
-      :busy="importing.busy"
-      :is-unanswered="isUnanswered"
-      :error="importing.error"
-      @confirm="importing.run(importCheckedFile)"
-      @answer="rows => importing.run(() => checkAgain(rows))"
-      @restart="startOver"
-    />
-    <AppForm v-else :form="form" :action="checkFile" :submit-label="form.busy ? t.sending : t.check">
-      <ChoiceField v-model="values.kind" :label="t.kind" :options="t.kinds" />
-      <FormField v-slot="{ control }" :label="t.file" :hint="`${t.fileHow} ${t.needed[values.kind]}`">
-        <input v-bind="control" class="input" type="file" required @change="onFileSelected" />
-      </FormField>
-      <p v-if="canDownload">
-        <a :href="href(url('/people/import-samples/{kind}', { kind: values.kind }))" download>{{ t.sample }}</a>
-      </p>
-      <CheckboxField
-        v-if="values.kind === 'persons' && (hasRole('clerk') || hasRole('committee'))"
-        v-model="values.correct"
-        :label="t.correct"
-        :hint="t.correctHow"
-      />
-      <template #buttons>
-        <p class="soft">{{ t.checkHow }}</p>
-      </template>
-    </AppForm>
+    <template v-else>
+      <fieldset class="options" :disabled="isBusy" @change="onOptionChange">
+        <ChoiceField v-model="options.kind" :label="t.kind" :options="t.kinds" />
+        <SelectField v-model="options.grid" :label="t.grid" :options="grids">
+          <option value="">{{ t.anyGrid }}</option>
+        </SelectField>
+        <CheckboxField
+          v-if="options.kind === 'persons' && (hasRole('clerk') || hasRole('committee'))"
+          v-model="options.correct"
+          :label="t.correct"
+          :hint="t.correctHow"
+        />
+      </fieldset>
+      <ImportFlow
+        :label="t.file"
+        :hint="`${t.fileHow} ${t.needed[options.kind]}`"
+        :field-names="t.fields"
+        :source="source"
+        :match="job?.match"
+        :busy="isBusy"
+        :error="importing.error"
+        @check="next => importing.run(() => check(next))"
+      >
+        <section v-if="runningState" class="way">
+          <div role="status">
+            <h3>{{ t.states[runningState] }}</h3>
+          </div>
+          <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[runningState]" />
+          <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
+          <p v-if="isPollingFailing" class="fault">{{ t.lost }}</p>
+          <p class="soft">{{ t.leave }}</p>
+        </section>
+        <ImportResult
+          v-else-if="job"
+          :job="job"
+          :has-file="!!checkedFile"
+          :present-rows="checkedFile?.presentRows ?? []"
+          :busy="importing.busy"
+          :is-unanswered="isUnanswered"
+          @confirm="importing.run(importCheckedFile)"
+          @answer="rows => importing.run(() => checkAgain(rows))"
+        />
+      </ImportFlow>
+    </template>
   </article>
 </template>
 
 <style scoped>
+.options {
+  display: grid;
+  align-items: start;
+  gap: var(--gap-4);
+  grid-column: 1 / -1;
+  grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
 .way {
   display: grid;
   gap: var(--gap-3);

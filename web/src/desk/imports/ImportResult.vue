@@ -3,7 +3,6 @@ import { computed, ref } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { canDownload } from '../../lib/capabilities'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese } from '../../words/words'
 import { t as frameWords } from '../frame/words'
 import NewPlaces from './NewPlaces.vue'
@@ -11,18 +10,17 @@ import { groupRowsByError, missingColumns, rowErrors } from './preview'
 import RowQuestions from './RowQuestions.vue'
 import { t } from './words'
 
-/** The result of an import or dry run: counts, errors by row, how the columns were read, and the next actions. */
+/** The result of an import or dry run: counts, errors by row, and the next actions. */
 const props = defineProps<{
   job: ImportView
-  file: string | undefined
+  hasFile: boolean
   /** The rows that had been confirmed when the file was checked. */
   presentRows: number[]
   busy: boolean
   /** The real import was sent but has had no response, so `job` is still the dry run. */
   isUnanswered: boolean
-  error: string
 }>()
-const emit = defineEmits<{ confirm: []; restart: []; answer: [presentRows: number[]] }>()
+const emit = defineEmits<{ confirm: []; answer: [presentRows: number[]] }>()
 
 const tickedRows = ref([...props.presentRows])
 const hasNewAnswers = computed(
@@ -31,9 +29,7 @@ const hasNewAnswers = computed(
     tickedRows.value.some(row => !props.presentRows.includes(row)),
 )
 const questions = computed(() =>
-  [...props.presentRows, ...(props.job.questions ?? [])]
-    .sort((a, b) => a - b)
-    .map(row => ({ row, label: t.isPresent(row) })),
+  (props.job.mentions ?? []).map(({ row, name, words }) => ({ row, label: t.mention(row, name, words) })),
 )
 const rowsByWarning = computed(() => groupRowsByError(props.job.warnings ?? []))
 
@@ -45,11 +41,15 @@ const heading = computed(() => {
   return state === 'refused' ? t.refused(faulty) : t.imported(faulty)
 })
 const visibleCounters = computed(() =>
-  (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
+  (['rows', 'new', 'corrected', 'known', 'completed', 'vacant', 'faulty'] as const).filter(
+    each => each === 'rows' || props.job[each],
+  ),
 )
 const missingColumnNames = computed(() => missingColumns(props.job))
 const rowsByError = computed(() => groupRowsByError(rowErrors(props.job)))
-const hasChanges = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
+const hasChanges = computed(() =>
+  (['new', 'corrected', 'completed', 'vacant', 'new_places'] as const).some(each => props.job[each]),
+)
 const canImport = computed(() => props.job.dry_run && props.job.state === 'done' && hasChanges.value)
 const MAX_ROWS_PER_ERROR = 5
 const MAX_LISTED_ROWS = 50
@@ -71,10 +71,9 @@ const skippedRowsText = computed(
   <section class="result">
     <div role="status">
       <h3 class="heading">{{ heading }}</h3>
-      <p v-if="file" class="soft name">{{ file }}</p>
       <p v-if="isUnanswered">{{ busy ? t.stay : t.unansweredHow }}</p>
       <p v-else-if="job.dry_run && job.state === 'done'">
-        {{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !file ? t.chooseAgain : '' }}
+        {{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !hasFile ? t.chooseAgain : '' }}
       </p>
       <p v-for="each in missingColumnNames" :key="each" class="fault">{{ t.missing[each] }}</p>
       <p v-if="canImport && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
@@ -103,14 +102,13 @@ const skippedRowsText = computed(
       </p>
     </div>
     <RowQuestions
-      v-if="job.dry_run && file"
+      v-if="job.dry_run && hasFile"
       v-model="tickedRows"
       :title="t.questions"
       :hint="t.questionsHow"
       :questions="questions"
       :disabled="busy"
     />
-    <ErrorMessage :error="error" />
     <div class="actions">
       <button
         v-if="hasNewAnswers"
@@ -121,10 +119,15 @@ const skippedRowsText = computed(
       >
         {{ t.checkAgain }}
       </button>
-      <button v-else-if="canImport && file" type="button" class="button main" :disabled="busy" @click="emit('confirm')">
+      <button
+        v-else-if="canImport && hasFile"
+        type="button"
+        class="button main"
+        :disabled="busy"
+        @click="emit('confirm')"
+      >
         {{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}
       </button>
-      <button type="button" class="button" :disabled="busy" @click="emit('restart')">{{ t.another }}</button>
     </div>
 
     <template v-if="rowsByError.size">
@@ -154,17 +157,6 @@ const skippedRowsText = computed(
       <p v-if="hasMoreErrors">{{ t.more }}</p>
     </template>
     <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
-  </section>
-  <section v-if="job.columns.length" class="beside">
-    <h3>{{ t.columns }}</h3>
-    <dl class="columns">
-      <div v-for="(each, index) in job.columns" :key="index">
-        <dt>{{ each.heading }}</dt>
-        <dd :class="{ soft: !each.read_as }">
-          {{ each.read_as ? (t.fields[each.read_as] ?? each.read_as) : t.ignored }}
-        </dd>
-      </div>
-    </dl>
     <p v-if="skippedRowsText" class="soft">{{ t.passedOver(skippedRowsText) }}</p>
   </section>
 </template>
@@ -176,7 +168,6 @@ const skippedRowsText = computed(
   gap: var(--gap-4);
   min-width: 0;
 }
-.name,
 td,
 dt,
 dd {
@@ -199,7 +190,6 @@ dd {
 .result .heading {
   font-size: var(--size-l);
 }
-.beside h3,
 caption {
   padding-bottom: var(--gap-2);
   font-size: var(--size-m);
@@ -213,12 +203,5 @@ caption {
 }
 th:first-child {
   width: 8rem;
-}
-.columns div {
-  display: grid;
-  gap: var(--gap-3);
-  padding: var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-  grid-template-columns: 1fr 1fr;
 }
 </style>

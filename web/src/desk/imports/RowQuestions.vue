@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks about the rows whose remark mentions a death or a departure. The model has the rows that are ticked. */
+/** Asks one question about several rows. The model has the rows that are ticked. */
 defineProps<{ title: string; hint: string; questions: { row: number; label: string }[]; disabled: boolean }>()
 const presentRows = defineModel<number[]>({ required: true })
 </script>

@@ -6,10 +6,13 @@ import { url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { loadLocal, saveLocal } from '../../storage/store'
 import { inChinese } from '../../words/words'
+import { buildUpload, type ImportSource } from './flow/source'
 
 /** A file and its import options. The bytes are held in memory, so that exactly what was checked is imported. */
 export interface ImportFile {
-  file: File
+  source: ImportSource
+  /** The grid of the addresses that name none, or ''. */
+  grid: string
   kind: string
   /** Whether the file's values replace differing ones on record. */
   correct: boolean
@@ -32,7 +35,7 @@ export const runningState = computed(() => {
 /** The progress could not be loaded. The job continues on the server. */
 export const isPollingFailing = shallowRef(false)
 
-/** The file of the last dry run. It does not survive a reload. */
+/** The file of the latest job. It does not survive a reload. */
 export const checkedFile = shallowRef<ImportFile>()
 
 /** The dry run whose file has been sent for the real import, until the server responds. */
@@ -63,17 +66,19 @@ export async function restoreImport(): Promise<void> {
 
 /** Upload a file and start its job. Throws: Problem, Unreachable. */
 export async function startImport(upload: ImportFile, mode: { dry_run: boolean; skip_faulty: boolean }): Promise<void> {
-  const fields = { kind: upload.kind, correct: upload.correct, ...mode, language: inChinese() ? 'zh' : 'en' }
-  const body = new FormData()
-  for (const [name, value] of Object.entries(fields)) body.append(name, String(value))
-  if (upload.presentRows?.length) body.append('present_rows', upload.presentRows.join(','))
-  body.append('file', upload.file)
+  const { source, presentRows, ...options } = upload
+  const body = buildUpload(source, {
+    ...options,
+    ...mode,
+    present_rows: presentRows,
+    language: inChinese() ? 'zh' : 'en',
+  })
   const previousId = submittedDryRunId.value
   // The server imports a file that it has received, even if this page closes before the response.
   if (!mode.dry_run) await saveSubmittedDryRunId(importId.value)
   try {
     const receipt = await api.post('/people/import-jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
-    checkedFile.value = mode.dry_run ? upload : undefined
+    checkedFile.value = upload
     await setCurrentImport(receipt.import_id)
     await saveSubmittedDryRunId(undefined)
   } catch (error) {

@@ -7,18 +7,17 @@ const zh = {
   kind: '文件内容',
   kinds: { persons: '居民', units: '房屋和产权人' } as Record<string, string>,
   file: '文件',
+  grid: '哪个网格的台账',
+  anyGrid: '不限，按文件里写的',
   fileHow: '表格（.xlsx、.xls、.et、.ods）或文本（.csv），最多5万行。标题、合计和多余的列可以保留。',
   sample: '下载空白表格',
   needed: {
     persons:
-      '必须有姓名和住址（小区、楼、单元、门牌，分列或写在一格），每人还要有身份证号，或出生日期和电话。新的楼栋请写明社区和网格。',
+      '必须有姓名和住址（小区、楼、单元、门牌，分列或写在一格），每人还要有身份证号，或出生日期和电话。有新楼栋的，请选好网格，或在文件里写明。',
     units: '必须有住址和建筑面积，每个产权人一行。',
   } as Record<string, string>,
   correct: '更正已登记的内容',
   correctHow: '与文件不同的，以文件为准。原来的内容留在记录中。',
-  check: '检查文件',
-  checkHow: '检查时不保存任何内容。',
-  changedFile: '文件打不开，可能已被修改或移走，请重新选择。',
 
   // Under way
   states: { queued: '正在排队', checking: '正在检查', writing: '正在导入' } as Record<string, string>,
@@ -42,13 +41,20 @@ const zh = {
     '文件可能已经导入，下面是导入前检查的结果。请重新选择同一份文件检查：已导入的行会算作“原已登记”，不会重复登记。',
   missing: {
     birthday:
-      '文件缺少“身份证号”或“出生日期”列，请补上其中一列。选举和表决的名册只列年满18周岁的居民，所以需要每个人的出生日期。',
-    phone: '文件缺少“身份证号”或“电话”列，请补上其中一列，用来确认居民的身份。',
+      '文件缺少“身份证号”或“出生日期”列，请在上面选出，或在文件里补上。选举和表决的名册只列年满18周岁的居民，所以需要每个人的出生日期。',
+    phone: '文件缺少“身份证号”或“电话”列，请在上面选出，或在文件里补上，用来确认居民的身份。',
   },
-  counts: { rows: '文件行数', new: '新登记', corrected: '更正', known: '原已登记', faulty: '有错误' },
+  counts: {
+    rows: '文件行数',
+    new: '新登记',
+    corrected: '更正',
+    known: '原已登记',
+    completed: '其中补充信息',
+    vacant: '标为空置',
+    faulty: '有错误',
+  },
   take: '导入',
   takeRight: (n: number): string => `只导入正确的${n}行`,
-  another: '选择另一份文件',
   download: '下载有错误的行',
   downloadHow: '表格中写明了每行的原因。改好后可以直接导入。一天后删除。',
 
@@ -66,16 +72,14 @@ const zh = {
   inRows: (text: string, rows: string): string => `${text}（第${rows}行）`,
   downloadWarned: '下载这些行',
   questions: '这些人还在吗？',
-  questionsHow: '这些行提到去世或迁出，但说的可能是别人，如“配偶已故”。请对照文件，勾选本人仍在的行；不勾选的不导入。',
-  isPresent: (row: number): string => `第${row}行：本人仍在`,
+  questionsHow: '这些行提到去世或迁出，但说的可能是别人，如“配偶已故”。请勾选本人仍在的行；不勾选的不导入。',
+  mention: (row: number, name: string, words: string): string => `第${row}行 ${name}：“${words}”`,
   checkAgain: '确认并重新检查',
 
   faults: '有错误的行',
   row: '行号',
   wrong: '原因',
   more: '这里只列出一部分，其余在下载的表格中。',
-  columns: '每一列读作',
-  ignored: '未使用',
   otherPhones: (count: number, rows: string): string =>
     `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请由社区勾选“更正已登记的内容”后重新导入。`,
   passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注、空户）：${rows}`,
@@ -119,8 +123,6 @@ const zh = {
     place: '位置编码',
     relation: '与户主关系',
     since: '开始日期',
-    remark: '备注（只检查，不保存）',
-    status: '人员状态（只检查，不保存）',
     use: '用途',
   } as Record<string, string>,
 }
@@ -132,19 +134,18 @@ const en: typeof zh = {
   kind: 'The file contains',
   kinds: { persons: 'Residents', units: 'Flats and owners' },
   file: 'File',
+  grid: 'The grid that it covers',
+  anyGrid: 'Any, as the file says',
   fileHow:
     'A workbook (.xlsx, .xls, .et, .ods) or text (.csv) with up to 50,000 rows. Titles, totals and further columns may stay.',
   sample: 'Download a template',
   needed: {
     persons:
-      'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number, or a date of birth and a phone. A new building needs its community and grid.',
+      'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number, or a date of birth and a phone. A new building needs its grid, chosen above or named in the file.',
     units: 'It needs the address of each unit and its area, with one row for each owner.',
   },
   correct: 'Correct what is on record',
   correctHow: 'Where the file differs, the file counts. The earlier values stay on record.',
-  check: 'Check the file',
-  checkHow: 'Checking saves nothing.',
-  changedFile: 'The file cannot be opened. It may have been changed or moved: choose it again.',
 
   states: { queued: 'Waiting for its turn', checking: 'Checking', writing: 'Importing' },
   sending: 'Uploading',
@@ -167,14 +168,21 @@ const en: typeof zh = {
     'The file may have been imported; below is the check from before. Choose the same file and check it again: imported rows count as “On record before”, and nobody is registered twice.',
   missing: {
     birthday:
-      'The file has no column for the identity number or the date of birth: add one of them. The rolls for elections and votes list only adults, so everybody needs a date of birth.',
+      'The file has no column for the identity number or the date of birth: choose one above or add it. The rolls for elections and votes list only adults, so everybody needs a date of birth.',
     phone:
-      'The file has no column for the identity number or the phone: add one of them, so that residents can be identified.',
+      'The file has no column for the identity number or the phone: choose one above or add it, so that residents can be identified.',
   },
-  counts: { rows: 'Rows', new: 'New', corrected: 'Corrected', known: 'On record before', faulty: 'With errors' },
+  counts: {
+    rows: 'Rows',
+    new: 'New',
+    corrected: 'Corrected',
+    known: 'On record before',
+    completed: 'Of these, with new facts',
+    vacant: 'Marked as empty',
+    faulty: 'With errors',
+  },
   take: 'Import',
   takeRight: n => (n === 1 ? 'Import only the right row' : `Import only the ${n} right rows`),
-  another: 'Choose another file',
   download: 'Download the rows with errors',
   downloadHow:
     'The table says what is wrong with each. Once they are right, import it as it is. It is deleted after a day.',
@@ -194,16 +202,14 @@ const en: typeof zh = {
   downloadWarned: 'Download these rows',
   questions: 'Are these people still here?',
   questionsHow:
-    'These rows mention a death or a move, which may be somebody else’s, as in “spouse deceased”. Look at them in your file and tick those who are still here. The others are not imported.',
-  isPresent: row => `Row ${row}: still here`,
+    'These rows mention a death or a move, which may be somebody else’s, as in “spouse deceased”. Tick those who are still here. The others are not imported.',
+  mention: (row, name, words) => `Row ${row}, ${name}: “${words}”`,
   checkAgain: 'Confirm and check again',
 
   faults: 'Rows with errors',
   row: 'Row',
   wrong: 'What is wrong',
   more: 'These are only some. The others are in the table that you can download.',
-  columns: 'How each column was read',
-  ignored: 'not used',
   otherPhones: (count, rows) =>
     `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, the community imports the file again with corrections.`,
   passedOver: rows => `Rows that are no person or flat, such as totals, notes and vacant homes: ${rows}`,
@@ -247,8 +253,6 @@ const en: typeof zh = {
     place: 'code of the place',
     relation: 'relation to the head',
     since: 'date it begins',
-    remark: 'remark (checked, not stored)',
-    status: 'status (checked, not stored)',
     use: 'use',
   },
 }

@@ -5,13 +5,14 @@ import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
-import FormField from '../../forms/FormField.vue'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { localized } from '../../words/words'
 import { isLocalhostLink, loadPlaces, loadStaff, unprintedSlips, staff } from '../accounts/staff'
 import { t as frameWords } from '../frame/words'
+import ImportFlow from '../imports/flow/ImportFlow.vue'
+import { buildUpload, isSettled, type ImportSource } from '../imports/flow/source'
 import RowQuestions from '../imports/RowQuestions.vue'
 import { t as accounts } from '../words'
 import InvitationSlips from './InvitationSlips.vue'
@@ -24,12 +25,13 @@ import { t } from './words'
 /** Creates accounts from a staff list: preview the file, import it, then print the invitation slips. */
 const emit = defineEmits<{ saved: [] }>()
 
-const file = shallowRef<File>()
+const source = shallowRef<ImportSource>()
 const staffList = shallowRef<ListedStaff>()
 const postsToEnd = ref<string[]>([])
-/** The questions of the first preview. They stay on the page once answered, so that an answer can be changed. */
+/** The questions of this file's previews. They stay on the page once answered, so that an answer can be changed. */
 const questions = shallowRef<ListedStaff['faults']>([])
 const presentRows = ref<number[]>([])
+const separateRows = ref<number[]>([])
 const hasNewAnswers = ref(false)
 const isImported = ref(false)
 const wasPrinted = ref(false)
@@ -44,12 +46,9 @@ const countOutcome = (outcome: ListedPerson['outcome']) =>
 const newCount = computed(() => countOutcome('new'))
 const extendedCount = computed(() => countOutcome('extended'))
 const knownCount = computed(() => countOutcome('known'))
-/** Labels for the people whose several rows in the file go into one account. */
-const mergedNames = computed(() =>
-  (staffList.value?.people ?? [])
-    .filter(each => each.rows.length > 1 && each.outcome !== 'known')
-    .map(each => t.inRows(each.display_name, each.rows)),
-)
+const questionsAbout = (code: string) =>
+  questions.value.filter(each => each.code === code).map(each => ({ row: each.row, label: describeRow(each) }))
+const warnings = computed(() => staffList.value?.warnings?.filter(each => each.code !== 'same_name'))
 const changeCount = computed(() => (isImported.value ? 0 : newCount.value + extendedCount.value))
 const endedPostCount = computed(
   () => staffList.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length,
@@ -70,28 +69,23 @@ const accountsToInvite = computed(() =>
   accountsWithoutSlip.value.filter(each => includesMailed.value || !wasMailed(each)),
 )
 
-async function onFileSelected(event: Event) {
-  file.value = (event.target as HTMLInputElement).files?.[0]
+async function check(next: ImportSource) {
+  source.value = next
   staffList.value = undefined
   postsToEnd.value = []
   presentRows.value = []
-  uploading.error = ''
-  if (file.value) await uploading.run(previewFile)
-}
-
-/** Reset the file input, so that choosing the same file again fires `change`. */
-function clearFile(event: Event) {
-  ;(event.target as HTMLInputElement).value = ''
-  file.value = undefined
-  staffList.value = undefined
+  separateRows.value = []
+  questions.value = []
+  await uploading.run(previewFile)
 }
 
 function upload({ dryRun }: { dryRun: boolean }): Promise<ListedStaff> {
-  const body = new FormData()
-  body.append('dry_run', String(dryRun))
-  if (postsToEnd.value.length) body.append('ending', postsToEnd.value.join(','))
-  if (presentRows.value.length) body.append('present_rows', presentRows.value.join(','))
-  body.append('file', file.value!)
+  const body = buildUpload(source.value!, {
+    dry_run: dryRun,
+    ending: postsToEnd.value,
+    present_rows: presentRows.value,
+    separate_rows: separateRows.value,
+  })
   return api.post('/staff-lists', body, { timeoutS: STAFFING_TIMEOUT_S })
 }
 
@@ -101,7 +95,8 @@ let isOutcomeUnknown = false
 async function previewFile() {
   const [response] = await Promise.all([upload({ dryRun: true }), loadPlaces({ reload: true }), loading.run(loadStaff)])
   staffList.value = response
-  if (!presentRows.value.length) questions.value = response.faults.filter(each => each.code === 'may_be_gone')
+  const raised = [...questions.value, ...response.faults, ...(response.warnings ?? [])]
+  questions.value = [...new Map(raised.map(each => [`${each.row} ${each.code}`, each])).values()]
   hasNewAnswers.value = false
   postsToEnd.value = []
   isImported.value = isOutcomeUnknown = false
@@ -148,62 +143,69 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
       </p>
       <p class="soft">{{ t.postsHow }}</p>
       <p class="soft">{{ t.phoneHow }}</p>
-      <FormField v-slot="{ control }" :label="t.file" :hint="t.fileHow">
-        <input
-          v-bind="control"
-          class="input"
-          type="file"
-          :disabled="uploading.busy || issuing.busy"
-          @click="clearFile"
-          @change="onFileSelected"
-        />
-      </FormField>
-      <ErrorMessage :error="uploading.error" />
-      <p v-if="uploading.busy && !staffList" role="status">{{ t.checking }}</p>
-      <template v-if="staffList">
-        <p v-if="isImported" role="status">
-          {{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }}
-          {{ mailedCount ? t.mailed(mailedCount) : '' }}
-        </p>
-        <p v-else role="status">{{ t.preview(newCount, extendedCount, knownCount) }}</p>
-        <p v-if="knownWithoutSlipCount">{{ t.knownWaiting(knownWithoutSlipCount) }}</p>
-        <p v-if="staffList.faults.length" class="fault">{{ t.faultsBelow(staffList.faults.length) }}</p>
-        <p v-if="mergedNames.length && !isImported" class="fault" role="status">{{ t.namesakes(mergedNames) }}</p>
-        <p v-for="each in staffList.warnings" :key="each.row">{{ describeRow(each) }}</p>
-        <RowQuestions
-          v-if="!isImported"
-          v-model="presentRows"
-          :title="t.questions"
-          :hint="t.questionsHow"
-          :questions="questions.map(each => ({ row: each.row, label: describeRow(each) }))"
-          :disabled="uploading.busy"
-          @update:model-value="hasNewAnswers = true"
-        />
-        <UnlistedPosts
-          v-model="postsToEnd"
-          :people="staffList.people"
-          :is-imported="isImported"
-          :disabled="uploading.busy"
-        />
-        <button
-          v-if="hasNewAnswers"
-          type="button"
-          class="button main"
-          :disabled="uploading.busy"
-          @click="uploading.run(previewFile)"
-        >
-          {{ t.checkAgain }}
-        </button>
-        <button
-          v-else-if="changeCount || postsToEnd.length"
-          type="button"
-          class="button main"
-          :disabled="uploading.busy || issuing.busy"
-          @click="uploading.run(importFile, onImportError)"
-        >
-          {{ postsToEnd.length ? t.loadAndEnd(changeCount, postsToEnd.length) : t.load(changeCount) }}
-        </button>
-      </template>
+      <ImportFlow
+        :label="t.file"
+        :hint="t.fileHow"
+        :field-names="t.fields"
+        :source="source"
+        :match="staffList?.match"
+        :busy="uploading.busy || issuing.busy"
+        :error="uploading.error"
+        @check="check"
+      >
+        <template v-if="staffList">
+          <p v-if="isImported" role="status">
+            {{ t.loaded(newCount, extendedCount) }} {{ endedPostCount ? t.endedPosts(endedPostCount) : '' }}
+            {{ mailedCount ? t.mailed(mailedCount) : '' }}
+          </p>
+          <p v-else role="status">{{ t.preview(newCount, extendedCount, knownCount) }}</p>
+          <p v-if="knownWithoutSlipCount">{{ t.knownWaiting(knownWithoutSlipCount) }}</p>
+          <p v-if="staffList.faults.length" class="fault">{{ t.faultsBelow(staffList.faults.length) }}</p>
+          <p v-for="each in warnings" :key="each.row">{{ describeRow(each) }}</p>
+          <RowQuestions
+            v-if="!isImported"
+            v-model="presentRows"
+            :title="t.questions"
+            :hint="t.questionsHow"
+            :questions="questionsAbout('may_be_gone')"
+            :disabled="uploading.busy"
+            @update:model-value="hasNewAnswers = true"
+          />
+          <RowQuestions
+            v-if="!isImported"
+            v-model="separateRows"
+            :title="t.namesakes"
+            :hint="t.namesakesHow"
+            :questions="questionsAbout('same_name')"
+            :disabled="uploading.busy"
+            @update:model-value="hasNewAnswers = true"
+          />
+          <UnlistedPosts
+            v-model="postsToEnd"
+            :people="staffList.people"
+            :is-imported="isImported"
+            :disabled="uploading.busy"
+          />
+          <button
+            v-if="hasNewAnswers"
+            type="button"
+            class="button main"
+            :disabled="uploading.busy"
+            @click="uploading.run(previewFile)"
+          >
+            {{ t.checkAgain }}
+          </button>
+          <button
+            v-else-if="changeCount || postsToEnd.length"
+            type="button"
+            class="button main"
+            :disabled="uploading.busy || issuing.busy"
+            @click="uploading.run(importFile, onImportError)"
+          >
+            {{ postsToEnd.length ? t.loadAndEnd(changeCount, postsToEnd.length) : t.load(changeCount) }}
+          </button>
+        </template>
+      </ImportFlow>
     </div>
 
     <section
@@ -243,7 +245,7 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
         </template>
       </template>
     </section>
-    <StaffPreview v-if="staffList" :list="staffList" />
+    <StaffPreview v-if="staffList && isSettled(staffList.match)" :list="staffList" />
   </article>
 </template>
 

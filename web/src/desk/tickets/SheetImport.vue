@@ -8,8 +8,8 @@ import { canDownload } from '../../lib/capabilities'
 import { offeredPlaces, findPlace } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
 import { formatFullDateTime } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
+import ImportFlow from '../imports/flow/ImportFlow.vue'
 import { downloadResults, useSheetImport, type ImportKind } from './importer'
 import { rowsWithDifferentGrid, rowsToPlaceTogether } from './placing'
 import SheetDangers from './SheetDangers.vue'
@@ -18,7 +18,7 @@ import SheetDangers from './SheetDangers.vue'
 const props = defineProps<{ kind: ImportKind }>()
 const emit = defineEmits<{ imported: [] }>()
 const MAX_VISIBLE_ROWS = 200
-const { file, report, isImported, mapping, unfinished, openFile, mapColumn, importAll } = useSheetImport(props.kind)
+const { source, report, isImported, mapping, unfinished, check, importAll } = useSheetImport(props.kind)
 const importing = useAction()
 
 const placeOptions = computed(() =>
@@ -73,210 +73,148 @@ function placeRow(row: SheetFault, codes: string[]) {
   lastPlaced.value = row
 }
 
-function onFileChange(event: Event) {
-  const input = event.target as HTMLInputElement
-  const picked = input.files?.[0]
-  // Clear the input, so that the same file can be selected again after it is corrected.
-  if (picked) void importing.run(() => openFile(picked)).then(() => (input.value = ''))
-}
-const onColumnChange = (field: string, event: Event) =>
-  importing.run(() => mapColumn(field, (event.target as HTMLSelectElement).value))
 const startImport = () => importing.run(() => importAll().finally(() => emit('imported')), onImportError)
 function onImportError(error: unknown) {
   const isPartlyImported = !!report.value?.left
   const hasOwnMessage = isFinalRefusal(error) || isPartlyImported
   if (!hasOwnMessage) importing.error = t.unanswered
 }
-const exportResults = () => importing.run(() => downloadResults(file.value!, report.value!.columns))
+const exportResults = () => importing.run(() => downloadResults(source.value!))
 </script>
 
 <template>
-  <section class="sheet">
-    <p v-if="unfinished.values.name && !file" class="fault" role="alert">
-      {{ t.unfinished(unfinished.values.name) }}
-      <button type="button" class="button plain" @click="unfinished.reset()">{{ t.understood }}</button>
-    </p>
-    <div class="field">
-      <label class="picker">
-        <span class="label">{{ t.file[kind] }}</span>
-        <input
-          id="sheet"
-          class="unseen"
-          type="file"
-          accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt"
-          :disabled="importing.busy"
-          aria-describedby="sheet-how"
-          @change="onFileChange"
-        />
-        <span class="button">{{ file ? t.chooseAgain : t.choose }}</span>
-      </label>
-      <p id="sheet-how" class="soft">{{ t.fileHow[kind] }}</p>
-    </div>
-    <template v-if="report">
-      <h3>{{ file?.name }}</h3>
-      <SheetDangers :report="report" :busy="importing.busy" @import="startImport" />
-      <p v-if="report.missing.length" class="fault" role="alert">
-        {{ t.missing(report.missing.map(each => t.fields[each]!)) }}
+  <ImportFlow
+    :label="t.file[kind]"
+    :hint="t.fileHow[kind]"
+    :field-names="t.fields"
+    :source="source"
+    :match="report?.match"
+    :busy="importing.busy"
+    :error="importing.error"
+    @check="next => importing.run(() => check(next))"
+  >
+    <template #urgent>
+      <p v-if="unfinished.values.name && !source" class="fault" role="alert">
+        {{ t.unfinished(unfinished.values.name) }}
+        <button type="button" class="button plain" @click="unfinished.reset()">{{ t.understood }}</button>
       </p>
-      <details :open="lacksPhones || (!isImported && !report.known)">
-        <summary>{{ t.columns }}</summary>
-        <div class="columns">
-          <div v-for="(heading, field) in report.columns" :key="field" class="field">
-            <label :for="`column-${field}`">{{ t.fields[field] }}</label>
-            <select
-              :id="`column-${field}`"
-              class="input"
-              :value="heading"
-              :disabled="importing.busy"
-              @change="onColumnChange(field, $event)"
-            >
-              <option value="">{{ t.notRead }}</option>
-              <option v-for="option in report.headings" :key="option" :value="option">{{ option }}</option>
-            </select>
-          </div>
-        </div>
+      <SheetDangers v-if="report" :report="report" :busy="importing.busy" @import="startImport" />
+    </template>
+    <template v-if="report">
+      <ul v-if="!isImported && report.samples?.length">
+        <li v-for="sample in report.samples" :key="sample.number" class="soft">
+          {{
+            [sample.number, sample.excerpt, sample.address, sample.at && t.dueBy(formatFullDateTime(sample.at))]
+              .filter(Boolean)
+              .join(' · ')
+          }}
+        </li>
+      </ul>
+      <p class="counts" role="status">
+        {{ summary }} {{ report.left ? (importing.busy ? t.left : t.stopped)(report.left) : '' }}
+      </p>
+      <p v-if="report.rescheduled" class="counts" role="status">
+        {{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}
+      </p>
+      <p v-for="(right, wrong) in report.renumbered" :key="wrong" class="counts" role="status">
+        {{ t.toRenumber(String(wrong), right) }}
+      </p>
+      <p v-if="report.updated" class="counts" role="status">
+        {{ (isImported || report.left ? t.updated : t.toUpdate)(report.updated) }}
+      </p>
+      <section v-if="unplacedRows.length">
+        <h3>{{ t.unplaced }}</h3>
+        <p class="soft">{{ t.unplacedHow }}</p>
         <ul>
-          <li v-for="sample in report.samples" :key="sample.number" class="soft">
-            {{
-              [sample.number, sample.excerpt, sample.address, sample.at && t.dueBy(formatFullDateTime(sample.at))]
-                .filter(Boolean)
-                .join(' · ')
-            }}
+          <li v-for="unplacedRow in unplacedRows.slice(0, MAX_VISIBLE_ROWS)" :key="unplacedRow.row" class="placing">
+            <label :for="`grid-${unplacedRow.row}`">{{ t.row(unplacedRow.row) }} {{ unplacedRow.value }}</label>
+            <PickField
+              :id="`grid-${unplacedRow.row}`"
+              :model-value="mapping.grids[unplacedRow.row] ? [mapping.grids[unplacedRow.row]!] : []"
+              :label="t.grid"
+              :items="placeOptions"
+              @update:model-value="placeRow(unplacedRow, $event)"
+            />
+            <button
+              v-if="unplacedRow === lastPlaced && mapping.grids[unplacedRow.row] && conflictingRows.length"
+              type="button"
+              class="button plain alike"
+              @click="setGrid(conflictingRows, [mapping.grids[unplacedRow.row]!])"
+            >
+              {{ t.alike(conflictingRows.length) }}
+            </button>
+          </li>
+          <li v-if="rowsWithoutGrid.length > 1" class="placing">
+            <label for="grid-rest">{{ t.rest(rowsWithoutGrid.length) }}</label>
+            <PickField
+              id="grid-rest"
+              :model-value="[]"
+              :label="t.grid"
+              :items="placeOptions"
+              @update:model-value="setGrid(rowsWithoutGrid, $event)"
+            />
           </li>
         </ul>
-      </details>
-      <template v-if="!report.missing.length">
-        <p class="counts" role="status">
-          {{ summary }} {{ report.left ? (importing.busy ? t.left : t.stopped)(report.left) : '' }}
-        </p>
-        <p v-if="report.rescheduled" class="counts" role="status">
-          {{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}
-        </p>
-        <p v-for="(right, wrong) in report.renumbered" :key="wrong" class="counts" role="status">
-          {{ t.toRenumber(String(wrong), right) }}
-        </p>
-        <p v-if="report.updated" class="counts" role="status">
-          {{ (isImported || report.left ? t.updated : t.toUpdate)(report.updated) }}
-        </p>
-        <section v-if="unplacedRows.length">
-          <h3>{{ t.unplaced }}</h3>
-          <p class="soft">{{ t.unplacedHow }}</p>
-          <ul>
-            <li v-for="unplacedRow in unplacedRows.slice(0, MAX_VISIBLE_ROWS)" :key="unplacedRow.row" class="placing">
-              <label :for="`grid-${unplacedRow.row}`">{{ t.row(unplacedRow.row) }} {{ unplacedRow.value }}</label>
-              <PickField
-                :id="`grid-${unplacedRow.row}`"
-                :model-value="mapping.grids[unplacedRow.row] ? [mapping.grids[unplacedRow.row]!] : []"
-                :label="t.grid"
-                :items="placeOptions"
-                @update:model-value="placeRow(unplacedRow, $event)"
-              />
-              <button
-                v-if="unplacedRow === lastPlaced && mapping.grids[unplacedRow.row] && conflictingRows.length"
-                type="button"
-                class="button plain alike"
-                @click="setGrid(conflictingRows, [mapping.grids[unplacedRow.row]!])"
-              >
-                {{ t.alike(conflictingRows.length) }}
-              </button>
-            </li>
-            <li v-if="rowsWithoutGrid.length > 1" class="placing">
-              <label for="grid-rest">{{ t.rest(rowsWithoutGrid.length) }}</label>
-              <PickField
-                id="grid-rest"
-                :model-value="[]"
-                :label="t.grid"
-                :items="placeOptions"
-                @update:model-value="setGrid(rowsWithoutGrid, $event)"
-              />
-            </li>
-          </ul>
-        </section>
-        <section v-if="report.reworded?.length">
-          <h3>{{ t.reworded }}</h3>
-          <p class="soft">{{ t.rewordedHow }}</p>
-          <ul>
-            <li v-for="change in report.reworded" :key="change.row">
-              {{ t.row(change.row) }} {{ change.text }}
-              <a :href="`/cases/${change.case_id}`" target="_blank">{{ t.open }}</a>
-            </li>
-          </ul>
-        </section>
-        <section v-if="rowErrors.length">
-          <h3>{{ t.faults }}</h3>
-          <ul>
-            <li v-for="rowError in rowErrors.slice(0, MAX_VISIBLE_ROWS)" :key="`${rowError.row} ${rowError.cause}`">
-              {{ t.row(rowError.row) }} {{ t.causes[rowError.cause]!(rowError.value ?? '') }}
-            </li>
-          </ul>
-          <p v-if="rowErrors.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
-        </section>
-        <section v-if="rowWarnings.length">
-          <h3>{{ t.untidy }}</h3>
-          <ul>
-            <li v-for="warning in rowWarnings.slice(0, MAX_VISIBLE_ROWS)" :key="`${warning.row} ${warning.cause}`">
-              {{ t.row(warning.row) }} {{ warningText(warning) }}
-            </li>
-          </ul>
-          <p v-if="rowWarnings.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
-        </section>
-        <p v-if="invalidPhoneRows?.length">
-          <strong>{{ t.badPhones(invalidPhoneRows) }}</strong>
-          {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}
-        </p>
-        <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
-        <div class="wrap">
-          <button
-            v-if="importableCount || report.left"
-            type="button"
-            class="button"
-            :class="{ main: !report.waiting_dangers?.length }"
-            :disabled="importing.busy"
-            @click="startImport"
-          >
-            {{ report.left ? t.resume : t.take(importableCount) }}
-          </button>
-          <button
-            v-if="canDownload && kind === 'tickets' && (isImported || report.known)"
-            type="button"
-            class="button"
-            :disabled="importing.busy"
-            @click="exportResults"
-          >
-            {{ t.results }}
-          </button>
-        </div>
-      </template>
+      </section>
+      <section v-if="report.reworded?.length">
+        <h3>{{ t.reworded }}</h3>
+        <p class="soft">{{ t.rewordedHow }}</p>
+        <ul>
+          <li v-for="change in report.reworded" :key="change.row">
+            {{ t.row(change.row) }} {{ change.text }}
+            <a :href="`/cases/${change.case_id}`" target="_blank">{{ t.open }}</a>
+          </li>
+        </ul>
+      </section>
+      <section v-if="rowErrors.length">
+        <h3>{{ t.faults }}</h3>
+        <ul>
+          <li v-for="rowError in rowErrors.slice(0, MAX_VISIBLE_ROWS)" :key="`${rowError.row} ${rowError.cause}`">
+            {{ t.row(rowError.row) }} {{ t.causes[rowError.cause]!(rowError.value ?? '') }}
+          </li>
+        </ul>
+        <p v-if="rowErrors.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
+      </section>
+      <section v-if="rowWarnings.length">
+        <h3>{{ t.untidy }}</h3>
+        <ul>
+          <li v-for="warning in rowWarnings.slice(0, MAX_VISIBLE_ROWS)" :key="`${warning.row} ${warning.cause}`">
+            {{ t.row(warning.row) }} {{ warningText(warning) }}
+          </li>
+        </ul>
+        <p v-if="rowWarnings.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
+      </section>
+      <p v-if="invalidPhoneRows?.length">
+        <strong>{{ t.badPhones(invalidPhoneRows) }}</strong>
+        {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}
+      </p>
+      <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
+      <div class="wrap">
+        <button
+          v-if="importableCount || report.left"
+          type="button"
+          class="button"
+          :class="{ main: !report.waiting_dangers?.length }"
+          :disabled="importing.busy"
+          @click="startImport"
+        >
+          {{ report.left ? t.resume : t.take(importableCount) }}
+        </button>
+        <button
+          v-if="canDownload && kind === 'tickets' && (isImported || report.known)"
+          type="button"
+          class="button"
+          :disabled="importing.busy"
+          @click="exportResults"
+        >
+          {{ t.results }}
+        </button>
+      </div>
     </template>
-    <p v-if="importing.busy" class="soft" role="status">{{ t.working }}</p>
-    <ErrorMessage :error="importing.error" />
-  </section>
+  </ImportFlow>
 </template>
 
 <style scoped>
-.sheet {
-  display: grid;
-  gap: var(--gap-4);
-  grid-column: 1 / -1;
-  grid-template-columns: minmax(0, 1fr);
-  overflow-wrap: anywhere;
-}
-.picker {
-  position: relative;
-  display: grid;
-  gap: var(--gap-2);
-  justify-items: start;
-}
-summary {
-  padding: var(--gap-2) 0;
-  cursor: pointer;
-}
-.columns {
-  display: grid;
-  gap: var(--gap-3);
-  margin-bottom: var(--gap-3);
-  grid-template-columns: repeat(auto-fill, minmax(10rem, 1fr));
-}
 li {
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);

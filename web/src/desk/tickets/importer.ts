@@ -5,24 +5,17 @@ import type { SheetReport } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { useForm } from '../../forms/form'
 import { uuid } from '../../lib/uuid'
+import { buildUpload, type ImportSource } from '../imports/flow/source'
 
 export type ImportKind = 'tickets' | 'history'
 const UPLOAD_TIMEOUT_S = 180
 
-function buildUpload(file: File, fields: Record<string, unknown>): FormData {
-  const body = new FormData()
-  for (const [name, value] of Object.entries(fields))
-    body.append(name, typeof value === 'string' ? value : JSON.stringify(value))
-  body.append('file', file)
-  return body
-}
-
 /** Download a file of tickets again, with the results in its rows. Throws: Problem, Unreachable. */
-export const downloadResults = (file: File, columns: object): Promise<void> =>
+export const downloadResults = (source: ImportSource): Promise<void> =>
   download(
     '/city-tickets/results',
-    { body: buildUpload(file, { columns }), timeoutS: UPLOAD_TIMEOUT_S },
-    `${t.resultsOf(file.name.replace(/\.\w+$/, ''))}.xlsx`,
+    { body: buildUpload(source), timeoutS: UPLOAD_TIMEOUT_S },
+    `${t.resultsOf(source.file.name.replace(/\.\w+$/, ''))}.xlsx`,
   )
 
 /** Download the results of the tickets that were imported on a day. Throws: Problem, Unreachable. */
@@ -47,41 +40,42 @@ function mergeReports(total: SheetReport | undefined, part: SheetReport): SheetR
 
 /** Check a spreadsheet, map its columns and places, and import it. The file is not stored on the device. */
 export function useSheetImport(kind: ImportKind) {
-  const file = shallowRef<File>()
+  const source = shallowRef<ImportSource>()
   const report = shallowRef<SheetReport>()
   const isImported = ref(false)
-  const mapping = reactive({ columns: {} as Record<string, string>, grids: {} as Record<string, string> })
+  const mapping = reactive({ grids: {} as Record<string, string> })
   /** Holds the file's name during an import, so that an interruption can be reported after a reload. */
   const unfinished = useForm({ draft: `import ${kind}`, initial: { name: '' } })
   let importId = ''
   const unplacedRows = () => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? []
 
   function upload({ dryRun, start = 0 }: { dryRun: boolean; start?: number | undefined }): Promise<SheetReport> {
-    const common = { columns: mapping.columns, dry_run: dryRun }
     const options = { timeoutS: UPLOAD_TIMEOUT_S }
     return kind === 'tickets'
       ? api.post(
           '/city-tickets/imports',
-          buildUpload(file.value!, { ...common, grids: dryRun ? {} : mapping.grids }),
+          buildUpload(source.value!, { dry_run: dryRun, grids: JSON.stringify(dryRun ? {} : mapping.grids) }),
           options,
         )
-      : api.post('/history/imports', buildUpload(file.value!, { ...common, start, import_id: importId }), options)
+      : api.post(
+          '/history/imports',
+          buildUpload(source.value!, { dry_run: dryRun, start, import_id: importId }),
+          options,
+        )
   }
 
-  async function check(): Promise<void> {
-    report.value = await upload({ dryRun: true })
-    isImported.value = false
-  }
-
-  async function openFile(picked: File): Promise<void> {
-    const earlier = picked.name === file.value?.name ? unplacedRows() : []
+  async function check(next: ImportSource): Promise<void> {
+    const earlier = next.file.name === source.value?.file.name ? unplacedRows() : []
+    const hasSameRows = next.file === source.value?.file && next.sheet === report.value?.match?.sheet
     const { grids } = mapping
     report.value = undefined
-    Object.assign(mapping, { columns: {}, grids: {} })
-    importId = uuid()
-    // Copy the file, so that saving it again cannot change it between the check and the import.
-    file.value = new File([await picked.arrayBuffer()], picked.name)
-    await check()
+    if (!hasSameRows) {
+      mapping.grids = {}
+      importId = uuid()
+    }
+    source.value = next
+    isImported.value = false
+    report.value = await upload({ dryRun: true })
     // Rows shift in a corrected file, so carry the selected grids over by address, where that is unambiguous.
     for (const { row, address } of unplacedRows()) {
       const [grid, ...others] = new Set(earlier.filter(each => each.address === address).map(each => grids[each.row]))
@@ -89,21 +83,11 @@ export function useSheetImport(kind: ImportKind) {
     }
   }
 
-  /** Read a field from the column with this heading, taking the column away from any other field. */
-  async function mapColumn(field: string, heading: string): Promise<void> {
-    const others = Object.entries(report.value!.columns).filter(([, each]) => !heading || each !== heading)
-    mapping.columns = {
-      ...Object.fromEntries(others.filter(([name, each]) => each || name in mapping.columns)),
-      [field]: heading,
-    }
-    await check()
-  }
-
   /** Import every row. A long file takes several requests; each response says how many rows are left. */
   async function importAll(): Promise<void> {
     // A resumed import keeps the dangers and warnings of the rows already imported.
     let total = report.value?.left ? report.value : undefined
-    unfinished.values.name = file.value!.name
+    unfinished.values.name = source.value!.file.name
     do {
       const part = await upload({ dryRun: false, start: total?.next_start })
       total = mergeReports(total, part)
@@ -113,5 +97,5 @@ export function useSheetImport(kind: ImportKind) {
     unfinished.reset()
   }
 
-  return { file, report, isImported, mapping, unfinished, openFile, mapColumn, importAll }
+  return { source, report, isImported, mapping, unfinished, check, importAll }
 }

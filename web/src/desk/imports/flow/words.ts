@@ -1,0 +1,34 @@
+import { bilingual } from '../../../words/words'
+
+const zh = {
+  choose: '选择文件',
+  chooseAgain: '重新选择文件',
+  unreadable: '文件打不开，可能已被修改或移走，请重新选择。',
+  sheet: '工作表',
+  chooseSheet: '请选择工作表',
+  sheetHow: (count: number): string => `文件里有${count}张表，一次导入一张。导完可以在这里选下一张。`,
+  unnamedSheet: (number: number): string => `第${number}张表`,
+  columns: '各列怎样对应（导入后会记住）',
+  unused: '（不用）',
+  missing: (fields: string[]): string => `请在下面选出哪一列是“${fields.join('”和“')}”。`,
+  working: '正在处理…',
+  notes: { remark: '备注（只检查，不保存）', status: '人员状态（只检查，不保存）' } as Record<string, string>,
+}
+
+const en: typeof zh = {
+  choose: 'Choose a file',
+  chooseAgain: 'Choose another file',
+  unreadable: 'The file cannot be opened. It may have been changed or moved: choose it again.',
+  sheet: 'Sheet',
+  chooseSheet: 'Choose a sheet',
+  sheetHow: count => `The file has ${count} sheets. Import one, then choose the next here.`,
+  unnamedSheet: number => `Table ${number}`,
+  columns: 'Which column is which (remembered once you import)',
+  unused: '(not used)',
+  missing: fields => `Choose the column for “${fields.join('” and “')}” below.`,
+  working: 'Working…',
+  notes: { remark: 'remark (checked, not stored)', status: 'status (checked, not stored)' },
+}
+
+/** The texts of the steps that all imports share. */
+export const t = bilingual(zh, en)
