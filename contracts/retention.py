@@ -68,6 +68,14 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="register_update",
+        holds="a move, birth, death, number or empty flat that was handed in, encrypted, once settled",
+        why="the worker reads the decision, and a mistake can be undone",
+        period=180 * _DAY,
+        since="settled_at",
+    ),
+    Kept(
+        database="registry",
         table="phone_change",
         holds="who changed a person's number and who confirmed it; the old number until it has been told",
         why="one member of staff must not be able to sign in as a resident",

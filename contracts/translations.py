@@ -104,8 +104,12 @@ SENTENCES = {
     "choose one of the two values that the standard has for status": "status 只能填写标准规定的两个值之一",
     "choose some of the problem's cases, but not all": "请选择要分出的案件，不能全选",
     "choose somebody who is registered in this household": "请选择登记在这一户的人",
+    "choose somebody who works in another grid of your community on these days": (
+        "请选择这段时间在本社区其他网格任职的网格员"
+    ),
     "choose somebody who works in your department today": "请选择本单位在岗的同事",
     "choose staff whom the plan places in this community": "请选择按方案安排到本社区的工作人员",
+    "choose the day on which it happened, today at the latest": "请填写实际发生的日期，不能晚于今天",
     "choose today or a later day": "请选今天或以后的日期",
     "choose today or an earlier day of this year or last": "请选今天，或今年、去年已过去的某一天",
     "choose tomorrow or a later day": "{field}最早是明天",
@@ -126,6 +130,7 @@ SENTENCES = {
     "copy 2 to 200 characters of the case, or choose one of its files": (
         "请照抄案件中的2至200个字，或选择本案的一个文件"
     ),
+    "cover lasts a year at most; choose an earlier last day": "代管最长一年，请把最后一天提前",
     "describe one facility, room or provider at a time": "设施、用房和服务机构一次只能登记一项",
     "description and media_url have at most 5,000 characters": "description 和 media_url 合计最多5000字",
     "each channel once": "通知方式不能重复",
@@ -290,6 +295,7 @@ SENTENCES = {
     "send {}": "请用 {} 格式发送",
     "somebody else has this identity number": "这个证件号已登记在别人名下，请核对",
     "somebody else has to take over": "请选择另一位同事接手",
+    "somebody has dealt with this update meanwhile; reload the page": "这条变动已有人处理，请刷新页面",
     "somebody like this is already on record": "已有信息相近的居民，请先查找核对",
     "somebody of this household has signed in already; a household counts once": (
         "这一户已经有人签到，每户只算一人"
@@ -325,6 +331,9 @@ SENTENCES = {
     "the picture took too long to process; try again": "照片处理时间过长，请稍后再试",
     "the place is for those who work there": "只有在该地工作的人员可以查看",
     "the places have just changed; try again": "楼栋或网格刚有变动，请再试一次",
+    "the record has changed since; correct it on the person's page": (
+        "确认之后登记又有变化，请到该居民的页面更正"
+    ),
     "the recording cannot be played; record it again or choose another": "录音无法播放，请重录或另选一个",
     "the recording is longer than five minutes; shorten it": "录音超过5分钟，请剪短后上传",
     "the register is full; remove former representatives first": "名册已满，请先移出已卸任的代表",
@@ -399,6 +408,16 @@ SENTENCES = {
     "this is no position; choose the place on the map": "位置无效，请在地图上重新选择",
     "this desk was idle and has locked; sign in again": "工作台长时间无人操作，已锁定，请重新登录",
     "this account works only on the office network; connect to it": "此账号限办公网络使用，请先接入",
+    "this person has signed in or is in other records by now; record a move out instead": (
+        "此人已登录过或已有其他记录，请改为登记迁出"
+    ),
+    "this person is not on record here; correct the update or decline it": (
+        "这一户的登记中没有此人，请更正或退回"
+    ),
+    "this person is on record here already; decline the update": "此人已登记在这一户，请退回这条变动",
+    "this person is on record in another community; ask it to record the move out first": (
+        "此人登记在其他社区，请先联系原社区办理迁出"
+    ),
     "too easy to guess; use several unrelated words, without your name, a date or a row of keys": (
         "这个密码太容易被猜到。请用几个不相关的词，不要用姓名、日期、纯数字或连续、重复的字符"
     ),

@@ -252,6 +252,27 @@ class WatchChanged(WatchEvent, frozen=True, kw_only=True):
     helpers: tuple[UUID, ...] = ()
 
 
+class UpdateNews(StrEnum):
+    """What has happened to an update to the register."""
+
+    SUBMITTED = "submitted"
+    OVERDUE = "overdue"
+    CORRECTED = "corrected"
+    DECLINED = "declined"
+    UNDONE = "undone"
+
+
+class RegisterUpdateChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """An update to the register needs somebody's attention. Its content stays in registry."""
+
+    type: ClassVar[str] = "registry.update.changed.v1"
+    update_id: UUID
+    news: UpdateNews
+    community: str
+    grid: str
+    at: datetime
+
+
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
     """A grid that is created, ended or moved. Its cases go to `successor`: the grid itself unless it ends.
 
@@ -326,6 +347,7 @@ ALL = (
     WatchWorkerCalled,
     WatchEscalated,
     WatchChanged,
+    RegisterUpdateChanged,
     ReorganisationInForce,
     RepresentativesElected,
 )

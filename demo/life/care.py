@@ -55,7 +55,7 @@ def help_out(actors: Actors, days: Days) -> None:
 
 
 def make_round(actors: Actors, days: Days) -> None:
-    """Write the last days' diary with a promise, and accept two errands."""
+    """Write the last days' diary with a promise, accept two errands, and hand in two updates."""
     for day, hour, flat, met, heard in _ENTRIES:
         entry = {"household": flat and home(flat), "met": met, "heard": heard, "done_at": days.at(day, hour)}
         actors.post(WORKER, "/diary", entry)
@@ -69,6 +69,18 @@ def make_round(actors: Actors, days: Days) -> None:
     actors.post(WORKER, f"{refund}/submission", {"office": "区医保中心"})
     papers = ["身份证", "户口簿"]
     _errand(actors, "3-302", about="申请高龄津贴", scope="代填申请表并递交", copies=papers, until=days.on(9))
+    tenant = {
+        "name": "周晓峰",
+        "birthday": "1998-05-12",
+        "tenure": "tenant",
+        "note": "租了一间，身份证没带在身上。",
+    }
+    for flat, details in (
+        ("2-302", {"kind": "move_in", **tenant}),
+        ("1-402", {"kind": "birth", "name": "安安"}),
+    ):
+        update = {"household": home(flat), "on": days.on(-3), **details}
+        actors.post(WORKER, "/register-updates", {"details": update})
 
 
 def start_watch(actors: Actors, days: Days) -> None:

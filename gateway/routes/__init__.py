@@ -62,6 +62,7 @@ from gateway.routes.registry import (
     setup,
     sign_ins,
     staffing,
+    updates,
 )
 
 ALL = (
@@ -126,6 +127,7 @@ ALL = (
     review.routes,
     recurring.routes,
     canvasses.routes,
+    updates.routes,
     rounds.routes,
     community.routes,
     reorganisations.routes,

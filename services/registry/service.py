@@ -45,7 +45,7 @@ from services.registry.care.community import handlers as community
 from services.registry.care.community import queries as community_queries
 from services.registry.care.party import handlers as party
 from services.registry.care.party import queries as party_queries
-from services.registry.care.rounds import cards
+from services.registry.care.rounds import cards, cover, directory
 from services.registry.care.rounds import handlers as round_handlers
 from services.registry.care.rounds import queries as round_queries
 from services.registry.care.volunteers import handlers as volunteers
@@ -82,9 +82,9 @@ from services.registry.reorganisation import queries as reorganisation_queries
 from services.registry.residents.imports import background as imports
 from services.registry.residents.imports import handlers as importing
 from services.registry.residents.imports import sample as import_samples
+from services.registry.residents.moves import handlers as moves
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import correction_handlers, fact_handlers, homes, search
-from services.registry.residents.people import handlers as people
 from services.registry.residents.people import queries as people_queries
 from services.registry.residents.people.dependency import PersonSettingsDependency
 from services.registry.residents.property import buildings as building_records
@@ -93,6 +93,8 @@ from services.registry.residents.roll import attendees
 from services.registry.residents.roll import handlers as roll
 from services.registry.residents.roll import queries as roll_queries
 from services.registry.setup import handlers as setup
+from services.registry.updates import handlers as updates
+from services.registry.updates import queries as update_queries
 
 NAME = "registry"
 COMMANDS = CommandProcessor(
@@ -100,7 +102,9 @@ COMMANDS = CommandProcessor(
     (
         *accounts.COMMANDS,
         *staff_handlers.COMMANDS,
-        *people.COMMANDS,
+        *moves.COMMANDS,
+        *updates.COMMANDS,
+        *cover.COMMANDS,
         *callers.COMMANDS,
         *correction_handlers.COMMANDS,
         *fact_handlers.COMMANDS,
@@ -137,6 +141,8 @@ QUERIES = QueryProcessor(
         *staffing.QUERIES,
         *colleagues.QUERIES,
         *grids.QUERIES,
+        *directory.QUERIES,
+        *update_queries.QUERIES,
         *invitations.QUERIES,
         *email_addresses.QUERIES,
         *second_factor_queries.QUERIES,
@@ -257,6 +263,11 @@ class RegistryService:
     def forget_left_homes(self) -> None:
         """Delete the planned visits to households that nobody lives in any more."""
         round_handlers.forget_left_homes(self.database)
+
+    @every(seconds=600.0)
+    def remind_of_updates(self) -> None:
+        """Tell the service centres of updates to the register that are overdue."""
+        updates.remind_of_overdue(self.database)
 
     @every(seconds=3600.0)
     def delete_old(self) -> None:

@@ -195,6 +195,8 @@ class Scene:
             f"{API}/announcements/preview": {"places": [GRID], "text": "今晚停水两小时，请提前储水。"},
             f"{API}/people/callers": {"phone": self.words[REPORT].number},
             f"{API}/homes/search": {"address": ADDRESS},
+            f"{API}/round/residents/search": {"household": HOME, "with_facts": True},
+            f"{API}/round/residents/<uuid:person_id>/phone": {},
             f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
             f"{API}/people/search": {"name": self.words[REPORT].name},
@@ -275,6 +277,8 @@ class Scene:
         entry = {"household": HOME, "person_id": self.id_of("reporter"), "met": "spoke", "heard": heard}
         written = posted(worker, "/diary", entry | {"promise": heard, "promise_by": self.today})
         self.ids["entry_id"].append(written["entry_id"])
+        update = {"kind": "move_out", "household": HOME, "person_id": self.id_of("reporter"), "note": heard}
+        posted(worker, "/register-updates", {"details": update | {"on": self.today}})
         terms = {"about": errand.text, "scope": errand.text, "deputy": errand.name, "until": self.today}
         signed = {"household": HOME, "person_id": self.id_of("principal"), "signed": True}
         self.ids["commitment_id"].append(posted(worker, "/round/errands", terms | signed)["commitment_id"])

@@ -196,6 +196,12 @@ class InCharge(msgspec.Struct, frozen=True, kw_only=True):
     )
 
 
+class CoverReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The grid whose cover a command has changed."""
+
+    grid: str
+
+
 class GridView(msgspec.Struct, frozen=True, kw_only=True):
     """A grid with its current and future grid workers, earliest first and stand-ins last."""
 

@@ -8,6 +8,8 @@ from chassis.processing.events import EventRoute, on
 from contracts.intake.events import WeekSummed
 from contracts.registry.events import (
     AnnouncementTold,
+    RegisterUpdateChanged,
+    UpdateNews,
     WatchChange,
     WatchChanged,
     WatchEvent,
@@ -55,6 +57,14 @@ def week_summed(event: WeekSummed, uow: UnitOfWork) -> None:
     )
 
 
+def update_changed(event: RegisterUpdateChanged, uow: UnitOfWork) -> None:
+    """Tell the clerks of an update to the register that waits, and the grid's workers of an objection."""
+    waits = event.news in {UpdateNews.SUBMITTED, UpdateNews.OVERDUE}
+    relation = Relation(Role.CLERK, event.community) if waits else Relation(Role.GRID_WORKER, event.grid)
+    template, staff = CommunityTemplate(f"update.{event.news}"), uow.store(Addressees).get(relation) or ()
+    save_messages([Note(each, template, event.update_id, "", None, event.at) for each in staff], uow)
+
+
 def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:
     """Notify the neighbours that a watched person has not signalled that all is well.
 
@@ -94,6 +104,7 @@ def _notify(people: Iterable[UUID], template: CommunityTemplate, event: WatchEve
 EVENTS: tuple[EventRoute, ...] = (
     on(AnnouncementTold, announced),
     on(WeekSummed, week_summed),
+    on(RegisterUpdateChanged, update_changed),
     on(WatchMissed, watch_missed),
     on(WatchWorkerCalled, call_worker),
     on(WatchChanged, watch_changed),

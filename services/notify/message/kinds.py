@@ -165,6 +165,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.SUSPENSION_ASKED: _AT_WORK,
     Template.PART_COMPLETED: _AT_WORK,
     Template.ORDER_OVERDUE_ELSEWHERE: _AT_WORK,
+    **{each: _AT_WORK for each in CommunityTemplate if each.startswith("update.")},
     VoteTemplate.NOT_COUNTED: _AT_WORK,
     MatterTemplate.MEETING_REPLIED: _AT_WORK,
 }

@@ -6,12 +6,17 @@ from contracts.text import Text
 
 
 class CommunityTemplate(StrEnum):
-    """The key of a text about an announcement, a neighbour watch or the weekly summary."""
+    """The key of a text about an announcement, the register, a neighbour watch or the weekly summary."""
 
     ANNOUNCED = "announcement.made"
     OVER = "announcement.over"
     WARNED = "announcement.danger"
     DANGER_OVER = "announcement.danger_over"
+    UPDATE_SUBMITTED = "update.submitted"
+    UPDATE_OVERDUE = "update.overdue"
+    UPDATE_CORRECTED = "update.corrected"
+    UPDATE_DECLINED = "update.declined"
+    UPDATE_UNDONE = "update.undone"
     WATCH_MISSED = "watch.missed"
     WATCH_WORKER = "watch.worker_called"
     WATCH_ENDED = "watch.ended"
@@ -29,6 +34,26 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.OVER: Text("What we announced is over.", "之前通知您的事已经结束。"),
     CommunityTemplate.WARNED: Text("Urgent: there is danger where you live.", "紧急：您住的地方有危险。"),
     CommunityTemplate.DANGER_OVER: Text("The danger is over.", "危险已经解除。"),
+    CommunityTemplate.UPDATE_SUBMITTED: Text(
+        "A grid worker has handed in an update to the register. Please confirm it.",
+        "网格员报来一条居民变动，请确认。",
+    ),
+    CommunityTemplate.UPDATE_OVERDUE: Text(
+        "An update to the register is overdue. Please confirm or decline it.",
+        "一条居民变动已超过确认期限，请尽快确认或退回。",
+    ),
+    CommunityTemplate.UPDATE_CORRECTED: Text(
+        "The service centre has corrected and confirmed an update from your grid.",
+        "您网格的一条居民变动已由服务中心更正后确认。",
+    ),
+    CommunityTemplate.UPDATE_DECLINED: Text(
+        "The service centre has declined an update from your grid. See why.",
+        "您网格的一条居民变动被退回，请查看原因。",
+    ),
+    CommunityTemplate.UPDATE_UNDONE: Text(
+        "An update from your grid was undone. See why, and check the household's visits and watch.",
+        "您网格的一条居民变动已撤销。请查看原因，并核对该户的走访和守望。",
+    ),
     CommunityTemplate.WATCH_MISSED: Text(
         "Nobody has seen your neighbour today. Please go and look. In danger, call 120 or 110 first.",
         "您守望的邻居今天还没报平安，请去看一看。有危险先打120或110。",

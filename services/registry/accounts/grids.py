@@ -66,12 +66,12 @@ def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCh
                 name=account.display_name,
                 first_day=term.first_day,
                 last_day=term.last_day,
-                stands_in=_stands_in(account, term, today),
+                stands_in=stands_in(account, term, today),
             ),
         )
 
 
-def _stands_in(account: Account, term: Appointment, today: date) -> bool:
+def stands_in(account: Account, term: Appointment, today: date) -> bool:
     """Return whether an appointment is for a grid other than the account's main grid.
 
     The main grid is determined for today, or for the first day of a future appointment.

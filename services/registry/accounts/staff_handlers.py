@@ -55,6 +55,11 @@ def open_invited(account: Account, uow: UnitOfWork, *, login: str, unknown_hash:
 def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change the name or the appointments of an account."""
     staff.require_operator(uow.principal)
+    return apply_change(command, uow)
+
+
+def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
+    """Change an account for a caller whose permission has been checked."""
     found, today = _load_member(command.account_id, uow), local_day(uow.now)
     account = staff.change(found.account, command, _posting_loader(uow), today=today)
     if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):

@@ -26,6 +26,7 @@ from services.registry.residents.people import reads
 from services.registry.residents.people.caller_repository import Callers, callers_with
 from services.registry.residents.people.repository import PersonStore, corrections_of
 from services.registry.residents.people.settings import person_settings
+from services.registry.residents.updates.repository import updates_naming
 
 log = structlog.get_logger()
 
@@ -54,6 +55,7 @@ _STATEMENTS = (
     "DELETE FROM volunteer_service WHERE person_id = ANY(:ids)",
     "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",
     "DELETE FROM person_correction WHERE person_id = ANY(:ids)",
+    "DELETE FROM register_update WHERE person_id = ANY(:ids) OR update_id = ANY(:updates)",
     "DELETE FROM contact WHERE account_id = ANY(:ids)",
     "DELETE FROM announced_to WHERE person_id = ANY(:ids)",
     "DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = ANY(:ids)",
@@ -87,6 +89,7 @@ class Deletion(msgspec.Struct, frozen=True, kw_only=True):
     person_id: UUID
     deleted_at: datetime
     callers: tuple[UUID, ...]
+    updates: tuple[UUID, ...] = ()
     nameless: bool = False
 
 
@@ -100,6 +103,7 @@ class Deletions(Journal[Deletion]):
         given = {
             "ids": [row.person_id for row in rows],
             "callers": [each for row in rows for each in row.callers],
+            "updates": [each for row in rows for each in row.updates],
         }
         for statement in _STATEMENTS:
             self.connection.execute(sa.text(statement), given)
@@ -137,7 +141,8 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
     )
     uow.store(PersonsToErase).put(person_id, to_erase)
     report_deletion(person_id, uow)
-    record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers), uow)
+    updates = updates_naming(uow.connection, person_id)
+    record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers, updates=updates), uow)
     uow.after_commit(lambda: log.info("person.deleted"))
 
 

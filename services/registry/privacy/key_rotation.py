@@ -48,6 +48,7 @@ _TABLES = (
     _EncryptedTable("person_correction", "correction_id", ("earlier",)),
     _EncryptedTable("building_record", "record_id", ("vacant", "premises")),
     _EncryptedTable("phone_change", "change_id", ("old_number",)),
+    _EncryptedTable("register_update", "update_id", ("content",)),
     _EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
     _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _EncryptedTable("diary_entry", "entry_id", ("heard", "promise", "withdrawal_reason")),

@@ -26,6 +26,7 @@ _PERSONS = sa.text("SELECT person_id FROM person WHERE name < :oldest LIMIT :lim
 _CALLERS = sa.text("SELECT caller_id FROM noted_caller WHERE least(phone, name) < :oldest LIMIT :limit")
 _REMOVALS = (
     "DELETE FROM person_correction WHERE earlier < :oldest",
+    "DELETE FROM register_update WHERE content < :oldest",
     "DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND agreement_id IS NULL",
     "DELETE FROM diary_entry WHERE least(heard, promise, withdrawal_reason) < :oldest",
     "DELETE FROM diary_version WHERE least(heard, promise) < :oldest",

@@ -32,6 +32,7 @@ from services.registry.residents.people.facts import FACTS, expand_facts
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
+from services.registry.residents.updates.repository import update_notes
 
 # What is recorded as seen when somebody gets a copy of all data of a person.
 EVERYTHING = "everything"
@@ -64,7 +65,7 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         notes += canvasses.notes_of(connection, principal.account, grids=None) if is_confirmed else ()
         seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=is_confirmed)
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)
-    return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
+    return msgspec.structs.replace(record, offers=offers, notes=record.notes + notes, seen_by=seen_by)
 
 
 def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:
@@ -91,7 +92,8 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
             grids = list(grids_in_care(uow.connection, principal))
             found = msgspec.structs.replace(
                 found,
-                notes=rounds.notes_of(uow.connection, person_id, grids=grids)
+                notes=found.notes
+                + rounds.notes_of(uow.connection, person_id, grids=grids)
                 + canvasses.notes_of(uow.connection, person_id, grids=grids),
             )
     metrics.REVEALS.inc()
@@ -124,6 +126,7 @@ def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: 
             for each, earlier in repository.corrections_of(connection, person_id, limit=_ALL)
         ),
         seen_by=reads.reveals(connection, person_id, limit=_ALL, confidential=False),
+        notes=update_notes(connection, person_id) if with_facts and person.died_on is None else (),
         volunteered=services_of(connection, person_id),
         requests=requests_of(connection, person_id),
     )

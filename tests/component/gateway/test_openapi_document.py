@@ -85,6 +85,8 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/people/{person_id}/data"),
         ("POST", "/api/v1/announcements/preview"),
         ("POST", "/api/v1/danger-rules/trial"),
+        ("POST", "/api/v1/round/residents/search"),
+        ("POST", "/api/v1/round/residents/{person_id}/phone"),
         ("POST", "/api/v1/people/callers"),
         ("POST", "/api/v1/people/search"),
         ("POST", "/api/v1/people/names"),

@@ -44,6 +44,7 @@ from tests.contract.samples import (
     setup,
     staffing,
     steering,
+    updates,
     votes,
 )
 from tests.contract.samples.common import (
@@ -319,6 +320,7 @@ ANSWERS = {
         own_data.WAITING,
         own_data.RECEIPT,
         *canvasses.ANSWERS,
+        *updates.ANSWERS,
         *rounds.ANSWERS,
         *setup.ANSWERS,
         *community.ANSWERS,

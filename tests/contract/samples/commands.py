@@ -38,6 +38,7 @@ from tests.contract.samples import (
     setup,
     staffing,
     steering,
+    updates,
     votes,
 )
 from tests.contract.samples.common import (
@@ -91,6 +92,7 @@ COMMANDS = {
         *people.COMMANDS,
         *own_data.COMMANDS,
         *canvasses.COMMANDS,
+        *updates.COMMANDS,
         *rounds.COMMANDS,
         *setup.COMMANDS,
         *community.COMMANDS,

@@ -22,7 +22,7 @@ from contracts.vocabulary import (
     SuspensionReason,
     Urgency,
 )
-from tests.contract.samples import community, organisation
+from tests.contract.samples import community, organisation, updates
 from tests.contract.samples.common import (
     AT,
     CASE,
@@ -272,4 +272,14 @@ NOTIFY: tuple[Payload, ...] = (
 
 _WEEK = figures.WeekSummed(monday=AT.date(), reported=44, closed=41, open=35, late=2, at=LATER)
 
-EVENTS = (*REGISTRY, *community.EVENTS, *organisation.EVENTS, *INTAKE, _WEEK, *DISPATCH, *GOVERNANCE, *NOTIFY)
+EVENTS = (
+    *REGISTRY,
+    *community.EVENTS,
+    *updates.EVENTS,
+    *organisation.EVENTS,
+    *INTAKE,
+    _WEEK,
+    *DISPATCH,
+    *GOVERNANCE,
+    *NOTIFY,
+)

@@ -61,7 +61,7 @@ def building(database: Database, by: Principal = CLERK) -> BuildingFacts:
 
 def test_facts_survive_corrections_a_return_and_empty_cells(estate: Database) -> None:
     person = flower(estate)
-    change(estate, person, lives_alone=True, on_allowance=True, emergency_name="李强")
+    change(estate, person, needs_power=True, on_allowance=True, emergency_name="李强")
     change(estate, person, emergency_name=None)
     assert change(estate, person, emergency_phone="1")["fields"] == {"emergency_phone": "not_a_phone"}
     roster = f"户编码,姓名,身份证号,独居,低保,残疾\n{HOME},{NAME},{NUMBER},,否,二级\n".encode()
@@ -72,7 +72,7 @@ def test_facts_survive_corrections_a_return_and_empty_cells(estate: Database) ->
         ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=roster, correct=True),
     ):
         assert "code" not in do(estate, command)[0]
-    assert facts_of(estate, person) == PersonFacts(lives_alone=True, on_allowance=False, has_disability=True)
+    assert facts_of(estate, person) == PersonFacts(needs_power=True, on_allowance=False, has_disability=True)
 
 
 def test_the_person_reads_facts_and_their_history_but_committee_and_district_do_not(estate: Database) -> None:

@@ -117,13 +117,22 @@ AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
 """)  # noqa: S608 - a constant
 # The rows that a `Reader` may see; `authority.may_read_confidential` is the same rule for one row.
 _READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
+# A death awaits confirmation. Whoever else lives there does not go unvisited because a clerk is late.
+_PAUSED = """{visits}.kind = 'visit' AND EXISTS (
+    SELECT FROM register_update u WHERE u.paused_household = {visits}.household
+    AND (u.reminded_at IS NULL OR NOT EXISTS (
+        SELECT FROM residence r WHERE r.household = u.paused_household AND r.valid_to IS NULL
+        AND r.person_id IS DISTINCT FROM u.person_id
+    ))
+)"""
 _DUE = f"""
 WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
 AND (kind = 'errand' OR kind IN ('visit', 'promise') AND due_on <= %(until)s)
+AND NOT ({_PAUSED.format(visits="commitment")})
 AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
 """
 _GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
-_DOORSTEPS = sa.text("""
+_DOORSTEPS = sa.text(f"""
 WITH RECURSIVE below AS (
     SELECT code, parent, tier, name_zh, name_en, valid_to FROM place WHERE code = ANY(:grids)
     UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to
@@ -131,11 +140,12 @@ WITH RECURSIVE below AS (
 )
 SELECT below.code, below.name_zh, below.name_en, place_above(below.code, 'grid') AS grid,
     c.commitment_id AS visits, doorway.parent AS building,
-    c.every_days AS visits_every_days, c.due_on AS visits_due_on
+    c.every_days AS visits_every_days,
+    CASE WHEN NOT ({_PAUSED.format(visits="c")}) THEN c.due_on END AS visits_due_on
 FROM below JOIN place doorway ON doorway.code = below.parent
 LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
 WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
-""")
+""")  # noqa: S608 - a constant
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
 _OF_PERSON = """
 WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))

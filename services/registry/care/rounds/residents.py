@@ -29,11 +29,11 @@ _STILL = sa.text(f"SELECT person_id {_LIVING} AND person_id = ANY(:ids) AND vali
 # An open page asks again with every change, so the looks of a day are one entry.
 _LOOK = sa.text("""
 INSERT INTO reveal (person_id, revealed_to, fields, reason)
-SELECT person_id, :by, '{home_notes}', '走访和关怀 visits and care' FROM residence r
+SELECT person_id, :by, CAST(:fields AS text[]), '走访和关怀 visits and care' FROM residence r
 WHERE (valid_to IS NULL AND household = ANY(:households) OR person_id = ANY(:persons))
 AND CAST(person_id AS text) <> :by AND NOT EXISTS (
     SELECT FROM reveal seen WHERE seen.person_id = r.person_id AND revealed_to = :by
-    AND fields = '{home_notes}' AND at >= date_trunc('day', clock_timestamp(), 'Asia/Shanghai')
+    AND fields = CAST(:fields AS text[]) AND at >= date_trunc('day', clock_timestamp(), 'Asia/Shanghai')
 ) GROUP BY person_id
 """)
 
@@ -95,12 +95,13 @@ def log_access(
     households: Iterable[str | None],
     *,
     persons: Iterable[UUID] = (),
+    fields: Iterable[str] = ("home_notes",),
 ) -> None:
     """Log that the caller has seen data about `persons` and about everyone in `households`."""
     seen = {"households": sorted({each for each in households if each is not None}), "persons": list(persons)}
     if any(seen.values()):
         with database.engine.begin() as connection:
-            connection.execute(_LOOK, {"by": principal.subject, **seen})
+            connection.execute(_LOOK, {"by": principal.subject, "fields": list(fields), **seen})
 
 
 def log_note_access(database: Database, principal: Principal, found: Iterable[Entry | Commitment]) -> None:

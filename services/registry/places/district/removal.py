@@ -20,6 +20,7 @@ _DELETE = tuple(
         "DELETE FROM community_body WHERE community = ANY(:codes)",
         "DELETE FROM building_record WHERE building = ANY(:codes)",
         "DELETE FROM place_outline WHERE code = ANY(:codes)",
+        "DELETE FROM register_update WHERE building = ANY(:codes)",
         "DELETE FROM reference_version WHERE kind = 'place' AND code = ANY(:codes)",
         """
         WITH gone AS (DELETE FROM place WHERE code = ANY(:codes) RETURNING code, emitted)

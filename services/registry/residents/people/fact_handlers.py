@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from msgspec import UNSET
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -11,6 +11,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Invalid
+from contracts.envelope import uuid7
 from contracts.registry.commands.facts import CorrectPersonFacts
 from contracts.registry.queries.people import RevealPersonFacts
 from contracts.registry.views.facts import LONGEST_CONTACT_NAME, PersonFacts
@@ -48,20 +49,28 @@ def reveal_facts(database: Database, context: Context, query: RevealPersonFacts)
 
 def correct_facts(message: CorrectPersonFacts, uow: UnitOfWork) -> PersonReceipt:
     """Change a person's facts, and record the earlier ones. Raises: Forbidden, UnknownPerson, UnfitPerson."""
-    before = _load_person(message.person_id, uow)
-    person = replace(before, facts=_corrected(before.facts, message))
+    person = _load_person(message.person_id, uow)
+    change_facts(person.person_id, uow, **asdict(_corrected(person.facts, message)))
+    residence = uow.store(ResidenceStore).get(person.person_id)
+    return PersonReceipt(person_id=person.person_id, household=residence.household if residence else None)
+
+
+def change_facts(person_id: UUID, uow: UnitOfWork, **changes: object) -> None:
+    """Change some of a person's facts; if any differs, record the earlier ones."""
+    before = uow.store(PersonStore).get(person_id)
+    if before is None:
+        return
+    person = replace(before, facts=replace(before.facts, **changes))
     if earlier := replaced_values(before, person):
-        uow.store(PersonStore).put(person.person_id, person)
+        uow.store(PersonStore).put(person_id, person)
         correction = Correction(
-            correction_id=message.command_id,
-            person_id=person.person_id,
+            correction_id=uuid7(),
+            person_id=person_id,
             corrected_by=uow.principal.subject,
             reason=_REASON,
             earlier=earlier,
         )
         uow.store(Corrections).append(correction)
-    residence = uow.store(ResidenceStore).get(person.person_id)
-    return PersonReceipt(person_id=person.person_id, household=residence.household if residence else None)
 
 
 def _load_person(person_id: UUID, uow: UnitOfWork) -> Person:

@@ -4,7 +4,6 @@ from datetime import date
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict
 from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import IdKind, PersonReceipt, Relation
@@ -131,16 +130,3 @@ def check_household(uow: UnitOfWork, code: str, community: str | None, on: date,
 def _check_head(uow: UnitOfWork, code: str, relation: Relation) -> None:
     if relation is Relation.HEAD and repository.heads(uow.connection, [code]):
         raise HeadKnown(household=code)
-
-
-COMMANDS: tuple[CommandRoute, ...] = (
-    command(RegisterPerson, register_person, loads=((PersonStore, lambda command: command.person_id),)),
-    command(
-        MovePerson,
-        move_person,
-        loads=(
-            (PersonStore, lambda command: command.person_id),
-            (ResidenceStore, lambda command: command.person_id),
-        ),
-    ),
-)

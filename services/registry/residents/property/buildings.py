@@ -32,6 +32,7 @@ from services.registry.residents.people.sealed_store import SealedStore
 _BUILDING = sa.text(
     "SELECT place_above(:place, 'building') WHERE place_above(:place, 'community') = :community"
 )
+_BUILDING_OF = sa.text("SELECT coalesce(place_above(:place, 'building'), '')")
 # A building's first change has no row to lock yet.
 _LOCK = sa.text("SELECT pg_advisory_xact_lock(hashtextextended('building_record ' || :building, 0))")
 _LAST_ARRIVALS = sa.text(
@@ -97,6 +98,29 @@ def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool
         if not is_vacant:
             del vacant[flat]
         _save_record(replace(record, vacant=vacant), uow)
+
+
+def building_of(connection: Connection, household: str) -> str:
+    """Return the code of a household's building."""
+    return str(connection.scalar(_BUILDING_OF, {"place": household}))
+
+
+def is_vacant(connection: Connection, household: str) -> bool:
+    """Return whether a flat was found empty, and nobody has moved in since."""
+    blank = blank_record(building_of(connection, household))
+    record = BuildingRecords.find(connection, [blank.record_id]).get(blank.record_id, blank)
+    arrivals = connection.execute(_LAST_ARRIVALS, {"households": [household]}).all()
+    return household in record.vacant and all(day <= record.vacant[household] for _, day in arrivals)
+
+
+def mark_occupied(household: str, uow: UnitOfWork) -> None:
+    """Remove a flat's mark as empty, if it has one."""
+    building = building_of(uow.connection, household)
+    uow.connection.execute(_LOCK, {"building": building})
+    record = uow.store(BuildingRecords).get(blank_record(building).record_id)
+    if record is not None and household in record.vacant:
+        others = {code: day for code, day in record.vacant.items() if code != household}
+        _save_record(replace(record, vacant=others), uow)
 
 
 def save_premises(message: SaveBuildingPremises, uow: UnitOfWork) -> BuildingReceipt:

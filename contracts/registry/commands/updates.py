@@ -1,0 +1,63 @@
+"""Commands on the updates to the register that grid workers hand in."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import limited
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
+
+SHORTEST_REASON, LONGEST_REASON = 2, 200
+_Reason = Annotated[str, limited(minLength=SHORTEST_REASON, maxLength=LONGEST_REASON)]
+
+
+class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
+    """Hand in a move, a birth, a death, a new number or an empty flat in your grid.
+
+    The register changes only when the service centre confirms it. A death pauses routine visits meanwhile.
+    """
+
+    method: ClassVar[str] = "submit_register_update"
+    secrets: ClassVar[tuple[str, ...]] = ("details",)
+    command_id: UUID
+    update_id: UUID
+    details: UpdateDetails
+
+
+class ConfirmRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
+    """Enter an update in your community's register. Corrected `details` need a `reason`."""
+
+    method: ClassVar[str] = "confirm_register_update"
+    secrets: ClassVar[tuple[str, ...]] = ("details", "reason")
+    command_id: UUID
+    update_id: UUID
+    details: UpdateDetails | None = None
+    reason: _Reason | None = None
+
+
+class DeclineRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
+    """Decline an update, for a reason that the grid worker reads."""
+
+    method: ClassVar[str] = "decline_register_update"
+    secrets: ClassVar[tuple[str, ...]] = ("reason",)
+    command_id: UUID
+    update_id: UUID
+    reason: _Reason
+
+
+class WithdrawRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
+    """Withdraw an update of your grid that still waits."""
+
+    method: ClassVar[str] = "withdraw_register_update"
+    command_id: UUID
+    update_id: UUID
+
+
+class UndoRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
+    """Take a confirmed update out of the register again, unless the record has changed since."""
+
+    method: ClassVar[str] = "undo_register_update"
+    secrets: ClassVar[tuple[str, ...]] = ("reason",)
+    command_id: UUID
+    update_id: UUID
+    reason: _Reason

@@ -1,0 +1,40 @@
+"""Queries about a grid's residents, and about the updates to the register that its worker hands in."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import Code, Cursor, PageSize, limited
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
+from contracts.registry.views.people import PhoneRevealed
+from contracts.registry.views.updates import GridResidents, RegisterUpdateCount, RegisterUpdatePage
+
+
+class FindGridResidents(RegistryWritingQuery[GridResidents]):
+    """The residents of one of your households, or else those with a part of a name. The look is recorded."""
+
+    method: ClassVar[str] = "find_grid_residents"
+    name: Annotated[str, limited(maxLength=64)] = ""
+    household: Code | None = None
+    with_facts: bool = False
+
+
+class RevealResidentPhone(RegistryWritingQuery[PhoneRevealed]):
+    """The number of one of your residents, or of their emergency contact. Each look is recorded."""
+
+    method: ClassVar[str] = "reveal_resident_phone"
+    person_id: UUID
+    emergency: bool = False
+
+
+class ListRegisterUpdates(RegistryQuery[RegisterUpdatePage]):
+    """The updates to the register that were handed in for your grids."""
+
+    method: ClassVar[str] = "list_register_updates"
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class CountRegisterUpdates(RegistryQuery[RegisterUpdateCount]):
+    """How many updates to the register wait in your grids."""
+
+    method: ClassVar[str] = "count_register_updates"

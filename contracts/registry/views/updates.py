@@ -1,0 +1,108 @@
+"""Views of a grid's residents, and of the updates to the register that its worker hands in."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated
+from uuid import UUID
+
+import msgspec
+
+from contracts.limits import AnyDay, Code, described, limited
+from contracts.registry.views.facts import HomeTenure, PersonFacts
+from contracts.registry.views.people import Relation
+from contracts.vocabulary import Name
+
+
+class UpdateKind(StrEnum):
+    """What a grid worker has learnt at a door."""
+
+    MOVE_IN = "move_in"  # 迁入
+    MOVE_OUT = "move_out"  # 迁出
+    BIRTH = "birth"  # 出生
+    DEATH = "death"  # 去世
+    PHONE = "phone"  # 换号码
+    VACANCY = "vacancy"  # 房屋空置
+
+
+class UpdateState(StrEnum):
+    """What has become of an update."""
+
+    WAITING = "waiting"  # 待确认
+    CONFIRMED = "confirmed"  # 已确认
+    DECLINED = "declined"  # 已退回
+    WITHDRAWN = "withdrawn"  # 已撤回
+    UNDONE = "undone"  # 已撤销
+
+
+class UpdateDetails(msgspec.Struct, frozen=True, kw_only=True):
+    """What has changed in a household, and when. A resident is given by `person_id`, or else by `name`."""
+
+    kind: UpdateKind
+    household: Code
+    on: date
+    person_id: UUID | None = None
+    name: Annotated[str, limited(maxLength=64)] = ""
+    birthday: Annotated[AnyDay | None, described("Of a newcomer; by default from `id_number`.")] = None
+    id_number: Annotated[str, limited(maxLength=40)] = ""
+    phone: Annotated[str, limited(maxLength=40)] = ""
+    relation: Relation = Relation.OTHER
+    tenure: HomeTenure | None = None
+    note: Annotated[str, limited(maxLength=200)] = ""
+
+
+class RegisterUpdateReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of an update after a command."""
+
+    update_id: UUID
+    state: UpdateState
+
+
+class RegisterUpdateView(msgspec.Struct, frozen=True, kw_only=True):
+    """An update. Its numbers are masked once it is settled; `original` is what a clerk has corrected."""
+
+    update_id: UUID
+    state: UpdateState
+    details: UpdateDetails
+    original: UpdateDetails | None
+    address: Name | None
+    moves_from: Annotated[Name | None, described("Where in the community a newcomer is on record now.")]
+    submitted_by: str
+    submitted_at: datetime
+    due_at: datetime
+    settled_by: str | None
+    settled_at: datetime | None
+    reason: str | None
+
+
+class RegisterUpdatePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of updates: those that wait, oldest first, then the others, last settled first."""
+
+    items: tuple[RegisterUpdateView, ...]
+    next_cursor: str | None
+
+
+class RegisterUpdateCount(msgspec.Struct, frozen=True, kw_only=True):
+    """How many updates wait, and how many of them are overdue."""
+
+    waiting: int
+    late: int
+
+
+class GridResident(msgspec.Struct, frozen=True, kw_only=True):
+    """A resident with their full name and masked phone numbers."""
+
+    person_id: UUID
+    name: str
+    age: int
+    relation: Relation | None
+    household: str
+    phone: str | None
+    facts: Annotated[PersonFacts | None, described("Only if one household was asked for, with its facts.")]
+
+
+class GridResidents(msgspec.Struct, frozen=True, kw_only=True):
+    """Up to 30 residents by name, or all of one household. `more` says whether others match."""
+
+    items: tuple[GridResident, ...]
+    more: bool
+    is_vacant: bool

@@ -1,0 +1,96 @@
+"""The names, facts and numbers of a grid's residents. Each resident sees who has looked."""
+
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import NotFound
+from chassis.tables.values import name_of
+from contracts.registry.queries.updates import FindGridResidents, RevealResidentPhone
+from contracts.registry.views.facts import PersonFacts
+from contracts.registry.views.people import PhoneRevealed
+from contracts.registry.views.updates import GridResident, GridResidents
+from services.registry import metrics
+from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.authority import require_carer, worked_grids
+from services.registry.care.rounds.handlers import load_home_for_carer, load_place_for_carer
+from services.registry.residents.people import masking
+from services.registry.residents.people.facts import FACTS
+from services.registry.residents.people.repository import PersonStore, log_reveal
+from services.registry.residents.property.buildings import is_vacant
+
+_MOST_FOUND = 30
+
+
+def find_residents(database: Database, context: Context, query: FindGridResidents) -> GridResidents:
+    """Return a household's residents, or search by name. Raises: Forbidden, UnknownHousehold."""
+    require_carer(context.required())
+    with database.writing(context) as uow:
+        if query.household is None:
+            part = name_of(query.name).casefold()
+            doors = repository.doorsteps(uow.connection, worked_grids(uow.principal)) if part else ()
+            everybody = _residents_of([each.code for each in doors], uow, with_facts=False)
+            found = tuple(each for each in everybody if part in name_of(each.name).casefold())
+            result = GridResidents(items=found[:_MOST_FOUND], more=len(found) > _MOST_FOUND, is_vacant=False)
+        else:
+            load_place_for_carer(query.household, uow)
+            result = GridResidents(
+                items=_residents_of([query.household], uow, with_facts=query.with_facts),
+                more=False,
+                is_vacant=is_vacant(uow.connection, query.household),
+            )
+    fields = ("name", FACTS) if query.household and query.with_facts else ("name",)
+    shown = (each.person_id for each in result.items)
+    residents.log_access(database, context.required(), (), persons=shown, fields=fields)
+    return result
+
+
+def _residents_of(households: list[str], uow: UnitOfWork, *, with_facts: bool) -> tuple[GridResident, ...]:
+    homes = residents.living_in(uow.connection, households, today=local_day(uow.now))
+    persons = PersonStore.find(uow.connection, (each.person_id for home in homes.values() for each in home))
+    return tuple(
+        GridResident(
+            person_id=each.person_id,
+            name=person.name,
+            age=each.age,
+            relation=each.relation or None,
+            household=household,
+            phone=person.phone and masking.phone(person.phone),
+            facts=_masked(person.facts) if with_facts else None,
+        )
+        for household in sorted(homes)
+        for each in homes[household]
+        if (person := persons.get(each.person_id))
+    )
+
+
+def _masked(facts: PersonFacts) -> PersonFacts:
+    return replace(facts, emergency_phone=facts.emergency_phone and masking.phone(facts.emergency_phone))
+
+
+def reveal_phone(database: Database, context: Context, query: RevealResidentPhone) -> PhoneRevealed:
+    """Return a number to ring, and log the disclosure. Raises: Forbidden, UnknownPerson, NotFound."""
+    with database.writing(context) as uow:
+        load_home_for_carer(query.person_id, uow)
+        person = PersonStore.find(uow.connection, [query.person_id])[query.person_id]
+        phone = person.facts.emergency_phone if query.emergency else person.phone
+        if phone is None:
+            raise NotFound
+        log_reveal(
+            uow.connection,
+            person_id=person.person_id,
+            revealed_to=uow.principal.subject,
+            fields=[FACTS if query.emergency else "phone"],
+            reason="致电紧急联系人 a call to the emergency contact" if query.emergency else "电话联系 a call",
+        )
+    metrics.REVEALS.inc()
+    return PhoneRevealed(phone=phone)
+
+
+QUERIES = (
+    answer_in_context(FindGridResidents, find_residents),
+    answer_in_context(RevealResidentPhone, reveal_phone),
+)

@@ -1,0 +1,1 @@
+"""Moves, and the facts that they outdate."""

@@ -1,0 +1,1 @@
+"""Updates to the register that grid workers hand in: their values and their table."""

@@ -1,0 +1,111 @@
+"""An update to the register 居民变动, from the door to the clerk's decision. Pure."""
+
+from datetime import date, datetime
+from uuid import UUID
+
+import msgspec
+from msgspec.structs import replace
+
+from chassis.refusal import Invalid
+from chassis.tables.values import name_of
+from contracts.registry.views.facts import HomeTenure
+from contracts.registry.views.updates import UpdateDetails, UpdateState
+from contracts.registry.views.updates import UpdateKind as Kind
+from services.registry.residents.people import id_number
+from services.registry.residents.people.caller import parse_phone
+from services.registry.residents.people.documents import number_of
+from services.registry.residents.people.errors import UnfitPerson
+from services.registry.residents.people.person import Person, check
+
+ARRIVALS = (Kind.MOVE_IN, Kind.BIRTH)
+
+
+class Replaced(msgspec.Struct, frozen=True, kw_only=True):
+    """What a confirmation has replaced, so that it can be undone."""
+
+    is_new_person: bool = False
+    had_home: bool = False
+    was_vacant: bool = False
+    phone: str | None = None
+    had_id_number: bool = False
+    tenure: HomeTenure | None = None
+    lives_alone: bool | None = None
+    lone_hosts: tuple[UUID, ...] = ()
+
+
+class Content(msgspec.Struct, frozen=True, kw_only=True):
+    """The encrypted part of an update. It includes the flat, which may be empty."""
+
+    details: UpdateDetails
+    original: UpdateDetails | None = None
+    reason: str | None = None
+    replaced: Replaced | None = None
+
+
+class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
+    """An update. It belongs to whichever grid and community its building is in."""
+
+    update_id: UUID
+    state: UpdateState
+    building: str
+    content: Content
+    submitted_by: UUID
+    submitted_at: datetime
+    due_at: datetime
+    reminded_at: datetime | None = None
+    settled_by: UUID | None = None
+    settled_at: datetime | None = None
+
+    @property
+    def person_id(self) -> UUID | None:
+        """The person on record whom it is about."""
+        return self.content.details.person_id
+
+    @property
+    def paused_household(self) -> str | None:
+        """The household whose routine visits it pauses."""
+        details = self.content.details
+        return details.household if (self.state, details.kind) == (UpdateState.WAITING, Kind.DEATH) else None
+
+
+def validate(given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
+    """Return the details that their kind uses, normalised. Raises: Invalid, UnfitPerson."""
+    if given.on > today:
+        raise Invalid("choose the day on which it happened, today at the latest", field="on")
+    details = UpdateDetails(kind=given.kind, household=given.household, on=given.on, note=given.note.strip())
+    if given.kind is Kind.VACANCY:
+        return details
+    person_id = None if given.kind in ARRIVALS else given.person_id
+    details = replace(details, name=name_of(given.name), person_id=person_id)
+    if not details.name and person_id is None:
+        raise UnfitPerson({"name": "required"})
+    if given.kind is Kind.PHONE or (given.kind is Kind.MOVE_IN and given.phone):
+        details = replace(details, phone=parse_phone(given.phone, demo=demo))
+    if given.kind not in ARRIVALS:
+        return details
+    number, birthday = number_of(given.id_number), given.on if given.kind is Kind.BIRTH else given.birthday
+    if number:
+        if fault := id_number.fault_of(number, demo=demo, today=today):
+            raise UnfitPerson({"id_number": fault})
+        birthday = birthday or id_number.birthday_of(number)
+    details = replace(
+        details, id_number=number, birthday=birthday, relation=given.relation, tenure=given.tenure
+    )
+    if birthday is not None:
+        check(newcomer(details, UUID(int=0)), demo=demo, today=today)
+        if birthday > details.on:
+            raise UnfitPerson({"birthday": "out_of_range"})
+    return details
+
+
+def newcomer(details: UpdateDetails, person_id: UUID) -> Person:
+    """Return the person who moves in or is born. Raises: UnfitPerson without a birthday."""
+    if details.birthday is None:
+        raise UnfitPerson({"birthday": "required"})
+    return Person(
+        person_id=person_id,
+        name=details.name,
+        birthday=details.birthday,
+        id_number=details.id_number or None,
+        phone=details.phone or None,
+    )

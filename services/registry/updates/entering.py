@@ -1,0 +1,143 @@
+"""Enters an update in the register by the clerk's own commands, so that all their safeguards apply."""
+
+from typing import Any
+from uuid import UUID, uuid4
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.refusal import Conflict, Invalid
+from chassis.tables.values import name_of
+from contracts.envelope import uuid7
+from contracts.registry.commands.facts import SetVacancy
+from contracts.registry.commands.people import CorrectPerson, MovePerson, RegisterPerson
+from contracts.registry.views.updates import UpdateDetails
+from contracts.registry.views.updates import UpdateKind as Kind
+from services.registry.residents.moves import handlers as moves
+from services.registry.residents.people import reads
+from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.correction_handlers import correct_person
+from services.registry.residents.people.fact_handlers import change_facts
+from services.registry.residents.people.identity import DoubtfulPerson
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import PersonStore, ResidenceStore, register_of
+from services.registry.residents.property.buildings import is_vacant, set_vacancy
+from services.registry.residents.updates.update import ARRIVALS, Replaced, newcomer
+
+_REASON = "网格员报送 handed in by the grid worker"
+_BORN_ON = sa.text("""
+WITH born AS MATERIALIZED (
+    SELECT person_id, household FROM person JOIN residence USING (person_id)
+    WHERE birthday = :birthday AND died_on IS NULL
+)
+SELECT person_id FROM born WHERE place_above(household, 'community') = place_above(:household, 'community')
+""")
+
+
+def enter(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID | None, Replaced]:
+    """Change the register; return the person and what was replaced. Raises: Invalid, Conflict and others."""
+    if details.kind is Kind.VACANCY:
+        was_vacant = is_vacant(uow.connection, details.household)
+        set_vacancy(SetVacancy(command_id=uuid7(), household=details.household, is_vacant=True), uow)
+        return None, Replaced(was_vacant=was_vacant)
+    if details.kind in ARRIVALS:
+        return _enter_arrival(details, uow)
+    person = None if details.person_id is None else uow.store(PersonStore).get(details.person_id)
+    home = None if person is None else uow.store(ResidenceStore).get(person.person_id)
+    if person is None or home is None or home.household != details.household:
+        raise Invalid(
+            "this person is not on record here; correct the update or decline it", field="person_id"
+        )
+    if details.kind is Kind.MOVE_OUT:
+        moves.move(MovePerson(command_id=uuid7(), person_id=person.person_id, on=details.on), uow)
+    elif details.kind is Kind.DEATH:
+        _correct(person, uow, died_on=details.on)
+    else:
+        _correct(person, uow, phone=details.phone)
+    return person.person_id, _replaced_of(person)
+
+
+def find_on_record(connection: Connection, details: UpdateDetails) -> Person | None:
+    """Return the newcomer's record, if any: a second one would be a second vote.
+
+    Within a community, name and birthday are enough unless the identity numbers differ.
+    """
+    person = newcomer(details, UUID(int=0))
+    try:
+        known = register_of(connection, [person], [details.household]).find(person, details.household)
+    except DoubtfulPerson:
+        # Registering the person names the doubt.
+        return None
+    if known is not None:
+        return known.person
+    ids = connection.scalars(_BORN_ON, {"birthday": person.birthday, "household": details.household})
+    namesakes = (
+        each for each in PersonStore.find(connection, ids).values() if name_of(each.name) == person.name
+    )
+    return next((each for each in namesakes if None in (each.id_number, person.id_number)), None)
+
+
+def _enter_arrival(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID, Replaced]:
+    known = find_on_record(uow.connection, details)
+    home = None if known is None else uow.store(ResidenceStore).get(known.person_id)
+    replaced = replace(
+        Replaced(is_new_person=True) if known is None else _replaced_of(known),
+        had_home=home is not None,
+        was_vacant=is_vacant(uow.connection, details.household),
+        lone_hosts=moves.lone_members(uow.connection, details.household),
+    )
+    if home is not None and home.household == details.household:
+        raise Conflict("this person is on record here already; decline the update")
+    if known and reads.community_of(uow.connection, known.person_id) == served_community(uow.principal):
+        person_id = _move_within_community(known, details, uow)
+    elif home is None:
+        person_id = _register(details, uow)
+    else:
+        raise Conflict("this person is on record in another community; ask it to record the move out first")
+    change_facts(person_id, uow, tenure=details.tenure)
+    return person_id, replaced
+
+
+def _move_within_community(person: Person, details: UpdateDetails, uow: UnitOfWork) -> UUID:
+    _correct(person, uow, phone=details.phone or None, id_number=details.id_number or None)
+    move = MovePerson(
+        command_id=uuid7(),
+        person_id=person.person_id,
+        household=details.household,
+        relation=details.relation,
+        on=details.on,
+    )
+    return moves.move(move, uow).person_id
+
+
+def _register(details: UpdateDetails, uow: UnitOfWork) -> UUID:
+    person = newcomer(details, uuid4())
+    registration = RegisterPerson(
+        command_id=uuid7(),
+        person_id=person.person_id,
+        household=details.household,
+        relation=details.relation,
+        since=details.on,
+        name=person.name,
+        birthday=person.birthday,
+        id_number=person.id_number,
+        phone=person.phone,
+    )
+    return moves.register(registration, uow).person_id
+
+
+def _correct(person: Person, uow: UnitOfWork, **changes: Any) -> None:
+    correct_person(
+        CorrectPerson(command_id=uuid7(), person_id=person.person_id, reason=_REASON, **changes), uow
+    )
+
+
+def _replaced_of(person: Person) -> Replaced:
+    return Replaced(
+        phone=person.phone,
+        had_id_number=person.id_number is not None,
+        tenure=person.facts.tenure,
+        lives_alone=person.facts.lives_alone,
+    )

@@ -1,0 +1,175 @@
+"""Command handlers for updates to the register."""
+
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, NotFound
+from chassis.tables.values import name_of
+from chassis.working_calendar import OFFICE_HOURS, Calendar, Hours
+from contracts.envelope import uuid7
+from contracts.registry.commands.updates import (
+    LONGEST_REASON,
+    SHORTEST_REASON,
+    ConfirmRegisterUpdate,
+    DeclineRegisterUpdate,
+    SubmitRegisterUpdate,
+    UndoRegisterUpdate,
+    WithdrawRegisterUpdate,
+)
+from contracts.registry.events import RegisterUpdateChanged, UpdateNews
+from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
+from contracts.registry.views.updates import UpdateState as State
+from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds.authority import worked_grids
+from services.registry.care.rounds.handlers import load_place_for_carer
+from services.registry.places.calendar.repository import all_years, district_hours
+from services.registry.residents.moves.handlers import members_of
+from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.errors import UnknownHousehold
+from services.registry.residents.people.settings import person_settings
+from services.registry.residents.property.buildings import building_of
+from services.registry.residents.updates.repository import RegisterUpdates
+from services.registry.residents.updates.update import ARRIVALS, Content, RegisterUpdate, validate
+from services.registry.updates.entering import enter
+from services.registry.updates.undoing import undo
+from services.wording import fit_text
+
+_WORKING_DAYS = 2
+_OVERDUE = "WHERE settled_at IS NULL AND reminded_at IS NULL AND due_at < %(now)s FOR UPDATE SKIP LOCKED"
+
+
+def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    """报送变动: hand in an update. Raises: Forbidden, UnknownHousehold, Invalid."""
+    details = _checked(message.details, uow)
+    assert uow.principal.account is not None, "only accounts look after households"
+    hours = district_hours(uow.connection)
+    calendar = Calendar.of(all_years(uow.connection), hours=Hours.parse(hours) if hours else OFFICE_HOURS)
+    update = RegisterUpdate(
+        update_id=message.update_id,
+        state=State.WAITING,
+        building=building_of(uow.connection, details.household),
+        content=Content(details=details),
+        submitted_by=uow.principal.account,
+        submitted_at=uow.now,
+        due_at=calendar.moment_of(calendar.worked_by(uow.now) + _WORKING_DAYS * calendar.hours.length),
+    )
+    _publish(update, UpdateNews.SUBMITTED, uow)
+    return _save(update, uow)
+
+
+def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    """确认: enter an update in the register. Raises: Forbidden, NotFound, Conflict, and as `enter`."""
+    update = _load(message.update_id, State.WAITING, uow)
+    content = update.content
+    details = _checked(message.details or content.details, uow)
+    if message.details is not None:
+        content = replace(content, original=content.details, reason=_fit_reason(message.reason or ""))
+        _publish(update, UpdateNews.CORRECTED, uow)
+    person_id, replaced = enter(details, uow)
+    content = replace(content, details=replace(details, person_id=person_id), replaced=replaced)
+    update = replace(update, building=building_of(uow.connection, details.household))
+    return _settle(update, State.CONFIRMED, content, uow)
+
+
+def decline_update(message: DeclineRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    """退回: decline an update. Raises: Forbidden, NotFound, Conflict, a text's length."""
+    update = _load(message.update_id, State.WAITING, uow)
+    _publish(update, UpdateNews.DECLINED, uow)
+    return _settle(update, State.DECLINED, replace(update.content, reason=_fit_reason(message.reason)), uow)
+
+
+def withdraw_update(message: WithdrawRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    """撤回: withdraw an update. Raises: NotFound, Conflict."""
+    update = _load(message.update_id, State.WAITING, uow, as_worker=True)
+    return _settle(update, State.WITHDRAWN, update.content, uow)
+
+
+def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    """撤销: undo a confirmation. Raises: Forbidden, NotFound, Conflict, HeadKnown, a text's length."""
+    update, reason = _load(message.update_id, State.CONFIRMED, uow), _fit_reason(message.reason)
+    details, replaced = update.content.details, update.content.replaced
+    assert replaced is not None, "it is confirmed"
+    undo(details, replaced, uow)
+    if replaced.is_new_person:
+        details = replace(details, person_id=None)
+    _publish(update, UpdateNews.UNDONE, uow)
+    content = replace(update.content, details=details, reason=reason, replaced=None)
+    return _settle(update, State.UNDONE, content, uow)
+
+
+def remind_of_overdue(database: Database) -> None:
+    """Tell the service centres once of each update that is overdue."""
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        for each in uow.store(RegisterUpdates).lock_where(_OVERDUE, {"now": uow.now}):
+            _publish(each, UpdateNews.OVERDUE, uow)
+            _save(replace(each, reminded_at=uow.now), uow)
+
+
+def _checked(given: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
+    """Return valid details, linked to the resident if exactly one fits; otherwise the clerk chooses."""
+    home, _ = load_place_for_carer(given.household, uow)
+    if home.household is None:
+        raise UnknownHousehold(household=given.household)
+    details = validate(given, demo=person_settings().demo, today=local_day(uow.now))
+    if details.kind in ARRIVALS:
+        return details
+    matches = [
+        each
+        for each in members_of(uow.connection, home.household)
+        if (each.person_id == details.person_id if details.person_id else name_of(each.name) == details.name)
+    ]
+    if len(matches) != 1:
+        return replace(details, person_id=None)
+    return replace(details, person_id=matches[0].person_id, name=matches[0].name)
+
+
+def _load(update_id: UUID, state: State, uow: UnitOfWork, *, as_worker: bool = False) -> RegisterUpdate:
+    community = None if as_worker else served_community(uow.principal)
+    update = uow.store(RegisterUpdates).get(update_id)
+    home = None if update is None else rounds.home(uow.connection, update.content.details.household)
+    if update is None or home is None:
+        raise NotFound
+    if not (home.grid in worked_grids(uow.principal) if as_worker else home.community == community):
+        raise NotFound
+    if update.state is not state:
+        raise Conflict("somebody has dealt with this update meanwhile; reload the page")
+    return update
+
+
+def _fit_reason(text: str) -> str:
+    return fit_text(text, "reason", SHORTEST_REASON, LONGEST_REASON)
+
+
+def _settle(update: RegisterUpdate, state: State, content: Content, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    by = uow.principal.account
+    return _save(replace(update, state=state, content=content, settled_by=by, settled_at=uow.now), uow)
+
+
+def _save(update: RegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
+    uow.store(RegisterUpdates).put(update.update_id, update)
+    return RegisterUpdateReceipt(update_id=update.update_id, state=update.state)
+
+
+def _publish(update: RegisterUpdate, news: UpdateNews, uow: UnitOfWork) -> None:
+    if home := rounds.home(uow.connection, update.content.details.household):
+        subject = f"register-update:{uuid7()}"
+        event = RegisterUpdateChanged(
+            update_id=update.update_id, news=news, community=home.community, grid=home.grid, at=uow.now
+        )
+        uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(SubmitRegisterUpdate, submit_update),
+    command(ConfirmRegisterUpdate, confirm_update),
+    command(DeclineRegisterUpdate, decline_update),
+    command(WithdrawRegisterUpdate, withdraw_update),
+    command(UndoRegisterUpdate, undo_update),
+)

@@ -1,0 +1,141 @@
+"""Takes a confirmed update out of the register again.
+
+Residences are written at once, and a refusal would not roll them back, so every check comes first.
+"""
+
+from typing import Any
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.refusal import Conflict
+from contracts.envelope import uuid7
+from contracts.registry.commands.facts import SetVacancy
+from contracts.registry.commands.people import CorrectPerson, Removable
+from contracts.registry.views.people import Relation
+from contracts.registry.views.updates import UpdateDetails
+from contracts.registry.views.updates import UpdateKind as Kind
+from services.registry.privacy.deletion import Deletion, record_deletion
+from services.registry.residents.moves.handlers import members_of
+from services.registry.residents.people import repository
+from services.registry.residents.people.correction import Correction
+from services.registry.residents.people.correction_handlers import correct_person
+from services.registry.residents.people.errors import HeadKnown
+from services.registry.residents.people.fact_handlers import change_facts
+from services.registry.residents.people.persistence import queue_account_review
+from services.registry.residents.people.person import Person, Residence
+from services.registry.residents.property.buildings import mark_occupied, set_vacancy
+from services.registry.residents.updates.update import Replaced
+
+_REASON = "撤销误确认的变动 a mistaken update was undone"
+_IS_IN_USE = sa.text("""
+SELECT EXISTS (SELECT FROM account WHERE account_id = :id)
+    OR EXISTS (SELECT FROM roll_elector WHERE person_id = :id)
+    OR EXISTS (SELECT FROM ownership WHERE person_id = :id)
+    OR EXISTS (SELECT FROM commitment WHERE person_id = :id)
+    OR EXISTS (SELECT FROM diary_entry WHERE person_id = :id)
+""")
+_DELETE_RESIDENCE = sa.text("DELETE FROM residence WHERE person_id = :id AND valid_to IS NULL")
+
+
+def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
+    """Restore what a confirmation has replaced. Raises: Conflict, HeadKnown, UnknownPerson."""
+    if details.person_id is None:
+        if not replaced.was_vacant:
+            mark_occupied(details.household, uow)
+        return
+    person = uow.store(repository.PersonStore).get(details.person_id)
+    homes = repository.residences_of(uow.connection, details.person_id)
+    if person is None or not homes or not _still_holds(details, person, homes[0]):
+        raise Conflict("the record has changed since; correct it on the person's page")
+    if details.kind is Kind.DEATH:
+        _correct(person, uow, remove=(Removable.DIED_ON,))
+    elif details.kind is Kind.PHONE:
+        _restore_numbers(person, details, replaced, uow)
+    elif details.kind is Kind.MOVE_OUT:
+        _check_head(homes[0], uow)
+        _reopen(homes[0], replaced, uow)
+        _record_undone_move(homes[0], uow)
+    else:
+        _undo_arrival(person, homes, details, replaced, uow)
+        _restore_household(details.household, replaced, uow)
+
+
+def _still_holds(details: UpdateDetails, person: Person, latest: Residence) -> bool:
+    if details.kind is Kind.DEATH:
+        return person.died_on == details.on
+    if details.kind is Kind.PHONE:
+        return person.phone == details.phone
+    if person.died_on is not None or latest.household != details.household:
+        return False
+    if details.kind is Kind.MOVE_OUT:
+        return latest.valid_to == details.on
+    return (latest.valid_from, latest.valid_to) == (details.on, None)
+
+
+def _undo_arrival(
+    person: Person, homes: list[Residence], details: UpdateDetails, replaced: Replaced, uow: UnitOfWork
+) -> None:
+    given = {"id": person.person_id}
+    if replaced.is_new_person:
+        if uow.connection.scalar(_IS_IN_USE, given):
+            raise Conflict(
+                "this person has signed in or is in other records by now; record a move out instead"
+            )
+        record_deletion(Deletion(person_id=person.person_id, deleted_at=uow.now, callers=()), uow)
+    else:
+        _restore_numbers(person, details, replaced, uow)
+        change_facts(person.person_id, uow, tenure=replaced.tenure)
+        _record_undone_move(homes[0], uow)
+    if replaced.had_home:
+        _check_head(homes[1], uow)
+    # Without a residence, deleting the person leaves the household's diary alone.
+    uow.connection.execute(_DELETE_RESIDENCE, given)
+    if replaced.had_home:
+        _reopen(homes[1], replaced, uow)
+
+
+def _restore_household(household: str, replaced: Replaced, uow: UnitOfWork) -> None:
+    members = members_of(uow.connection, household)
+    for each in members:
+        if each.person_id in replaced.lone_hosts and each.facts.lives_alone is None:
+            change_facts(each.person_id, uow, lives_alone=True)
+    if replaced.was_vacant and not members:
+        set_vacancy(SetVacancy(command_id=uuid7(), household=household, is_vacant=True), uow)
+
+
+def _restore_numbers(person: Person, details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
+    if person.phone == details.phone:
+        _correct(person, uow, phone=replaced.phone, remove=() if replaced.phone else (Removable.PHONE,))
+    if person.id_number == details.id_number and not replaced.had_id_number:
+        _correct(person, uow, remove=(Removable.ID_NUMBER,))
+
+
+def _check_head(ended: Residence, uow: UnitOfWork) -> None:
+    if ended.relation is Relation.HEAD and repository.heads(uow.connection, [ended.household]):
+        raise HeadKnown
+
+
+def _reopen(ended: Residence, replaced: Replaced, uow: UnitOfWork) -> None:
+    repository.correct_residence(uow.connection, ended, replace(ended, valid_to=None))
+    change_facts(ended.person_id, uow, tenure=replaced.tenure, lives_alone=replaced.lives_alone)
+    mark_occupied(ended.household, uow)
+
+
+def _record_undone_move(mistaken: Residence, uow: UnitOfWork) -> None:
+    correction = Correction(
+        correction_id=uuid7(),
+        person_id=mistaken.person_id,
+        corrected_by=uow.principal.subject,
+        reason=_REASON,
+        earlier={"household": None if mistaken.valid_to else mistaken.household},
+    )
+    uow.store(repository.Corrections).append(correction)
+    queue_account_review(mistaken.person_id, uow)
+
+
+def _correct(person: Person, uow: UnitOfWork, **changes: Any) -> None:
+    correct_person(
+        CorrectPerson(command_id=uuid7(), person_id=person.person_id, reason=_REASON, **changes), uow
+    )
