@@ -50,6 +50,9 @@
 /diary: grid-worker#visits-and-the-diary
 /diary/:id: grid-worker#visits-and-the-diary
 /canvasses/:id: grid-worker#door-to-door-checks
+/residents: grid-worker#your-residents
+/residents/:id: grid-worker#your-residents
+/updates/:id: grid-worker#handing-in-an-update
 /errands: grid-worker#running-an-errand
 /errands/:id: grid-worker#running-an-errand
 /watches/:id: grid-worker#neighbour-watch
@@ -88,6 +91,7 @@
 /desk/recurring: head#recurring-problems
 /desk/setup: operator#going-live
 /accounts: operator#accounts
+/desk/updates: clerk#confirming-updates
 /desk/grids: operator#cover-for-a-grid
 /reference: operator#reference-data
 /desk/operations: operator#when-something-is-wrong

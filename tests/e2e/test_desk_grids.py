@@ -26,16 +26,14 @@ def a_worker(district: District) -> str:
     return name
 
 
-def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
-    district: District, sit_down: SitDown
-) -> None:
+def test_a_clerk_arranges_who_looks_after_a_grid_in_an_absence(district: District, sit_down: SitDown) -> None:
     name = a_worker(district)
-    page = sit_down("operator", "/desk/grids")
+    page = sit_down("clerk-c03", "/desk/grids")
     own = page.get_by_role("row", name=OWN)
     own.get_by_text(name).wait_for()
     assert "2026年1月1日起" in own.inner_text()
     check(page)
-    page.get_by_role("row", name=COVERED).get_by_role("button").click()
+    page.get_by_role("row", name=COVERED).get_by_role("button", name="安排代管").click()
     form = page.get_by_role("dialog")
     form.get_by_label("由谁代管").select_option(label=name)
     form.get_by_label("第一天").fill("2040-07-10")
@@ -44,13 +42,17 @@ def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
     form.get_by_role("button", name="保存").click()
     page.get_by_role("row", name=COVERED).get_by_text(name).wait_for()
     assert "2040年7月10日至2040年7月20日" in page.get_by_role("row", name=COVERED).inner_text()
+    page.once("dialog", lambda question: question.accept())
+    cover = page.get_by_role("row", name=COVERED).get_by_text(name)
+    cover.get_by_role("button", name="结束代管").click()
+    cover.wait_for(state="detached")
     page.get_by_role("searchbox").fill("第九网格")
     page.get_by_role("row", name=OWN).wait_for(state="detached")
     page.get_by_role("searchbox").fill("和平里")
     own.wait_for()
 
 
-@pytest.mark.parametrize(("login", "language"), [("clerk-c03", "en"), ("dispatcher", "zh-CN")])
+@pytest.mark.parametrize(("login", "language"), [("inspector", "en"), ("dispatcher", "zh-CN")])
 def test_other_staff_see_who_is_in_charge_and_change_nothing(
     sit_down: SitDown, login: str, language: str
 ) -> None:

@@ -124,6 +124,7 @@ const DESKS: readonly Desk[] = [
   },
   // Reached from the register.
   { name: 'people', to: '/desk/canvasses', roles: [], page: () => import('./canvass/Canvasses.vue') },
+  { name: 'people', to: '/desk/updates', roles: [], page: () => import('./updates/Updates.vue') },
   // Reached from the imports.
   { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/HistoryImports.vue') },
   { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/RedirectToWindow.vue') },

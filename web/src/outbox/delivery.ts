@@ -59,7 +59,7 @@ const appendVersion = (versions: Version[] = [], version: Version): Version[] =>
 ]
 
 /** The content of these entries is deleted from the device once they have arrived. */
-const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass']
+const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
 
 /** Return the changes that strip an anonymous report's content, so that the phone's next user cannot read it. */
 export const strippedContent = ({ kind, attachments }: Entry): Partial<Entry> => ({

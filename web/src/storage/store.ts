@@ -14,6 +14,7 @@ export type State = 'waiting' | 'refused' | 'arrived'
 export type Kind =
   | 'report'
   | 'settle'
+  | 'update'
   | 'evidence'
   | 'withdraw'
   | 'answer'

@@ -150,6 +150,7 @@ export const en: typeof zh = {
   entryKinds: {
     report: 'Report',
     settle: 'Settled on the spot',
+    update: 'Register update',
     evidence: 'Photo or video',
     withdraw: 'Withdrawal',
     answer: 'Answer',

@@ -156,6 +156,7 @@ export const zh = {
   entryKinds: {
     report: '上报',
     settle: '当场解决',
+    update: '居民变动',
     evidence: '照片或录像',
     withdraw: '撤回',
     answer: '补充说明',

@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useAction } from '../../api/action'
+import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import type { GridView, InCharge } from '../../api/types'
 import { communities, nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { account, hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { useKeys } from '../../ui/keys'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
@@ -56,6 +59,17 @@ function formatPeriod({ first_day: first, last_day: last }: InCharge): string {
   return last ? t.until(formatFullDate(last)) : t.always
 }
 
+const mayArrange = ({ community }: GridView) =>
+  hasRole('operator') || (['clerk', 'committee'].some(hasRole) && community === account.value?.community)
+
+const ending = useAction()
+const endCover = (grid: GridView, { account_id, name, last_day }: InCharge) =>
+  ending.run(async () => {
+    if (!last_day || !confirm(t.reallyEnd(name))) return
+    await api.post('/grids/cover/end', { grid: grid.code, account_id, last_day })
+    onStandInSaved('')
+  })
+
 function onStandInSaved(message: string) {
   notice.value = message
   gridToCover.value = undefined
@@ -83,6 +97,7 @@ function onStandInSaved(message: string) {
           }}
         </p>
       </div>
+      <ErrorMessage :error="ending.error" />
       <Listing :query="gridsQuery" :empty="!filteredGrids.length" :empty-text="t.nothing">
         <table v-if="filteredGrids.length" class="table">
           <thead>
@@ -112,9 +127,17 @@ function onStandInSaved(message: string) {
                 <p v-for="each in standIns(grid)" :key="each.account_id + each.first_day">
                   {{ each.name }}
                   <span class="soft">{{ formatPeriod(each) }}</span>
+                  <button
+                    v-if="each.last_day && mayArrange(grid)"
+                    type="button"
+                    class="button plain"
+                    @click="endCover(grid, each)"
+                  >
+                    {{ t.end }}
+                  </button>
                 </p>
                 <button
-                  v-if="hasRole('operator')"
+                  v-if="mayArrange(grid)"
                   type="button"
                   class="button plain"
                   :aria-label="t.arrangeFor(nameOf(grid))"
@@ -133,7 +156,7 @@ function onStandInSaved(message: string) {
       :title="gridToCover ? t.arrangeFor(nameOf(gridToCover)) : ''"
       @update:model-value="gridToCover = undefined"
     >
-      <StandInForm v-if="gridToCover" :grid="gridToCover" :grids="allGrids" @done="onStandInSaved" />
+      <StandInForm v-if="gridToCover" :grid="gridToCover" :grids="allGrids.filter(mayArrange)" @done="onStandInSaved" />
     </Sheet>
   </Frame>
 </template>
@@ -170,7 +193,7 @@ tbody:first-of-type .community th {
   color: var(--lantern);
   font-weight: 600;
 }
-td .button {
+td > .button {
   margin: calc(-1 * var(--gap-1)) calc(-1 * var(--gap-4));
 }
 @media (min-width: 40rem) {

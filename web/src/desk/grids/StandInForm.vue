@@ -1,8 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { api } from '../../api/client'
-import { url } from '../../api/routes'
-import type { AppointmentGiven, GridView } from '../../api/types'
+import type { GridView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -31,17 +29,9 @@ const colleaguesByCommunity = computed(() => {
 })
 
 async function appointStandIn() {
-  const { account_id, first_day, last_day } = values
-  const { community, code: grid } = props.grid
-  const standIn: AppointmentGiven = { roles: ['grid_worker'], community, grid, first_day, last_day }
-  const { appointments, display_name } = await api.get(url('/accounts/{account_id}', { account_id }))
-  // An earlier attempt may have succeeded without a response.
-  const exists = appointments.some(
-    post => post.grid === grid && post.first_day === first_day && post.last_day === last_day,
-  )
-  if (!exists)
-    await form.post(url('/accounts/{account_id}/change', { account_id }), { appointments: [...appointments, standIn] })
-  emit('done', t.arranged(display_name, nameOf(props.grid)))
+  const colleague = props.grids.flatMap(each => each.in_charge).find(each => each.account_id === values.account_id)
+  await form.post('/grids/cover', { ...values, grid: props.grid.code })
+  emit('done', t.arranged(colleague?.name ?? '', nameOf(props.grid)))
 }
 </script>
 

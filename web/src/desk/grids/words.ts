@@ -26,6 +26,8 @@ const zh = {
   first: '第一天',
   last: '最后一天',
   save: '保存',
+  end: '结束代管',
+  reallyEnd: (name: string): string => `现在结束${name}的代管？`,
   arranged: (name: string, grid: string): string => `已安排${name}代管${grid}。`,
 }
 
@@ -55,6 +57,8 @@ const en: typeof zh = {
   first: 'First day',
   last: 'Last day',
   save: 'Save',
+  end: 'End cover',
+  reallyEnd: name => `End the cover by ${name} now?`,
   arranged: (name, grid) => `${name} stands in for ${grid}.`,
 }
 

@@ -17,6 +17,7 @@ import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
+import UpdatesLink from '../updates/UpdatesLink.vue'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
 import { findBuilding, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './register'
@@ -167,6 +168,7 @@ useKeys([
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
+        <UpdatesLink v-if="hasRole('clerk')" />
         <AppForm
           v-if="canEdit"
           :form="form"

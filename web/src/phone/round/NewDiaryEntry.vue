@@ -18,11 +18,13 @@ import TextField from '../../forms/TextField.vue'
 import { entries, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { latestEntriesUrl, readHomes, redactDiary } from '../../place/offlineLedger'
 import { navigate, id } from '../../router/router'
+import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
+import VisitLinks from '../residents/VisitLinks.vue'
 import ClearableChoice from './ClearableChoice.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import SpeakerField from './SpeakerField.vue'
@@ -59,7 +61,8 @@ onBeforeUnmount(() => {
   const hasOnlyHousehold =
     values.household !== routeHousehold &&
     JSON.stringify({ ...values, household: routeHousehold }) === JSON.stringify(initialValues)
-  if (hasOnlyHousehold && !isOutboxCorrection) form.reset()
+  const willReturn = !!history.state?.visit
+  if (hasOnlyHousehold && !isOutboxCorrection && !willReturn) form.reset()
 })
 
 const homesQuery = readHomes()
@@ -160,6 +163,10 @@ usePageClass('has-sticky-buttons')
         v-model="values.household"
         :none-label="t.noHome"
         @update:model-value="values.person = null"
+      />
+      <VisitLinks
+        v-if="values.household && !isOutboxCorrection && hasRole('grid_worker')"
+        :household="values.household"
       />
       <FormField v-if="values.household && !promiseId" :label="t.met" group>
         <ClearableChoice v-model="values.met" class="choice" :values="VISIT_OUTCOMES" :labels="t.metHow" />

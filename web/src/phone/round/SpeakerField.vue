@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Dweller } from '../../api/types'
 import { describeResident, useHouseholdMembers } from '../../care/residents'
 import { t } from '../../care/round/words'
+import { useDoor } from '../../care/updates/updates'
 import ChoiceField from '../../forms/ChoiceField.vue'
 
 /** Picks who spoke during a visit. There is no default, because the speaker gets to read the entry. */
@@ -14,10 +15,17 @@ const { household, savedSpeaker } = defineProps<{
 }>()
 const person = defineModel<string | null>({ required: true })
 const { people, error } = useHouseholdMembers(() => household)
+const door = useDoor(() => household).data
+/** The offline ledger has masked names only. */
+const fullName = ({ person_id, name }: Dweller) =>
+  door.value?.items.find(each => each.person_id === person_id)?.name ?? name
 const options = computed(() => {
   const residents = [...people.value]
   if (savedSpeaker && !residents.some(each => each.person_id === savedSpeaker.person_id)) residents.push(savedSpeaker)
-  return residents.map(resident => ({ value: resident.person_id, label: describeResident(resident) }))
+  return residents.map(resident => ({
+    value: resident.person_id,
+    label: describeResident({ ...resident, name: fullName(resident) }),
+  }))
 })
 </script>
 

@@ -3,7 +3,7 @@ import { computed, shallowRef, watch } from 'vue'
 import { loadCopy } from '../../api/copies'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { CommitmentView, Doorsteps } from '../../api/types'
+import type { CommitmentView, Doorsteps, UpdateDetails } from '../../api/types'
 import { commitmentLink } from '../../care/round/link'
 import { t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
@@ -62,7 +62,15 @@ const isDoneOffline = (each: CommitmentView) =>
       state === 'waiting' &&
       (each.kind === 'visit' ? !!body.met && body.household === each.household : body.keeps === each.commitment_id),
   )
-const commitments = computed(() => roundQuery.data.value?.items.filter(each => !isDoneOffline(each)) ?? [])
+/** Return whether a death in the outbox pauses this visit. */
+const isPausedOffline = ({ kind, household }: CommitmentView) =>
+  kind === 'visit' &&
+  waiting.value
+    .map(({ body }) => body.details as UpdateDetails | undefined)
+    .some(details => details?.kind === 'death' && details.household === household)
+const commitments = computed(
+  () => roundQuery.data.value?.items.filter(each => !isDoneOffline(each) && !isPausedOffline(each)) ?? [],
+)
 const visitsAndPromises = computed(() => commitments.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() =>
   commitments.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])),
@@ -130,6 +138,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     <div class="links first">
       <a class="button main" href="/diary/new">{{ t.write }}</a>
       <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
+      <a v-if="checksQuery" class="button wide" href="/residents">{{ t.residents }}</a>
     </div>
     <OutboxEntries :entries="unsentEntries.filter(each => !collapsedEntries.includes(each))" />
     <details v-if="collapsedEntries.length" class="fold">
@@ -228,6 +237,9 @@ section {
   gap: var(--gap-2);
   margin-top: var(--gap-6);
   grid-template-columns: repeat(auto-fit, minmax(max(8rem, 40%), 1fr));
+}
+.wide {
+  grid-column: 1 / -1;
 }
 .first {
   margin-top: var(--gap-3);

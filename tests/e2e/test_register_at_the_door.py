@@ -1,0 +1,87 @@
+"""A grid worker finds a resident and hands in updates, partly offline; her clerk decides."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.e2e.desk import check, open_desk
+from tests.e2e.district import eventually
+from tests.e2e.phone import handset
+from tests.e2e.planting import new_name, new_phone, posted
+from tests.e2e.test_phone_round import STORED
+
+pytestmark = pytest.mark.extended
+
+HOME = "c02-g02-s11-d3-h402"
+
+
+def hand_in(page: Page, kind: str, **fields: str) -> None:
+    page.get_by_text("报送变动", exact=True).click()
+    page.get_by_text(kind, exact=True).click()
+    for label, value in fields.items():
+        page.get_by_label(label).fill(value)
+    check(page)
+    page.get_by_role("button", name="交给服务中心确认").click()
+
+
+def test_updates_go_from_the_door_to_the_register(district, browser):
+    clerk, elder, tenant, number = district.person("clerk-c02"), new_name("张"), new_name("周"), new_phone()
+    person = {"name": elder, "birthday": "1936-03-01", "phone": number, "since": "2015-01-01"}
+    posted(clerk, "/people", person | {"household": HOME, "relation": "parent"})
+    with handset(browser, district.base) as phone:
+        phone.signed_in(phone.sign_in("worker-c02-g02"))
+        page = phone.open("/today")
+        page.get_by_role("link", name="我的居民").click()
+        page.get_by_role("searchbox").fill(elder)
+        page.get_by_role("link", name=elder).click()
+        page.get_by_role("article").filter(has_text=elder).get_by_role("button", name="打电话").click()
+        expect(page.get_by_role("link", name=number)).to_have_attribute("href", f"tel:{number}")
+        check(page)
+        page.get_by_role("link", name="记走访").click()
+        page.locator("#heard").fill("来了一位租客")
+        page.get_by_text(elder).wait_for()
+        hand_in(page, "迁入", 姓名=tenant)
+        expect(page.locator("#heard")).to_have_value("来了一位租客")
+        check(page)
+        page.context.set_offline(True)
+        page.get_by_role("button", name="住户和电话").click()
+        page.get_by_text("姓名和电话要联网").wait_for()
+        hand_in(page, "去世", 姓名=elder)
+        hand_in(page, "房屋空置")
+        page.get_by_text("房屋空置 · ").wait_for()
+        check(page)
+        page.context.set_offline(False)
+        page.get_by_text("房屋空置 · 待确认").wait_for()
+        assert elder not in page.evaluate(STORED)
+        eventually(
+            lambda: clerk.get("/messages?everything=true").text, lambda text: "update.submitted" in text
+        )
+
+        with open_desk(browser, district.base, "clerk-c02", "/people") as desk:
+            decide(desk, elder, tenant)
+        page = phone.open("/messages")
+        page.get_by_text("居民变动被退回").first.click()
+        page.get_by_text("还有人住").wait_for()
+        check(page)
+
+
+def decide(desk: Page, elder: str, tenant: str) -> None:
+    desk.get_by_role("link", name="条待确认").click()
+    desk.get_by_role("button", name=tenant).click()
+    desk.keyboard.press("e")
+    desk.get_by_label("出生日期").fill("1998-05-12")
+    desk.get_by_label("原因").fill("电话问到了生日")
+    check(desk)
+    desk.keyboard.press("Enter")
+    desk.get_by_role("heading", name=elder).wait_for()
+    check(desk)
+    desk.keyboard.press("y")
+    desk.get_by_role("heading", name="房屋空置").wait_for()
+    desk.keyboard.press("n")
+    desk.get_by_label("原因").fill("还有人住")
+    desk.keyboard.press("Enter")
+    desk.get_by_text("已退回 · 房屋空置").wait_for()
+    desk.get_by_role("button", name=elder).click()
+    desk.get_by_role("button", name="撤销", exact=True).click()
+    desk.get_by_label("原因").fill("确认错了人")
+    desk.keyboard.press("Enter")
+    desk.get_by_text(f"已撤销 · 去世 · {elder}").wait_for()

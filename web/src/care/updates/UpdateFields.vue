@@ -1,0 +1,113 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { UpdateDetailsGivenLimits as limits } from '../../api/lengths'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import SelectField from '../../forms/SelectField.vue'
+import TextField from '../../forms/TextField.vue'
+import { localDay } from '../../time/calendar'
+import { t as facts } from '../facts/words'
+import { t as care } from '../words'
+import { isArrival, useDoor, type UpdateValues } from './updates'
+import { t } from './words'
+
+/** The fields of an update. Without a network, a resident's name is typed instead of chosen. */
+const { household } = defineProps<{ household: string }>()
+const values = defineModel<UpdateValues>({ required: true })
+
+const door = useDoor(() => household).data
+const residents = computed(() => door.value?.items ?? [])
+const options = computed(() =>
+  residents.value.map(({ person_id, name, age }) => ({ value: person_id, label: care.person(name, age) })),
+)
+
+function chooseResident(id: string | null) {
+  values.value.person_id = id
+  values.value.name = residents.value.find(each => each.person_id === id)?.name ?? ''
+}
+
+/** A resident who was chosen for another kind is not the newcomer. */
+function onKindChanged(kind: string | null) {
+  if (isArrival(kind) && values.value.person_id) chooseResident(null)
+}
+</script>
+
+<template>
+  <ChoiceField
+    v-model="values.kind"
+    name="kind"
+    :label="t.kind"
+    :options="t.kinds"
+    required
+    @update:model-value="onKindChanged"
+  />
+  <template v-if="values.kind">
+    <template v-if="values.kind !== 'vacancy'">
+      <ChoiceField
+        v-if="options.length && !isArrival(values.kind)"
+        :model-value="values.person_id"
+        name="person_id"
+        :label="t.who"
+        :hint="values.person_id ? undefined : values.name"
+        :options="options"
+        :required="!values.name"
+        @update:model-value="chooseResident"
+      />
+      <TextField
+        v-else
+        v-model="values.name"
+        name="name"
+        :label="t.name"
+        v-bind="limits.name"
+        required
+        @input="values.person_id = null"
+      />
+    </template>
+    <TextField
+      v-if="values.kind === 'phone'"
+      v-model="values.phone"
+      name="phone"
+      type="tel"
+      :label="t.newPhone"
+      v-bind="limits.phone"
+      required
+    />
+    <TextField
+      v-else
+      v-model="values.on"
+      name="on"
+      type="date"
+      :label="values.kind === 'birth' ? t.birthday : t.on"
+      :max="localDay()"
+      required
+    />
+    <template v-if="values.kind === 'move_in'">
+      <ChoiceField v-model="values.tenure" :label="facts.fields.tenure" :options="facts.options.tenure" />
+      <TextField v-model="values.phone" name="phone" type="tel" :label="t.phone" v-bind="limits.phone" optional />
+      <TextField
+        v-model="values.birthday"
+        name="birthday"
+        type="date"
+        :label="t.birthday"
+        :hint="t.birthdayHow"
+        :max="values.on"
+      />
+    </template>
+    <template v-if="isArrival(values.kind)">
+      <TextField v-model="values.id_number" name="id_number" :label="t.idNumber" v-bind="limits.id_number" optional />
+      <SelectField
+        v-model="values.relation"
+        :label="t.relation"
+        :options="{ ...care.relations, other: t.otherRelation }"
+      />
+    </template>
+    <TextField
+      v-model="values.note"
+      name="note"
+      :label="t.note"
+      :hint="t.noteHow"
+      rows="2"
+      v-bind="limits.note"
+      optional
+    />
+  </template>
+</template>

@@ -1,0 +1,121 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import { useAction } from '../../api/action'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { RegisterUpdateReceipt, RegisterUpdateView } from '../../api/types'
+import { t as facts } from '../../care/facts/words'
+import { describeDetails, isArrival, joinParts, updateTitle, useDoor } from '../../care/updates/updates'
+import { t } from '../../care/updates/words'
+import { t as care } from '../../care/words'
+import { formatDateTime, formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
+import { localized } from '../../words/words'
+import DetailList from '../queue/DetailList.vue'
+import DecisionForm from './DecisionForm.vue'
+
+/** One update beside what is on record, with the clerk's steps. Its parent mounts it anew for each state. */
+const { update } = defineProps<{ update: RegisterUpdateView }>()
+const emit = defineEmits<{ settled: [message: string] }>()
+
+const door = useDoor(() => update.details.household).data
+const pane = ref<HTMLElement>()
+const step = ref<'correct' | 'decline' | 'undo'>()
+const confirming = useAction()
+
+const rows = computed((): [string, string | null | undefined][] => {
+  const { details, original, settled_at: settledAt } = update
+  const residents = door.value?.items.map(({ name, age }) => care.person(name, age))
+  return [
+    [t.on, formatFullDate(details.on)],
+    [t.birthday, details.birthday && formatFullDate(details.birthday)],
+    [t.idNumber, details.id_number],
+    [t.phone, details.phone],
+    [t.relation, care.relations[details.relation ?? '']],
+    [facts.fields.tenure, details.tenure && facts.options.tenure[details.tenure]],
+    [t.note, details.note],
+    [t.movesFrom, update.moves_from && localized(update.moves_from)],
+    [t.onRecord, residents && (residents.join(facts.separator) || t.nobody)],
+    [t.submitted, joinParts(update.submitted_by, formatDateTime(update.submitted_at))],
+    [t.original, original && joinParts(updateTitle(original), describeDetails(original))],
+    [
+      t.states[update.state],
+      settledAt ? joinParts(update.settled_by, formatDateTime(settledAt)) : t.due(formatDateTime(update.due_at)),
+    ],
+    [t.reason, update.reason],
+  ]
+})
+const obstacle = computed(() => {
+  const { kind, birthday, person_id } = update.details
+  if (isArrival(kind)) return birthday ? '' : t.needsBirthday
+  return kind === 'vacancy' || person_id ? '' : t.needsPerson
+})
+
+const onDone = ({ state }: RegisterUpdateReceipt) =>
+  emit('settled', joinParts(t.states[state], updateTitle(update.details)))
+
+async function confirmUpdate() {
+  if (step.value || obstacle.value) return
+  await confirming.run(async () =>
+    onDone(await api.post(url('/register-updates/{update_id}/confirmation', update), {})),
+  )
+}
+
+async function begin(next: typeof step.value) {
+  step.value = next
+  await nextTick()
+  pane.value?.querySelector('input')?.focus()
+}
+
+if (update.state === 'waiting')
+  useKeys([
+    { keys: ['y'], name: () => t.confirm, handler: () => void confirmUpdate() },
+    { keys: ['e'], name: () => t.correct, handler: () => void begin('correct') },
+    { keys: ['n'], name: () => t.decline, handler: () => void begin('decline') },
+  ])
+</script>
+
+<template>
+  <article ref="pane" class="stack">
+    <header>
+      <h2>{{ updateTitle(update.details) }}</h2>
+      <a :href="`/people#${update.details.person_id ?? update.details.household}`">{{ localized(update.address) }}</a>
+    </header>
+    <DetailList :items="rows" />
+    <DecisionForm v-if="step" :key="step" :update="update" :step="step" @done="onDone" @cancel="step = undefined" />
+    <template v-else-if="update.state === 'waiting'">
+      <p>{{ obstacle || t.effects[update.details.kind] }}</p>
+      <ErrorMessage :error="confirming.error" />
+      <div class="wrap">
+        <button type="button" class="button main" :disabled="confirming.busy || !!obstacle" @click="confirmUpdate">
+          {{ t.confirm }}
+          <KeyCap of="y" />
+        </button>
+        <button type="button" class="button" @click="begin('correct')">
+          {{ t.correct }}
+          <KeyCap of="e" />
+        </button>
+        <button type="button" class="button" @click="begin('decline')">
+          {{ t.decline }}
+          <KeyCap of="n" />
+        </button>
+      </div>
+    </template>
+    <div v-else-if="update.state === 'confirmed'" class="wrap">
+      <button type="button" class="button" @click="begin('undo')">{{ t.undo }}</button>
+    </div>
+  </article>
+</template>
+
+<style scoped>
+article {
+  max-width: 44rem;
+  margin: 0 auto;
+  padding: var(--gap-6) var(--gap-4);
+}
+.wrap .button {
+  width: auto;
+}
+</style>

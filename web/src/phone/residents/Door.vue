@@ -1,0 +1,79 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { errorMessage } from '../../api/action'
+import { Problem } from '../../api/call'
+import type { GridResident } from '../../api/types'
+import { describeFacts } from '../../care/facts/facts'
+import { joinParts, useDoor } from '../../care/updates/updates'
+import { t } from '../../care/updates/words'
+import { t as care } from '../../care/words'
+import { readHomes } from '../../place/offlineLedger'
+import { id } from '../../router/router'
+import { nameOf, words } from '../../words/words'
+import Frame from '../Frame.vue'
+import CallButton from './CallButton.vue'
+import UpdateList from './UpdateList.vue'
+
+// Who lives behind a door, what they need, and how to reach them.
+
+const household = id.value
+const visit: string | undefined = history.state?.visit
+const homes = readHomes().data
+const address = computed(() => nameOf(homes.value?.items.find(({ code }) => code === household)))
+const { data: door, error } = useDoor(() => household, true)
+const status = computed(() => {
+  if (door.value) return door.value.items.length ? t.recorded : t.nobody
+  if (error.value instanceof Problem) return errorMessage(error.value)
+  return error.value ? t.needsNetwork : words.loading
+})
+const knownFacts = ({ facts }: GridResident) => describeFacts(facts ?? {}).filter(({ value }) => value)
+</script>
+
+<template>
+  <Frame :back="visit ?? '/residents'">
+    <h1>{{ address || t.door }}</h1>
+    <div class="stack">
+      <div class="wrap">
+        <a class="button main" :href="`/updates/${household}`">{{ t.handIn }}</a>
+        <a class="button" :href="visit ?? `/diary/${household}`">{{ t.visit }}</a>
+      </div>
+      <UpdateList :household="household" />
+      <p v-if="door?.is_vacant" class="card">{{ t.vacant }}</p>
+      <p class="soft" role="status">{{ status }}</p>
+      <article v-for="resident in door?.items" :key="resident.person_id" class="card">
+        <strong>
+          {{
+            joinParts(care.person(resident.name, resident.age), resident.relation && care.relations[resident.relation])
+          }}
+        </strong>
+        <dl v-if="knownFacts(resident).length">
+          <template v-for="{ label, value } in knownFacts(resident)" :key="label">
+            <dt class="soft">{{ label }}</dt>
+            <dd>{{ value }}</dd>
+          </template>
+        </dl>
+        <div class="wrap">
+          <CallButton v-if="resident.phone" :person-id="resident.person_id" />
+          <span v-else class="soft">{{ t.noPhone }}</span>
+          <CallButton v-if="resident.facts?.emergency_phone" :person-id="resident.person_id" emergency />
+        </div>
+      </article>
+    </div>
+  </Frame>
+</template>
+
+<style scoped>
+dl {
+  display: grid;
+  align-items: baseline;
+  gap: 0 var(--gap-3);
+  margin: 0;
+  grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+}
+dd {
+  margin: 0;
+}
+.wrap > .button {
+  flex: 1;
+}
+</style>

@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { api } from '../../api/client'
+import { isOffline } from '../../api/network'
+import { useSearch } from '../../api/search'
+import { t } from '../../care/updates/words'
+import { t as care } from '../../care/words'
+import { matchesAddress } from '../../place/address'
+import { readHomes } from '../../place/offlineLedger'
+import LinkCard from '../../ui/LinkCard.vue'
+import SearchField from '../../ui/SearchField.vue'
+import { nameOf, words } from '../../words/words'
+import Frame from '../Frame.vue'
+import UpdateList from './UpdateList.vue'
+
+// Finds a grid's residents by name, and its doors by address. The latter works offline.
+
+const MAX_DOORS = 30
+const DEBOUNCE_MS = 300
+
+const text = ref('')
+const homesQuery = readHomes()
+const homes = computed(() => homesQuery.data.value?.items ?? [])
+const doors = computed(() => homes.value.filter(each => matchesAddress(nameOf(each), text.value)))
+const nameToFind = () => (/\d/.test(text.value) ? '' : text.value)
+const { data: people, error } = useSearch(
+  nameToFind,
+  name => api.post('/round/residents/search', { name }),
+  DEBOUNCE_MS,
+)
+const status = computed(() => {
+  if (error.value) return isOffline.value ? t.needsNetwork : error.value
+  if (nameToFind() && !people.value) return words.loading
+  if (people.value?.more || doors.value.length > MAX_DOORS) return t.narrowDown
+  return doors.value.length || people.value?.items.length ? '' : t.nothingFound
+})
+</script>
+
+<template>
+  <Frame back="/today">
+    <h1>{{ t.residents }}</h1>
+    <div class="stack">
+      <SearchField v-model="text" :label="t.find" is-local />
+      <template v-if="text">
+        <ul class="card-list">
+          <LinkCard
+            v-for="person in people?.items"
+            :key="person.person_id"
+            :href="`/residents/${person.household}`"
+            :title="care.person(person.name, person.age)"
+            :note="nameOf(homes.find(({ code }) => code === person.household))"
+            state=""
+          />
+          <LinkCard
+            v-for="door in doors.slice(0, MAX_DOORS)"
+            :key="door.code"
+            :href="`/residents/${door.code}`"
+            :title="nameOf(door)"
+            note=""
+            state=""
+          />
+        </ul>
+        <p class="soft" role="status">{{ status }}</p>
+      </template>
+      <UpdateList v-else />
+    </div>
+  </Frame>
+</template>
