@@ -109,7 +109,7 @@ RETENTION = (
     Kept(
         database="registry",
         table="reveal",
-        holds="who saw whose data without masks, and why; with `caller_reveal`",
+        holds="who saw whose data without masks, and why; with `caller_reveal` and, for lists, `list_reveal`",
         why="people see who has looked at their data",
     ),
     Kept(

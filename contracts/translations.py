@@ -93,6 +93,7 @@ SENTENCES = {
     "choose a day between the task's proposal and today": "请选择从事项申请当天到今天之间的日期",
     "choose a day up to today, and at most 24 hours": "日期不能晚于今天，时长应在24小时以内",
     "choose a day within the next {} days": "请选择从今天起{}天以内的日期",
+    "choose a grid or a building that you look after today": "请在“范围”里重新选择您现在负责的网格或楼栋",
     "choose a time after the notice is given": "请把时间定在发出通知以后",
     "choose a time after the result was checked": "回访时间不能早于核查时间",
     "choose an end within the next thirty days": "请把截止时间定在今后三十天以内",
@@ -317,6 +318,7 @@ SENTENCES = {
     "the fund did not hold so much at the end of that year; check the day": (
         "那一年年底这项经费的余额不足，请核对日期"
     ),
+    "the list is too long; choose one grid or fewer columns": "名单太长，请按网格分别调取，或少选几列",
     "the meeting has decided already, so more than half of the members must have been present": (
         "会议已作出决议，实到人数必须过半，请核对人数"
     ),
@@ -472,6 +474,9 @@ SENTENCES = {
     "write working hours as 08:30-12:00,14:00-18:00": "工作时间请写成 08:30-12:00,14:00-18:00",
     "you are on the register; ask for the deletion at My data": (
         "您是已登记的居民，请在“我的资料”里申请删除"
+    ),
+    "you can count whole communities; ask the service centre for other numbers": (
+        "您只能查看整个社区的人数，其他数字请向社区服务中心了解"
     ),
     "you do not belong to this community": "只有本社区的居民和工作人员可以查看",
     "you may not do this in this community": "请联系该社区负责此事的工作人员",

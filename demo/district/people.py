@@ -47,6 +47,8 @@ _PREMISES = (
     ("四矿面馆(虚构)", BusinessKind.RESTAURANT, "一层西侧"),
 )
 _BORN = {Relation.HEAD: 1962, Relation.SPOUSE: 1964, Relation.PARENT: 1936, Relation.CHILD: 2004}
+# One in five of those who live alone.
+_ELDER_BORN = 1941
 # Who else lives in a household, as (relation, n, m): in m of every n households.
 _OTHERS = ((Relation.SPOUSE, 4, 3), (Relation.CHILD, 3, 1), (Relation.PARENT, 7, 1))
 
@@ -100,7 +102,8 @@ def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Re
     relations = [Relation.HEAD, *(relation for relation, of, having in _OTHERS if order % of < having)]
     for number, relation in enumerate(relations, start=first):
         facts = _make_facts(relation, order, number, is_alone=len(relations) == 1)
-        person = replace(_make_person(place, relation, number), facts=facts)
+        born_in = _ELDER_BORN if facts.lives_alone and order % 5 == 1 else _BORN[relation]
+        person = replace(_make_person(place, relation, number, born_in=born_in), facts=facts)
         residence = Residence(
             person_id=person.person_id,
             household=place.code,
@@ -110,10 +113,10 @@ def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Re
         yield Resident(person=person, residence=residence)
 
 
-def _make_person(place: Place, relation: Relation, number: int) -> Person:
+def _make_person(place: Place, relation: Relation, number: int, *, born_in: int) -> Person:
     # Equal serial numbers differ in the thousands and therefore in the birthday, so identity numbers are
     # unique.
-    birthday = date(_BORN[relation], 1, 1) + timedelta(days=number // 1000 + 10 * (number * 7 % 35))
+    birthday = date(born_in, 1, 1) + timedelta(days=number // 1000 + 10 * (number * 7 % 35))
     first = f"{DEMO_PREFIX}0303{birthday:%Y%m%d}{number % 1000:03d}"
     return Person(
         person_id=person_id_of(place.code, relation),

@@ -5,16 +5,19 @@ from enum import StrEnum
 from typing import Any
 
 import marshmallow as ma
-from marshmallow import fields
+import msgspec
+from marshmallow import fields, validate
 
 from contracts.intake.queries import ListCases
 from contracts.intake.table import ListTableIds
+from contracts.registry.views.lists import PeopleFilter
 from gateway.schemas.derived import query_of
 from gateway.schemas.fields import OneOf, Strict
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 # A cursor only belongs to one list that was read, and a search can contain the name of a person.
 _NOT_SAVED = ("cursor", "q")
+_LONGEST_JSON = 8_000
 
 
 class Listed(StrEnum):
@@ -24,10 +27,33 @@ class Listed(StrEnum):
     ORDERS = "orders"
     DEPARTMENT_ORDERS = "department_orders"
     TABLE = "table"
+    RESIDENTS = "residents"
+
+
+class _Column(msgspec.Struct, forbid_unknown_fields=True):
+    """A column of a list of residents: what the client fills it with, under a bureau's own heading."""
+
+    source: str
+    heading: str = ""
+
+
+def _json_text(kind: Any) -> fields.String:
+    """Return a field for a text that holds a value of this type as JSON."""
+
+    def check(text: str) -> None:
+        try:
+            msgspec.json.decode(text, type=kind)
+        except (msgspec.DecodeError, UnicodeError, RecursionError) as error:
+            raise ma.ValidationError("malformed") from error
+
+    return fields.String(required=True, validate=[validate.Length(max=_LONGEST_JSON, error="length"), check])
 
 
 _SCHEMAS: Mapping[Listed, Any] = {
     Listed.CASES: query_of(ListCases),
+    Listed.RESIDENTS: Strict.from_dict(
+        {"filter": _json_text(PeopleFilter), "columns": _json_text(list[_Column])}
+    ),
     Listed.TABLE: query_of(ListTableIds),
     Listed.ORDERS: query_of(OrdersOfStreet, without=WORKED_OUT),
     Listed.DEPARTMENT_ORDERS: query_of(OrdersOfStreet, without=("department", "waiting", *WORKED_OUT)),
@@ -42,7 +68,10 @@ class Saved(Strict):
         keys=fields.String(),
         values=fields.String(),
         required=True,
-        metadata={"description": "As the list takes them, without `cursor` and `q`."},
+        metadata={
+            "description": "As the list takes them, without `cursor` and `q`. "
+            "For `residents`, `filter` and `columns` as JSON."
+        },
     )
 
     @ma.validates_schema(skip_on_field_errors=True)

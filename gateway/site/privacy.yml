@@ -76,8 +76,8 @@ texts:
 # Every rule of contracts/retention.py belongs to one kind. The periods come from there.
 kinds:
   - rules: [registry.person]
-    zh: "姓名、出生日期、证件号码、电话、户籍地址、居住和产权情况：用于核实身份、编制表决名册。性别、户籍类型、自住或租住、紧急联系人和关怀需求（独居、残疾、行动不便、依赖用电医疗设备、低保或特困、无人照护儿童）：用于照护和应急联络，由社区服务中心和您的网格员查看。以上均可申请删除。"
-    en: "Name, birthday, identity number, phone, registered address, homes and property, to identify you and draw up voting rolls. Sex, household registration, whether you own or rent, an emergency contact and care needs (living alone, disability, limited mobility, powered medical equipment, subsistence allowance, a child without a carer), which your service centre and grid worker read to arrange care and reach you in an emergency. You can ask for their deletion."
+    zh: "姓名、出生日期、证件号码、电话、户籍地址、居住和产权情况：用于核实身份、编制表决名册。性别、户籍类型、自住或租住、紧急联系人和关怀需求（独居、残疾、行动不便、依赖用电医疗设备、低保或特困、无人照护儿童）：用于照护、填报部门表格和应急联络，由社区服务中心和您的网格员查看。以上均可申请删除。"
+    en: "Name, birthday, identity number, phone, registered address, homes and property, to identify you and draw up voting rolls. Sex, household registration, whether you own or rent, an emergency contact and care needs (living alone, disability, limited mobility, powered medical equipment, subsistence allowance, a child without a carer), which your service centre and grid worker read to arrange care, fill in official forms and reach you in an emergency. You can ask for their deletion."
   - rules: [registry.building_record]
     zh: "空置房屋、楼内的商铺和其他场所：用于社区服务和应急联络。"
     en: "Empty flats, and a building's shops and other premises, for community services and emergencies."
@@ -88,8 +88,8 @@ kinds:
     zh: "删除记录：防止信息随备份恢复。姓名和号码只留到最后一件事办结，用于涂黑。"
     en: "The fact of a deletion, so that no backup undoes it. Names and numbers stay only until they are blacked out in the last open case."
   - rules: [registry.reveal]
-    zh: "谁在何时、因何查看了您的信息：供您查询。"
-    en: "Who looked at your data, when and why, for you to check."
+    zh: "谁在何时、因何查看了您的信息，或调取了有您在内的名单：供您查询。"
+    en: "Who looked at your data or at a list with you on it, when and why, for you to check."
   - rules: [registry.reorganisation, intake.automatic_setting, intake.recurring_problem, governance.committee_task]
     zh: "工作人员的调动、交接、决定和工作汇报，以及反复出现问题的地点：用于明确责任。"
     en: "Staff's transfers, handovers, decisions and task reports, and the places of recurring problems, for accountability."

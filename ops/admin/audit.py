@@ -21,6 +21,9 @@ SELECT l.position, coalesce(l.source, e.source) AS source, coalesce(l.entry, e.p
 FROM audit_link l FULL JOIN (
     SELECT 'reveal' AS source, position, to_jsonb(r) AS facts FROM reveal r
     UNION ALL SELECT 'caller_reveal', position, to_jsonb(c) FROM caller_reveal c
+    UNION ALL SELECT 'list_reveal', position, to_jsonb(s) || jsonb_build_object(
+        'person_ids', encode(sha256(convert_to(person_ids::text, 'UTF8')), 'hex')
+    ) FROM list_reveal s
     UNION ALL SELECT 'account_entry', position, to_jsonb(a) FROM account_entry a
 ) AS e ON e.source = l.source AND e.position = l.entry
 ORDER BY l.position NULLS LAST, 2, 3

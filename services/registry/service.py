@@ -83,6 +83,7 @@ from services.registry.residents.imports import background as imports
 from services.registry.residents.imports import handlers as importing
 from services.registry.residents.imports import sample as import_samples
 from services.registry.residents.moves import handlers as moves
+from services.registry.residents.lists import queries as resident_lists
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import correction_handlers, fact_handlers, homes, search
 from services.registry.residents.people import queries as people_queries
@@ -171,6 +172,7 @@ QUERIES = QueryProcessor(
         *fact_handlers.QUERIES,
         *building_records.QUERIES,
         *roll_queries.QUERIES,
+        *resident_lists.QUERIES,
         *attendees.QUERIES,
         *property_queries.QUERIES,
         *importing.QUERIES,

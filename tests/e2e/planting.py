@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 from uuid import uuid4
 
+from contracts.registry.views.lists import ListColumn
 from gateway.auth.sessions import CACHED_S
 from tests.e2e import http_client
 from tests.e2e.conftest import District
@@ -29,6 +30,7 @@ CHANGES = f"{API}/changes"
 REPORT, ANSWER, MERGED = "report", "answer", "merged report"
 DIARY, ERRAND, HELP = "diary entry", "errand", "request for help"
 PHOTOS = {"report's photo": "#1b6f3a", "answer's photo": "#7a1fa2", "merged report's photo": "#0b57d0"}
+CONTACT = "emergency contact"
 RECORDING = "report's recording"
 HELP_ADDRESS = "address of the request for help"
 
@@ -58,6 +60,7 @@ WORDS = {
     REPORT: Words("欧阳骁骅骐", "713栋8174室", "12034567891"),
     ANSWER: Words("欧阳骞骠骢", "826栋5294室", "12046835797"),
     MERGED: Words("欧阳骧骥骦", "937栋6385室", "12054321876"),
+    CONTACT: Words("欧阳鹂鹄鹆", "285栋1649室", "12019283746"),
     DIARY: Words("欧阳馥馨馡", "548栋7496室", "12064753869"),
     ERRAND: Words("欧阳髫髯髻", "659栋4158室", "12074152637"),
     HELP: Words("欧阳魁魄魏", "362栋9273室", "12084951603"),
@@ -123,6 +126,7 @@ class Scene:
             self._add_worker(name)
         self._add("committee", self.district.person(f"committee-{COMMUNITY}"))
         self._plant_reports()
+        self._plant_facts()
         self._plant_diary()
         self._plant_canvass()
         self._plant_request_for_help()
@@ -198,6 +202,8 @@ class Scene:
             f"{API}/round/residents/search": {"household": HOME, "with_facts": True},
             f"{API}/round/residents/<uuid:person_id>/phone": {},
             f"{API}/rolls/<uuid:roll_id>/names": {},
+            f"{API}/residents/counts": {"filter": {}},
+            f"{API}/residents/list": {"filter": {}, "columns": list(ListColumn), "purpose": "visits"},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
             f"{API}/people/search": {"name": self.words[REPORT].name},
             f"{API}/people/<uuid:person_id>/facts/reveal": {},
@@ -271,6 +277,11 @@ class Scene:
         dispatcher.case_when(case, "answered")
         orders = eventually(lambda: dispatcher.get(f"/cases/{case}/orders").json()["items"], bool)
         self.ids["order_id"] = [each["order_id"] for each in orders]
+
+    def _plant_facts(self) -> None:
+        name, _, number = self.words[CONTACT]
+        facts = {"needs_power": True, "emergency_name": name, "emergency_phone": number}
+        posted(self.clerk, f"/people/{self.id_of('reporter')}/facts", facts)
 
     def _plant_diary(self) -> None:
         worker, heard, errand = self.readers["worker"].person, self.words[DIARY].text, self.words[ERRAND]

@@ -14,6 +14,7 @@ from tests.e2e.phone import Handset
 from tests.e2e.planting import (
     ANSWER,
     COMMUNITY,
+    CONTACT,
     DIARY,
     ERRAND,
     HELP,
@@ -82,8 +83,13 @@ def test_the_committee_finds_neither_diary_nor_errand_in_a_persons_file(scene: S
     assert_finds(scene, "committee", OWN_CASE | MERGED_CASE)
 
 
+def test_a_grid_worker_finds_an_emergency_contact_on_a_list(scene: Scene) -> None:
+    lists = [each for each in reading_routes() if each.rule.endswith("/residents/list")]
+    assert Search(scene, "worker").run(lists).keys() == {CONTACT}
+
+
 def test_a_death_ends_the_session(scene: Scene) -> None:
-    assert_finds(scene, "reporter", OWN_CASE | {DIARY})
+    assert_finds(scene, "reporter", OWN_CASE | {DIARY, CONTACT})
     death = {"died_on": scene.today, "reason": "家属持死亡证明到窗口登记"}
     scene.change(scene.clerk, f"/people/{scene.id_of('reporter')}/corrections", death)
     assert_finds(scene, "reporter", set())

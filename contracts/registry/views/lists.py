@@ -3,6 +3,7 @@
 from datetime import date
 from enum import StrEnum
 from typing import Annotated
+from uuid import UUID
 
 import msgspec
 
@@ -35,3 +36,90 @@ class PeopleFilter(msgspec.Struct, frozen=True, kw_only=True):
     tenure: HomeTenure | None = None
     needs: Annotated[tuple[CareNeed, ...], limited(maxItems=len(CareNeed))] = ()
     any_need: Annotated[bool, described("Whether one of `needs` is enough.")] = False
+
+
+class ResidentNumbers(msgspec.Struct, frozen=True, kw_only=True):
+    """How many residents there are, in how many households, and how many belong to each group."""
+
+    people: int = 0
+    households: int = 0
+    under_18: int = 0
+    from_60: int = 0
+    from_80: int = 0
+    from_80_alone: int = 0
+    hukou_elsewhere: int = 0
+    tenants: int = 0
+    lives_alone: int = 0
+    has_disability: int = 0
+    limited_mobility: int = 0
+    needs_power: int = 0
+    on_allowance: int = 0
+    child_without_carer: int = 0
+
+
+class GridResidentNumbers(msgspec.Struct, frozen=True, kw_only=True):
+    """The numbers of one grid."""
+
+    grid: str
+    numbers: ResidentNumbers
+
+
+class ResidentCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The residents who match a filter, in all and for each grid that has any."""
+
+    total: ResidentNumbers
+    grids: tuple[GridResidentNumbers, ...]
+
+
+class ListPurpose(StrEnum):
+    """Why somebody needs a list. Everybody on it can read that."""
+
+    VISITS = "visits"  # 走访关怀
+    OFFICIAL_FORM = "official_form"  # 填报部门表格
+    EMERGENCY = "emergency"  # 应急联络
+    VERIFICATION = "verification"  # 核对登记信息
+
+
+class ListColumn(StrEnum):
+    """What a list can say about a person. `address` is the registered one 户籍地址."""
+
+    NAME = "name"
+    SEX = "sex"
+    AGE = "age"
+    BIRTHDAY = "birthday"
+    ID_KIND = "id_kind"
+    ID_NUMBER = "id_number"
+    PHONE = "phone"
+    COMMUNITY = "community"
+    GRID = "grid"
+    BUILDING = "building"
+    DOORWAY = "doorway"
+    DOOR = "door"
+    HOUSEHOLD = "household"
+    ADDRESS = "address"
+    RELATION = "relation"
+    SINCE = "since"
+    HUKOU = "hukou"
+    TENURE = "tenure"
+    LIVES_ALONE = "lives_alone"
+    HAS_DISABILITY = "has_disability"
+    LIMITED_MOBILITY = "limited_mobility"
+    NEEDS_POWER = "needs_power"
+    ON_ALLOWANCE = "on_allowance"
+    CHILD_WITHOUT_CARER = "child_without_carer"
+    EMERGENCY_NAME = "emergency_name"
+    EMERGENCY_PHONE = "emergency_phone"
+
+
+class ResidentListRow(msgspec.Struct, frozen=True, kw_only=True):
+    """A person's values as text, empty where unknown. Places are names; care needs are `true` or `false`."""
+
+    person_id: UUID
+    cells: tuple[str, ...]
+
+
+class ResidentListing(msgspec.Struct, frozen=True, kw_only=True):
+    """A whole list, in the order of addresses, with one cell for each of `columns`."""
+
+    columns: tuple[ListColumn, ...]
+    rows: tuple[ResidentListRow, ...]

@@ -90,6 +90,8 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/people/callers"),
         ("POST", "/api/v1/people/search"),
         ("POST", "/api/v1/people/names"),
+        ("POST", "/api/v1/residents/counts"),
+        ("POST", "/api/v1/residents/list"),
         ("POST", "/api/v1/rolls/{roll_id}/names"),
         ("POST", "/api/v1/homes/search"),
         ("POST", "/api/v1/watches/{commitment_id}/contacts"),

@@ -87,3 +87,13 @@ def test_a_filter_is_not_saved_from_a_foreign_page(cell: Cell) -> None:
     headers = {"Sec-Fetch-Site": "cross-site"}
     response = cell.client.put("/api/v1/me/filters/mine", json=WAITING, headers=headers)
     assert code_of(response) == "forbidden"
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_saved"),
+    [({}, True), ({"filter": '{"needs":["petitioner"]}'}, False), ({"columns": "["}, False)],
+)
+def test_a_view_of_residents_has_a_filter_and_columns(cell: Cell, changes: Any, *, is_saved: bool) -> None:
+    parameters = {"filter": '{"min_age":80}', "columns": '[{"source":"","heading":"备注"}]'} | changes
+    response = save(cell, cell.worker(), "高龄", {"list": "residents", "parameters": parameters})
+    assert response.status_code == 200 if is_saved else code_of(response) == "invalid"

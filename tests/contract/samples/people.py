@@ -12,7 +12,7 @@ from contracts.registry.commands.people import (
     RegisterPerson,
     Removable,
 )
-from contracts.registry.views import imports, people
+from contracts.registry.views import imports, lists, people
 from contracts.registry.views.facts import (
     BuildingFacts,
     BuildingPremises,
@@ -121,6 +121,9 @@ _ENTRY = people.RollEntryView(
     organisations=("矿务局",),
     area_hundredths_m2=6_825,
 )
+_NUMBERS = lists.ResidentNumbers(people=3, households=2, from_60=1)
+_GRID_NUMBERS = lists.GridResidentNumbers(grid="c02-g01", numbers=_NUMBERS)
+_LIST_ROW = lists.ResidentListRow(person_id=PERSON, cells=("王小花",))
 
 ANSWERS = (
     PersonFacts(sex=Sex.FEMALE, lives_alone=True, emergency_name="李强", emergency_phone="19900000002"),
@@ -129,6 +132,11 @@ ANSWERS = (
         premises=(BuildingPremises(premises_id=UNIT, name="便利店", use=BusinessKind.SHOP, location="一层"),),
     ),
     BuildingReceipt(building="c02-g01-s01"),
+    _NUMBERS,
+    _GRID_NUMBERS,
+    lists.ResidentCounts(total=_NUMBERS, grids=(_GRID_NUMBERS,)),
+    _LIST_ROW,
+    lists.ResidentListing(columns=(lists.ListColumn.NAME,), rows=(_LIST_ROW,)),
     _ENTRY,
     people.RollEntryPage(items=(_ENTRY,), next_cursor=None),
     people.RollPreview(households=10, adults=23, owners=11),

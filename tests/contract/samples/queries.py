@@ -20,6 +20,7 @@ from contracts.registry.queries import people as homes
 from contracts.registry.queries import people as registry
 from contracts.registry.queries import privacy as own_data
 from contracts.registry.queries.accounts import GetAccount, ListDemoLogins
+from contracts.registry.queries.lists import CountResidents, RevealResidentList
 from contracts.registry.queries.reference import (
     FindGrid,
     GetCalendarYear,
@@ -30,6 +31,7 @@ from contracts.registry.queries.reference import (
     ListPlaces,
 )
 from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.lists import CareNeed, ListColumn, ListPurpose, PeopleFilter
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
@@ -280,6 +282,13 @@ QUERIES = (
     ),
     homes.FindHomes(address="1号楼101"),
     homes.GetOwnHome(),
+    CountResidents(filter=PeopleFilter(place="c02")),
+    RevealResidentList(
+        filter=PeopleFilter(min_age=80, needs=(CareNeed.LIVES_ALONE,)),
+        columns=(ListColumn.NAME,),
+        purpose=ListPurpose.VISITS,
+        in_chinese=False,
+    ),
     homes.GetBuildingFacts(place="c02-g01-s01"),
     registry.RevealPersonFacts(person_id=WORKER),
     homes.ListHomes(place="c02-g01-s01"),

@@ -6,15 +6,17 @@ from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.yielding import iter_yielding
-from contracts.registry.views.facts import PersonFacts
+from contracts.registry.views.facts import PersonFacts, Sex
 from contracts.registry.views.lists import PeopleFilter
 from services.registry.residents.people.facts import FACTS, decode_facts
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 
+_ID_NUMBER_LENGTH = 18
 _HOUSEHOLDS = sa.text("""
 WITH RECURSIVE below AS (
     SELECT code, tier, place_above(code, 'grid') AS grid,
@@ -30,10 +32,12 @@ SELECT code, grid FROM below WHERE tier = 'household' AND is_wanted
 """)
 # OFFSET 0 keeps the planner to the indexes, here and above: it would otherwise scan the whole district.
 _RESIDENTS = sa.text("""
-SELECT r.person_id, r.household, p.birthday, p.facts FROM residence r, LATERAL (
-    SELECT birthday, facts FROM person WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
+SELECT r.person_id, r.household, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END
+FROM residence r, LATERAL (
+    SELECT birthday, facts, id_number FROM person WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
 ) p
 WHERE r.household = ANY(:households) AND r.valid_to IS NULL
+  AND date_part('year', p.birthday) BETWEEN :first_year AND :last_year
 ORDER BY r.household COLLATE "C", p.birthday, r.person_id
 """)
 
@@ -58,14 +62,22 @@ def select_people(
     """
     homes = connection.execute(_HOUSEHOLDS, {"within": list(within), "place": wanted.place}).all()
     grids = {row[0]: row[1] for row in homes}
-    rows = connection.execute(_RESIDENTS, {"households": list(grids)}).all()
     vault, day = person_settings().vault, wanted.age_on or today
+    given = {
+        "households": list(grids),
+        "by_sex": bool(wanted.sex),
+        "first_year": 0 if wanted.max_age is None else day.year - wanted.max_age - 1,
+        "last_year": day.year - (wanted.min_age or 0),
+    }
+    rows = connection.execute(_RESIDENTS, given).all()
     selected = []
-    for person_id, household, birthday, sealed in iter_yielding(rows):
+    for person_id, household, birthday, sealed, id_number in iter_yielding(rows):
         age = age_on(birthday, day)
         if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
             continue
         facts = decode_facts(decrypt_column(sealed, person_id, FACTS, vault))
+        if wanted.sex and facts.sex is None:
+            facts = replace(facts, sex=sex_by_number(id_number, person_id))
         if _has_facts(facts, wanted):
             selected.append(SelectedPerson(person_id, household, grids[household], age, facts))
     return selected
@@ -74,6 +86,14 @@ def select_people(
 def age_on(birthday: date, day: date) -> int:
     """周岁: return the completed years of life; negative before the birth."""
     return day.year - birthday.year - ((day.month, day.day) < (birthday.month, birthday.day))
+
+
+def sex_by_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
+    """Return the sex that an encrypted identity number states (GB 11643-1999); other documents state none."""
+    number = decrypt_column(sealed, person_id, "id_number", person_settings().vault)
+    if number is None or len(number) != _ID_NUMBER_LENGTH:
+        return None
+    return Sex.MALE if number[-2] in "13579" else Sex.FEMALE
 
 
 def _has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:

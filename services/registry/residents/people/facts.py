@@ -42,6 +42,8 @@ def decode_facts(text: str | None) -> PersonFacts:
     if text is None:
         return NO_FACTS
     digits, phone, name = text.rstrip().split("|", 2)
+    if not phone and not name:
+        return _decode_digits(digits)
     return replace(_decode_digits(digits), emergency_phone=phone or None, emergency_name=name or None)
 
 

@@ -57,6 +57,8 @@ _REVEALS = sa.text("""
 WITH seen AS (
     SELECT at, person_id, revealed_to, fields, reason FROM reveal
     WHERE person_id = :person_id AND (:confidential OR confidential IS NULL)
+    UNION ALL SELECT at, :person_id, revealed_to, fields, reason FROM list_reveal
+    WHERE person_ids @> ARRAY[CAST(:person_id AS uuid)]
     UNION ALL SELECT at, caller_id, revealed_to, fields, reason FROM caller_reveal
     WHERE caller_id = :person_id ORDER BY at DESC LIMIT :limit
 )

@@ -1,0 +1,41 @@
+"""Counts selected residents by grid and by group."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from operator import attrgetter
+
+from contracts.registry.views.facts import HomeTenure, Hukou
+from contracts.registry.views.lists import GridResidentNumbers, ResidentCounts, ResidentNumbers
+from services.registry.residents.lists.selection import SelectedPerson
+from services.registry.residents.people.facts import CARE_NEEDS
+
+_ADULT, _ELDER, _VERY_OLD = 18, 60, 80
+
+
+def count_people(people: Iterable[SelectedPerson]) -> ResidentCounts:
+    """Return the numbers of each grid, and their sums."""
+    by_grid = defaultdict(list)
+    for person in people:
+        by_grid[person.grid].append(person)
+    grids = tuple(GridResidentNumbers(grid=grid, numbers=_numbers(by_grid[grid])) for grid in sorted(by_grid))
+    sums = {
+        field: sum(getattr(each.numbers, field) for each in grids)
+        for field in ResidentNumbers.__struct_fields__
+    }
+    return ResidentCounts(total=ResidentNumbers(**sums), grids=grids)
+
+
+def _numbers(people: Sequence[SelectedPerson]) -> ResidentNumbers:
+    facts = [each.facts for each in people]
+    very_old = [each.facts for each in people if each.age >= _VERY_OLD]
+    return ResidentNumbers(
+        people=len(people),
+        households=len({each.household for each in people}),
+        under_18=sum(each.age < _ADULT for each in people),
+        from_60=sum(each.age >= _ELDER for each in people),
+        from_80=len(very_old),
+        from_80_alone=sum(bool(each.lives_alone) for each in very_old),
+        hukou_elsewhere=sum(each.hukou is Hukou.ELSEWHERE for each in facts),
+        tenants=sum(each.tenure is HomeTenure.TENANT for each in facts),
+        **{need: sum(filter(None, map(attrgetter(need), facts))) for need in CARE_NEEDS},
+    )

@@ -1,0 +1,128 @@
+"""Query handlers that count residents, and list them for those who look after them."""
+
+from datetime import date
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_in_context
+from chassis.refusal import Forbidden, Invalid, NotFound
+from contracts.naming import LARGEST_MESSAGE_BYTES
+from contracts.registry.events import Tier
+from contracts.registry.queries.lists import CountResidents, RevealResidentList
+from contracts.registry.views.facts import PersonFacts
+from contracts.registry.views.lists import ListPurpose, PeopleFilter, ResidentCounts, ResidentListing
+from contracts.vocabulary import Role
+from services.registry import metrics
+from services.registry.residents.lists.counts import count_people
+from services.registry.residents.lists.rows import read_rows
+from services.registry.residents.lists.selection import SelectedPerson, select_people
+from services.registry.residents.people.authority import may_view, served_community
+from services.registry.residents.people.facts import FACTS
+
+# Leaves room for the reply's envelope.
+LARGEST_LIST_BYTES = LARGEST_MESSAGE_BYTES - 1024
+# The district and everybody on a list read its reason, so a typed one could give a need or a name away.
+_REASONS = {
+    ListPurpose.VISITS: "名单：走访关怀 a list for visits and care",
+    ListPurpose.OFFICIAL_FORM: "名单：填报部门表格 a list for a bureau's form",
+    ListPurpose.EMERGENCY: "名单：应急联络 a list for an emergency",
+    ListPurpose.VERIFICATION: "名单：核对登记信息 a list for checking the register",
+}
+# The columns that the log knows under another name.
+_LOGGED_AS = {
+    "age": "birthday",
+    "id_kind": "id_number",
+    "since": "valid_from",
+    **dict.fromkeys(("community", "grid", "building", "doorway", "door"), "household"),
+    **dict.fromkeys(PersonFacts.__struct_fields__, FACTS),
+}
+_PLACE = sa.text("""
+SELECT tier, place_above(code, 'community') AS community, place_above(code, 'grid') AS grid
+FROM place WHERE code = :place AND (valid_to IS NULL OR :today < valid_to)
+""")
+_NOW = sa.text("SELECT cell_now()")
+_LOG = sa.text(
+    "INSERT INTO list_reveal (revealed_to, fields, reason, person_ids) "
+    "VALUES (:revealed_to, :fields, :reason, :person_ids)"
+)
+
+
+def count_residents(database: Database, principal: Principal, query: CountResidents) -> ResidentCounts:
+    """Return the numbers of the residents who match a filter. Raises: Forbidden, NotFound, Invalid."""
+    wanted = query.filter
+    with database.reading() as connection:
+        today = local_day(connection.execute(_NOW).scalar_one())
+        if principal.has(Role.CLERK, Role.GRID_WORKER):
+            people = _select_in_care(connection, principal, wanted, today=today)
+        else:
+            people = _select_community(connection, principal, wanted, today=today)
+    return count_people(people)
+
+
+def reveal_list(database: Database, context: Context, query: RevealResidentList) -> ResidentListing:
+    """Return a list of residents, and log the disclosure. Raises: Forbidden, Invalid."""
+    with database.writing(context) as uow:
+        people = _select_in_care(uow.connection, uow.principal, query.filter, today=local_day(uow.now))
+        rows = read_rows(uow.connection, people, query.columns, in_chinese=query.in_chinese)
+        listing = ResidentListing(columns=query.columns, rows=rows)
+        if len(msgspec.json.encode(listing)) > LARGEST_LIST_BYTES:
+            raise Invalid("the list is too long; choose one grid or fewer columns")
+        if rows:
+            entry = {
+                "revealed_to": uow.principal.subject,
+                "fields": _disclosed_fields(query),
+                "reason": _REASONS[query.purpose],
+                "person_ids": sorted(each.person_id for each in rows),
+            }
+            uow.connection.execute(_LOG, entry)
+            uow.after_commit(metrics.REVEALS.inc)
+    return listing
+
+
+def _select_in_care(
+    connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
+) -> list[SelectedPerson]:
+    """Select among the residents of a clerk's community, or of a worker's grids."""
+    is_worker = principal.has(Role.GRID_WORKER) and not principal.has(Role.CLERK)
+    within = set(principal.grids) if is_worker else {served_community(principal)}
+    if wanted.place is not None:
+        place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
+        # Counts are not logged, and those of a single flat would tell its residents' needs.
+        is_area = place is not None and place.tier in (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
+        if place is None or not is_area or within.isdisjoint((place.community, place.grid)):
+            raise Invalid("choose a grid or a building that you look after today")
+    return select_people(connection, wanted, within=within, today=today)
+
+
+def _select_community(
+    connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
+) -> list[SelectedPerson]:
+    """Select a whole community for somebody who may not read facts: a filter could single a person out."""
+    if not may_view(principal, wanted.place):
+        raise NotFound
+    place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
+    if place is None:
+        raise NotFound
+    if wanted != PeopleFilter(place=place.community):
+        raise Forbidden("you can count whole communities; ask the service centre for other numbers")
+    return select_people(connection, wanted, within=[place.community], today=today)
+
+
+def _disclosed_fields(query: RevealResidentList) -> list[str]:
+    """Return what a list tells about its people, by its columns and by who is on it."""
+    wanted = query.filter
+    fields = [_LOGGED_AS.get(each, each.value) for each in query.columns]
+    if wanted.min_age is not None or wanted.max_age is not None:
+        fields.append("birthday")
+    if wanted.needs or wanted.sex or wanted.hukou or wanted.tenure:
+        fields.append(FACTS)
+    return sorted(set(fields))
+
+
+QUERIES = (answer(CountResidents, count_residents), answer_in_context(RevealResidentList, reveal_list))
