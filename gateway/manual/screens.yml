@@ -56,6 +56,7 @@
 /errands: grid-worker#running-an-errand
 /errands/:id: grid-worker#running-an-errand
 /watches/:id: grid-worker#neighbour-watch
+/lists: clerk#making-a-list
 /cards: grid-worker#printing-service-cards
 /desk/visits: clerk#return-visits
 /people: clerk#keeping-the-register

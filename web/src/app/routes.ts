@@ -47,6 +47,7 @@ const PAGES: Record<string, Page> = {
   '/near': () => import('../phone/care/LocalServices.vue'),
   '/nearby': nearby,
   '/nearby/:id': nearby,
+  '/lists': () => import('../pages/GridLists.vue'),
   '/cards': () => import('../phone/care/ServiceCards.vue'),
   '/card/:id': () => import('../phone/care/DoorwayPage.vue'),
   '/desk': desk,

@@ -9,7 +9,7 @@ import TextField from '../../forms/TextField.vue'
 import { isOffered, places } from '../../session/session'
 import { nameOf } from '../../words/words'
 import type { FilterValues } from './filter'
-import { t } from './filterWords'
+import { t } from './words'
 
 /** The fields of a filter for residents. The places on offer lie `within` a community or some grids. */
 const props = defineProps<{ within: string[] }>()
@@ -25,7 +25,7 @@ const grids = computed(() =>
 
 <template>
   <div class="people-filter">
-    <SelectField v-if="grids.length" v-model="filter.place" :label="t.place">
+    <SelectField v-if="grids.length" v-model="filter.place" class="long" :label="t.place">
       <option value="">{{ t.all }}</option>
       <optgroup v-for="{ grid, buildings } in grids" :key="grid.code" :label="nameOf(grid)">
         <option v-for="place in [grid, ...buildings]" :key="place.code" :value="place.code">{{ nameOf(place) }}</option>
@@ -33,7 +33,7 @@ const grids = computed(() =>
     </SelectField>
     <TextField v-model="filter.min_age" :label="t.minAge" type="number" min="0" max="150" />
     <TextField v-model="filter.max_age" :label="t.maxAge" type="number" min="0" max="150" />
-    <TextField v-model="filter.age_on" :label="t.ageOn" type="date" />
+    <TextField v-model="filter.age_on" class="long" :label="t.ageOn" type="date" />
     <SelectField
       v-for="field in CHOICE_FIELDS"
       :key="field"
@@ -50,16 +50,21 @@ const grids = computed(() =>
 
 <style scoped>
 .people-filter {
-  display: grid;
+  display: flex;
+  flex-wrap: wrap;
   gap: var(--gap-3);
-  grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
-  align-items: end;
+  align-items: flex-end;
 }
 .people-filter > * {
+  flex: 1 1 5.5rem;
   min-width: 0;
   margin: 0;
+  grid-template-columns: minmax(0, 1fr);
 }
-.full-row {
-  grid-column: 1 / -1;
+.people-filter > .long {
+  flex-basis: 11rem;
+}
+.people-filter > .full-row {
+  flex-basis: 100%;
 }
 </style>

@@ -2,9 +2,10 @@
 import { computed } from 'vue'
 import type { HomeView } from '../../api/types'
 import { nameOf } from '../../words/words'
+import { groupByFloor } from './floors'
 import { t } from './words'
 
-/** The flats of a building, doorway by doorway, with how many people live in each. */
+/** The flats of a building, by doorway and floor, with how many people live in each. */
 const props = defineProps<{ homes: HomeView[]; vacant?: string[] | undefined }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 
@@ -22,7 +23,11 @@ const doorways = computed(() =>
     .map(doorway => ({
       doorway,
       name: shortName(doorway, building) || nameOf(doorway),
-      households: props.homes.filter(home => home.tier === 'household' && isInside(home, doorway)),
+      floors: groupByFloor(
+        props.homes
+          .filter(home => home.tier === 'household' && isInside(home, doorway))
+          .map(home => ({ ...home, name: shortName(home, doorway) })),
+      ),
     })),
 )
 </script>
@@ -30,17 +35,20 @@ const doorways = computed(() =>
 <template>
   <p v-if="!doorways.length" class="aside">{{ t.noHomes }}</p>
   <div v-else class="building">
-    <section v-for="{ doorway, name, households } in doorways" :key="doorway.code">
+    <section v-for="{ doorway, name, floors } in doorways" :key="doorway.code">
       <h3>{{ name }}</h3>
-      <ul>
-        <li v-for="home in households" :key="home.code">
-          <button type="button" class="button" :class="{ empty: !home.residents }" @click="emit('choose', home.code)">
-            <span>{{ shortName(home, doorway) }}</span>
-            <small v-if="vacant?.includes(home.code)">{{ t.vacant }}</small>
-            <small v-else>{{ home.residents ? t.count(home.residents) : t.nobodyHome }}</small>
-          </button>
-        </li>
-      </ul>
+      <div v-for="{ floor, doors } in floors" :key="floor" class="floor">
+        <span class="soft">{{ floor ? t.floor(floor) : '' }}</span>
+        <ul>
+          <li v-for="home in doors" :key="home.code">
+            <button type="button" class="button" :class="{ empty: !home.residents }" @click="emit('choose', home.code)">
+              <span>{{ home.name }}</span>
+              <small v-if="vacant?.includes(home.code)">{{ t.vacant }}</small>
+              <small v-else>{{ home.residents ? t.count(home.residents) : t.nobodyHome }}</small>
+            </button>
+          </li>
+        </ul>
+      </div>
     </section>
   </div>
 </template>
@@ -49,16 +57,23 @@ const doorways = computed(() =>
 .building {
   display: grid;
   gap: var(--gap-8) var(--gap-6);
-  grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(16rem, 1fr));
 }
 h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-m);
 }
+.floor {
+  display: grid;
+  align-items: center;
+  padding: var(--gap-1) 0;
+  border-top: 1px solid var(--line);
+  grid-template-columns: 2.5rem minmax(0, 1fr);
+}
 ul {
   display: grid;
   gap: var(--gap-2);
-  grid-template-columns: 1fr 1fr;
+  grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
 }
 .button {
   justify-content: space-between;

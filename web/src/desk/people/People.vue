@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem, PersonView } from '../../api/types'
 import { t as canvass } from '../../care/canvass/words'
-import { communities, readNames } from '../../district/names'
+import { communities, nameOfCode, readNames } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -20,10 +20,22 @@ import Rows, { type Row } from '../Rows.vue'
 import UpdatesLink from '../updates/UpdatesLink.vue'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
-import { findBuilding, findCommunityCode, searchRegister, canEditRegister, type SearchResults } from './register'
+import {
+  findBuilding,
+  findCommunityCode,
+  searchRegister,
+  canEditRegister,
+  canSeeFacts,
+  type SearchResults,
+} from './register'
 import { t } from './words'
 
 // 居民: the homes of a community, who lives in them, and who owns them.
+
+const ResidentTable = defineAsyncComponent(() => import('../lists/ResidentTable.vue'))
+const CommunityCounts = defineAsyncComponent(() => import('../lists/CommunityCounts.vue'))
+/** Wide screens show the overview whenever nothing is chosen; narrow ones open it by this key. */
+const OVERVIEW = 'lists'
 
 const canEdit = canEditRegister()
 const { chosen, choose } = useChoice()
@@ -39,8 +51,8 @@ const ownCommunity = account.value?.community
 /** District staff have no community of their own, and pick one. */
 const community = ref(ownCommunity ?? '')
 const communityOptions = computed(() => communities.value.filter(isOffered))
+void readNames()
 if (!ownCommunity) {
-  void readNames()
   watch(communityOptions, all => (community.value ||= findCommunityCode(chosen.value) ?? all[0]?.code ?? ''), {
     immediate: true,
   })
@@ -105,10 +117,9 @@ const highlightedKey = computed(() => {
   )
 })
 
-const placeholderText = computed(() => {
-  if (chosen.value) return loading.error || words.loading
-  return deletionNotice.value || (canEdit ? t.start : t.startMasked)
-})
+const showsOverview = computed(() => !chosen.value || chosen.value === OVERVIEW)
+/** Each deletion discards the loaded list, which may have the person on it. */
+const deletionCount = ref(0)
 
 async function search() {
   // Deselect first, so that nobody acts on the previous person by mistake while the search runs.
@@ -125,6 +136,7 @@ const loadPerson = () =>
 const refresh = () => Promise.all([loadPerson(), loadDataRequests()])
 function onPersonDeleted() {
   deletionNotice.value = t.isDeleted
+  deletionCount.value += 1
   results.value = null
   choose('')
   void loadDataRequests()
@@ -137,6 +149,7 @@ watch(
   chosen,
   () => {
     person.value = null
+    if (chosen.value) deletionNotice.value = ''
     if (isPersonSelected.value) void loadPerson()
   },
   { immediate: true },
@@ -176,7 +189,7 @@ useKeys([
           :submit-label="t.search"
           class="inline"
           role="search"
-          :secondary="!!chosen"
+          secondary
         >
           <TextField
             v-model="values.query"
@@ -195,6 +208,7 @@ useKeys([
         </select>
         <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
         <a v-if="hasRole('clerk')" href="/desk/canvasses">{{ canvass.title }}</a>
+        <button type="button" class="button" @click="choose(OVERVIEW)">{{ t.overview }}</button>
       </div>
       <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
@@ -210,6 +224,17 @@ useKeys([
       </div>
     </template>
 
+    <p v-if="deletionNotice" class="overview" role="status">{{ deletionNotice }}</p>
+    <KeepAlive :key="deletionCount">
+      <ResidentTable
+        v-if="showsOverview && canSeeFacts()"
+        class="overview"
+        :title="nameOfCode(community)"
+        :within="[community]"
+        @choose="choose"
+      />
+    </KeepAlive>
+    <CommunityCounts v-if="showsOverview && !canSeeFacts()" :key="community" class="overview" :community="community" />
     <PersonPage
       v-if="isPersonSelected && person"
       :person="person"
@@ -218,12 +243,15 @@ useKeys([
       @deleted="onPersonDeleted"
       @choose="choose"
     />
-    <HomePage v-else-if="chosen && !isPersonSelected" :key="chosen" :code="chosen" @choose="choose" />
-    <p v-else class="aside" role="status">{{ placeholderText }}</p>
+    <HomePage v-else-if="!showsOverview && !isPersonSelected" :key="chosen" :code="chosen" @choose="choose" />
+    <p v-else-if="isPersonSelected" class="aside" role="status">{{ loading.error || words.loading }}</p>
   </Panes>
 </template>
 
 <style scoped>
+.overview {
+  padding: var(--gap-4);
+}
 .found {
   min-height: 0;
   overflow: auto;

@@ -217,6 +217,7 @@ function cardNote({ kind, about, seen_on: seenOn, household, address, confidenti
     <div class="links">
       <a class="button plain" href="/diary">{{ t.diary }}</a>
       <a class="button plain" href="/errands">{{ t.allErrands }}</a>
+      <a class="button plain" href="/lists">{{ t.lists }}</a>
       <a class="button plain" href="/volunteers">
         {{ care.volunteers }}
         <template v-if="volunteerRequestCount">({{ volunteerRequestCount }})</template>

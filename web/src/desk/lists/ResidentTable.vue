@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, nextTick, onActivated, onDeactivated, ref, watch } from 'vue'
+import AppForm from '../../forms/AppForm.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { canDownload } from '../../lib/capabilities'
+import { wideScreen } from '../../router/router'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
+import ColumnChooser from './ColumnChooser.vue'
+import { headingOf, toCells } from './columns'
+import CountsTable from './CountsTable.vue'
+import { emptyFilter, type FilterValues } from './filter'
+import NumberTiles from './NumberTiles.vue'
+import PeopleFilterFields from './PeopleFilterFields.vue'
+import { useResidentList } from './residentList'
+import SavedViews from './SavedViews.vue'
+import ScrollingTable from './ScrollingTable.vue'
+import { t } from './words'
+
+/** The numbers and lists of the residents `within` a community or some grids. Listening to `choose` links names. */
+defineProps<{ title: string; within: string[]; onChoose?: (personId: string) => void }>()
+
+const PAGE_SIZE = 100
+const { form, isFiltered, totals, counts, listing, notice, load, exportList, refresh } = useResidentList()
+const { values } = form
+const { data: matches, error: countError } = counts
+const shownCount = ref(PAGE_SIZE)
+watch(listing, () => (shownCount.value = PAGE_SIZE))
+const unmatched = computed(() => values.columns.flatMap(({ source, heading }) => (!source && heading) || []))
+const applyFilter = (filter: Partial<FilterValues>) =>
+  (values.filter = { ...emptyFilter(), ...filter, needs: [...(filter.needs ?? [])] })
+
+const wantsFile = ref(false)
+const result = ref<HTMLElement>()
+async function submit() {
+  await (wantsFile.value ? exportList() : load())
+  await nextTick()
+  if (!wantsFile.value && !wideScreen.matches) result.value?.scrollIntoView()
+  // Keeps the draft, so that a reload loses neither the filter nor pasted columns.
+  return false
+}
+
+let wasHidden = false
+onDeactivated(() => (wasHidden = true))
+onActivated(() => wasHidden && refresh())
+</script>
+
+<template>
+  <div class="stack">
+    <header class="wrap">
+      <h2>{{ title }}</h2>
+      <SavedViews v-model:filter="values.filter" v-model:columns="values.columns" />
+    </header>
+    <NumberTiles :numbers="totals" @choose="applyFilter" />
+    <details class="fold" :open="wideScreen.matches">
+      <summary>{{ t.filters }}</summary>
+      <PeopleFilterFields v-model="values.filter" :within="within" />
+    </details>
+    <div class="wrap toolbar">
+      <p class="label" role="status">{{ matches && t.matches(matches.total.people ?? 0) }}</p>
+      <button v-if="isFiltered" type="button" class="button plain" @click="applyFilter({})">{{ t.clear }}</button>
+      <ColumnChooser v-model="values.columns" />
+    </div>
+    <ErrorMessage :error="countError" />
+    <p v-if="unmatched.length" class="soft">{{ t.unmatched(unmatched) }}</p>
+    <AppForm :form="form" :action="submit" class="purpose">
+      <ChoiceField
+        v-model="values.purpose"
+        name="purpose"
+        :label="t.purpose"
+        :hint="t.purposeHint"
+        :options="t.purposes"
+        required
+      />
+      <template #buttons="{ disabled }">
+        <button class="button main" :disabled="disabled" @click="wantsFile = false">{{ t.show }}</button>
+        <button v-if="canDownload" class="button" :disabled="disabled" @click="wantsFile = true">{{ t.export }}</button>
+      </template>
+    </AppForm>
+    <p v-if="notice" role="status">{{ notice }}</p>
+    <div v-if="listing?.rows.length" ref="result">
+      <ScrollingTable
+        v-slot="{ cell, row, column }"
+        :label="t.title"
+        :headings="values.columns.map(headingOf)"
+        :rows="toCells(listing, values.columns, shownCount)"
+      >
+        <button
+          v-if="onChoose && values.columns[column]?.source === 'name'"
+          type="button"
+          class="name"
+          @click="onChoose(listing.rows[row]!.person_id)"
+        >
+          {{ cell }}
+        </button>
+        <a v-else-if="cell && values.columns[column]?.source.endsWith('phone')" :href="`tel:${cell}`">{{ cell }}</a>
+        <template v-else>{{ cell }}</template>
+      </ScrollingTable>
+      <button v-if="listing.rows.length > shownCount" type="button" class="button" @click="shownCount += PAGE_SIZE">
+        {{ t.showMore(listing.rows.length - shownCount) }}
+      </button>
+    </div>
+    <CountsTable
+      v-else-if="matches?.grids.length"
+      :places="matches.grids.map(({ grid, numbers }) => ({ code: grid, numbers }))"
+    />
+    <p v-else-if="matches" class="soft">{{ t.nobody }}</p>
+  </div>
+</template>
+
+<style scoped>
+h2,
+.toolbar > p {
+  margin-right: auto;
+}
+.toolbar {
+  padding-top: var(--gap-3);
+  border-top: 1px solid var(--line);
+}
+.name {
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--river);
+  cursor: pointer;
+}
+@media (min-width: 60rem) {
+  .fold[open] > summary {
+    display: none;
+  }
+  .purpose {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+  }
+}
+</style>

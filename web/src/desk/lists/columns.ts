@@ -1,0 +1,51 @@
+import type { ResidentListing } from '../../api/types'
+import { CARE_NEEDS } from '../../care/facts/facts'
+import { t as facts } from '../../care/facts/words'
+import { t as people } from '../people/words'
+import { t } from './words'
+
+type ServerColumn = ResidentListing['columns'][number]
+export type Source = ServerColumn | 'serial' | 'birth_month' | 'needs'
+
+/** A column without a source stays empty. `heading` is a bureau's own wording. */
+export interface Column {
+  source: Source | ''
+  heading?: string
+}
+
+const DEFAULT_SOURCES = ['serial', 'name', 'sex', 'age', 'phone', 'household'] as const
+export const defaultColumns = (): Column[] => DEFAULT_SOURCES.map(source => ({ source }))
+
+export const sourceLabels = (): Record<Source, string> => ({ ...t.columns, ...facts.fields, ...facts.needs })
+
+export const headingOf = ({ source, heading }: Column): string => heading ?? (source && sourceLabels()[source])
+
+function inputsOf({ source }: Column): ServerColumn[] {
+  if (!source || source === 'serial') return []
+  if (source === 'needs') return CARE_NEEDS
+  return [source === 'birth_month' ? 'birthday' : source]
+}
+
+/** Return what the server has to disclose for these columns. */
+export const requiredColumns = (columns: Column[]): ServerColumn[] => [...new Set(columns.flatMap(inputsOf))]
+
+/** Return the cells of a list's first rows. Only the serial number and the age are numbers. */
+export function toCells(listing: ResidentListing, columns: Column[], limit?: number): (string | number)[][] {
+  const labels: Record<string, Record<string, string>> = {
+    ...facts.options,
+    ...Object.fromEntries(CARE_NEEDS.map(need => [need, t.answers])),
+    relation: people.relations,
+    id_kind: people.idKinds,
+  }
+  return listing.rows.slice(0, limit).map(({ cells }, index) => {
+    const read = (column: ServerColumn) => cells[listing.columns.indexOf(column)] ?? ''
+    return columns.map(({ source }) => {
+      if (source === 'serial') return index + 1
+      if (source === 'age') return Number(read('age'))
+      if (source === 'birth_month') return read('birthday').replace(/-\d+$/, '')
+      if (source === 'needs')
+        return CARE_NEEDS.flatMap(need => (read(need) === 'true' ? facts.needs[need] : [])).join(facts.separator)
+      return source && (labels[source]?.[read(source)] ?? read(source))
+    })
+  })
+}

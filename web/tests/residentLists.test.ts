@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { requiredColumns, toCells } from '../src/desk/lists/columns'
+import { parseHeadings } from '../src/desk/lists/headings'
+import { groupByFloor } from '../src/desk/people/floors'
+
+test.each([
+  ['序号\t姓 名\t"身份证\n号码"\t*年龄（周岁）\t\t备注\t\r\n', 'serial,name,id_number,age,,'],
+  ['高龄老人登记表\t\t\n序号\t姓名\t现居住地址\n1\t张三\t桥头街', 'serial,name,household'],
+  ['姓名、性别，户籍所在地', 'name,sex,address'],
+  ['姓名 联系电话 紧急联系人 联系电话', 'name,phone,emergency_name,emergency_phone'],
+  ['姓名 监护人 联系电话 姓名 电话（子女） 地址（户籍）', 'name,,,,,'],
+  ['与户主关系 身份证号 是否低保 低保/特困', 'relation,id_number,,on_allowance'],
+])('the headings %j are read as %s', (text, sources) => {
+  expect(
+    parseHeadings(text)
+      .map(({ source }) => source)
+      .join(),
+  ).toBe(sources)
+})
+
+test('a form discloses only what it asks for, and counts its rows', () => {
+  const form = parseHeadings('序号 出生年月 银行卡号 电话')
+  const columns = requiredColumns(form)
+  expect(columns).toEqual(['birthday', 'phone'])
+  const rows = [{ person_id: 'a', cells: ['1940-02-29', '03532296000'] }]
+  expect(toCells({ columns, rows }, form)).toEqual([[1, '1940-02', '', '03532296000']])
+})
+
+test('floors go from the top down, and no door is left out', () => {
+  const floors = groupByFloor(['102', '东户', '1201室', '101', 'flat 901'].map(name => ({ name })))
+  expect(floors.map(({ floor, doors }) => `${floor}: ${doors.map(({ name }) => name)}`)).toEqual([
+    '12: 1201室',
+    '9: flat 901',
+    '1: 101,102',
+    '0: 东户',
+  ])
+})
