@@ -1,0 +1,1 @@
+"""The benchmark of counts and lists of residents."""
