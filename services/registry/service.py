@@ -82,8 +82,8 @@ from services.registry.reorganisation import queries as reorganisation_queries
 from services.registry.residents.imports import background as imports
 from services.registry.residents.imports import handlers as importing
 from services.registry.residents.imports import sample as import_samples
-from services.registry.residents.moves import handlers as moves
 from services.registry.residents.lists import queries as resident_lists
+from services.registry.residents.moves import handlers as moves
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import correction_handlers, fact_handlers, homes, search
 from services.registry.residents.people import queries as people_queries

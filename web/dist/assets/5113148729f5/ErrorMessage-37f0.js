@@ -1,1 +1,0 @@
-import{Hn as e,Tn as t,jn as n,mr as r,wn as i}from"./index-0eb5.js";var a={key:0,class:`fault`,role:`alert`},o=n({__name:`ErrorMessage`,props:{error:{}},setup(n){return(o,s)=>n.error?(e(),t(`p`,a,r(n.error),1)):i(``,!0)}});export{o as t};

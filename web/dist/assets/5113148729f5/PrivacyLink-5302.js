@@ -1,1 +1,0 @@
-import{Hn as e,Tn as t,Yt as n,en as r,jn as i,mr as a,ur as o}from"./index-0eb5.js";import{t as s}from"./_plugin-vue_export-helper-6754.js";var c=[`href`],l=s(i({__name:`PrivacyLink`,setup(i){return(i,s)=>(e(),t(`a`,{href:`/public/privacy?lang=${o(n)()?`zh`:`en`}`,target:`_blank`},a(o(r).privacy),9,c))}}),[[`__scopeId`,`data-v-53021307`]]);export{l as t};

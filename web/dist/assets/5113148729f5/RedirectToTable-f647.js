@@ -1,1 +1,0 @@
-import{Ft as e,Hn as t,Pt as n,Tn as r,jn as i}from"./index-0eb5.js";import{t as a}from"./address-a000.js";var o=i({__name:`RedirectToTable`,setup(i){return n(a(e.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,n)=>(t(),r(`div`))}});export{o as default};

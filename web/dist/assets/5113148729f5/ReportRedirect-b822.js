@@ -1,1 +1,0 @@
-import{Hn as e,Pt as t,Tn as n,jn as r}from"./index-0eb5.js";var i=r({__name:`ReportRedirect`,setup(r){return t(`/cockpit/review`,`replaceState`),(t,r)=>(e(),n(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Hn as e,Sn as t,Tn as n,jn as r,kn as i,mr as a,ur as o}from"./index-0eb5.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=r({__name:`Representatives`,setup(r){return(r,d)=>(e(),n(`article`,l,[t(`h2`,null,a(o(s).register),1),t(`p`,u,a(o(s).registerHow),1),i(c)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Hn as e,Sn as t,Tn as n,jn as r,mr as i,ur as a}from"./index-0eb5.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(e(),n(`p`,s,[t(`strong`,null,i(r.code?a(o).code(r.code):a(o).noCodes),1)]))}});export{c as default};

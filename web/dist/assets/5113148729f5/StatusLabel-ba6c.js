@@ -1,1 +1,0 @@
-import{Gn as e,Hn as t,Tn as n,jn as r}from"./index-0eb5.js";import{t as i}from"./_plugin-vue_export-helper-6754.js";var a=[`data-tone`],o=i(r({__name:`StatusLabel`,props:{tone:{}},setup(r){return(i,o)=>(t(),n(`span`,{"data-tone":r.tone},[e(i.$slots,`default`,{},void 0,!0)],8,a))}}),[[`__scopeId`,`data-v-ba6ce0bc`]]);export{o as t};
