@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import type { MeetingView, ProblemSummary } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { account, hasRole, places } from '../../session/session'
-import ActionForm from '../../steps/ActionForm.vue'
 import type { StepValues } from '../../steps/schema'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import { Referred } from '../cockpit/recurring/lazyReferred'
@@ -11,6 +10,8 @@ import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { hasReplied, meetingStatus, wasHeld } from './state'
 import { t } from './words'
+
+const ActionForm = defineAsyncComponent(() => import('../../steps/ActionForm.vue'))
 
 /** A meeting: its attendance, the decision on each agenda item, and other resolutions. */
 const props = defineProps<{ meeting: MeetingView; problems: ProblemSummary[] }>()

@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
 import { hasRole } from '../../session/session'
-import ActionForm from '../../steps/ActionForm.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
 import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { t } from './words'
+
+const ActionForm = defineAsyncComponent(() => import('../../steps/ActionForm.vue'))
 
 /** Lists the cases that await a meeting, with the form to convene one. */
 defineProps<{ items: AgendaItem[]; problems: ProblemSummary[] }>()

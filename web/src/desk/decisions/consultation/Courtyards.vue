@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { loadMoreWhile } from '../../../api/paging'
 import { readMatters } from '../../../decisions/courtyard/matters'
 import { t as courtyardWords } from '../../../decisions/courtyard/words'
@@ -9,8 +9,9 @@ import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
 import NewSmallMatter from './NewSmallMatter.vue'
-import SmallMatter from './SmallMatter.vue'
 import { t } from './words'
+
+const SmallMatter = defineAsyncComponent(() => import('./SmallMatter.vue'))
 
 // The committee's consultations and small hearings.
 
