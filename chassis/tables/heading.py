@@ -55,24 +55,24 @@ class Layout:
         self.columns, self.needed, self.alternatives = columns, tuple(needed), frozenset(alternatives)
         self.extras = frozenset(extras)
         self.alternatives |= self.extras
-        self._names = {
+        self.names = {
             _normalise(heading): name
             for name, headings in columns.items()
             for heading in (name, name.replace("_", " "), *headings)
         }
-        self._order = {heading: order for order, heading in enumerate(self._names)}
+        self._order = {heading: order for order, heading in enumerate(self.names)}
 
     def with_headings(self, headings: Mapping[str, str]) -> "Layout":
         """Return a layout that also accepts these headings, given by column name."""
         wider = copy(self)
         added = {_normalise(text): name for name, text in headings.items() if text and name in self.columns}
-        wider._names = self._names | added  # noqa: SLF001 - a copy of this object
+        wider.names = self.names | added
         return wider
 
     def name_of(self, heading: str) -> str | None:
         """Return the column name for a heading, or None."""
         text = _normalise(heading)
-        return self._names.get(text) or self._names.get(_REMARKS.sub("", text))
+        return self.names.get(text) or self.names.get(_REMARKS.sub("", text))
 
     def knows(self, heading: str) -> bool:
         """Return whether a text is one of the accepted headings."""
