@@ -149,8 +149,8 @@ REASONS = {
         "提到去世或迁出；如果本人仍在，请确认这一行，或改写这一格",
     ),
     "own_phone_needed": Text(
-        "seems to be somebody else's; give this person's own phone or identity number",
-        "像是别人的号码，请填写本人的电话或身份证号",
+        "seems to be somebody else's; give this person's identity number or birthday",
+        "像是别人的号码，请填写本人的身份证号或出生日期",
     ),
     "phone_of_another": Text(
         "seems to belong to somebody else, who could sign in and vote with it; the row counts without it",
@@ -161,7 +161,8 @@ REASONS = {
         "不是单独一个完整的号码（固定电话要加区号）；不登记这一格，其余内容不受影响",
     ),
     "date_left_out": Text(
-        "is not a complete date; the row counts without it", "不是完整的日期；不登记这一格，其余内容不受影响"
+        "is not a complete date; a new resident counts as moving in today",
+        "不是完整的日期；新登记的人按今天入住，其余内容不受影响",
     ),
     "vacancy_left_out": Text(
         "is called empty, but has residents in the file or on record; it is not marked as empty",
@@ -176,7 +177,7 @@ REASONS = {
         "已填写，去世的人不再登记，请删去这一行",
     ),
     "number_or_phone": Text(
-        "is missing, and so is the phone; give at least one", "没有填写，电话也没有填写；请至少填一项"
+        "is missing, and so is the birthday; give at least one", "没有填写，出生日期也没有填写；请至少填一项"
     ),
     "not_yes_or_no": Text("is neither yes nor no", "请填“是”或“否”"),
     "numeric_cell": Text(

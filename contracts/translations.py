@@ -157,6 +157,9 @@ SENTENCES = {
     "nothing in your register matches; widen the place or the conditions": (
         "本社区台账中没有符合条件的对象，请扩大范围或放宽条件"
     ),
+    "this comes from a door-to-door check; correct it there or tell the service centre": (
+        "这条记录来自排查，请在排查中更正结果，或告知社区服务中心"
+    ),
     "this is no longer on your list; tell the service centre what you found": (
         "该对象已不在您的排查名单中，请把情况告知社区服务中心"
     ),

@@ -4,6 +4,8 @@ A field is read from the chosen heading, else from the remembered one, else from
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import reduce
+from hashlib import sha256
 from itertools import islice
 from typing import NamedTuple
 
@@ -19,6 +21,8 @@ from contracts.tables import NO_CHOICE, MatchedColumn, TableChoice, TableMatch
 _FURTHER_ROWS = 500
 # An unknown heading is recognised by being short.
 _SHORT = 12
+# The headings by field that were chosen for each form, under its `form_of`.
+Forms = Mapping[str, Mapping[str, str]]
 
 
 class Match(NamedTuple):
@@ -76,20 +80,30 @@ def match_file(
     *,
     remembered: Mapping[str, str],
     most_rows: int,
+    forms: Forms | None = None,
 ) -> Match:
     """Return the match of the chosen sheet, or else of the one that fits best. Raises: UnfitFile."""
-    known = layout.with_headings(remembered).with_headings(choice.columns)
+    forms = forms or {}
+    known = reduce(Layout.with_headings, (remembered, *forms.values(), choice.columns), layout)
     sheets = _sheets_in(content, known, most_rows=most_rows + _FURTHER_ROWS + 1)
     matches = []
     for _, rows in sheets:
         heading = _known_heading(rows, known) or headings.guess(rows)
-        overrides = _overrides(heading, layout, chosen=choice.columns, remembered=remembered)
+        recalled = forms.get(form_of(heading)) or max(
+            (_applicable(each, heading) for each in (remembered, *forms.values())), key=len
+        )
+        overrides = _overrides(heading, layout, chosen=choice.columns, recalled=recalled)
         matches.append(Match(layout, rows, _name_columns(heading, layout, overrides), overrides))
     at = max(range(len(matches)), key=lambda at: _fit(matches[at])) if choice.sheet is None else choice.sheet
     if at not in range(len(matches)):
         raise UnfitFile("no_rows")
     is_ambiguous = choice.sheet is None and sum(map(_is_importable, matches)) > 1
     return matches[at]._replace(sheets=tuple(name for name, _ in sheets), sheet=None if is_ambiguous else at)
+
+
+def form_of(heading: Heading) -> str:
+    """Return a key that all files with these headings share."""
+    return sha256(repr(sorted(each.heading for each in heading.columns)).encode()).hexdigest()
 
 
 def _is_importable(match: Match) -> bool:
@@ -126,15 +140,21 @@ def _known_heading(rows: Sequence[Row], layout: Layout) -> Heading | None:
     return heading if len(names - layout.extras) > 1 or not layout.missing(names) else None
 
 
-def _overrides(
-    heading: Heading, layout: Layout, *, chosen: Mapping[str, str], remembered: Mapping[str, str]
-) -> dict[str, str]:
+def _applicable(remembered: Mapping[str, str], heading: Heading) -> dict[str, str]:
+    """Return those choices for another file that fit this one."""
     texts = [each.heading for each in heading.columns]
     found = {name: _spelling_of(text, texts) for name, text in remembered.items() if text}
-    overrides = {name: text for name, text in found.items() if text and text not in chosen.values()}
     # A field that was left out last time stays so, unless this file has other columns.
     if found and all(found.values()):
-        overrides |= {name: "" for name, text in remembered.items() if not text}
+        return {**remembered, **found}
+    return {name: text for name, text in found.items() if text}
+
+
+def _overrides(
+    heading: Heading, layout: Layout, *, chosen: Mapping[str, str], recalled: Mapping[str, str]
+) -> dict[str, str]:
+    texts = [each.heading for each in heading.columns]
+    overrides = {name: text for name, text in recalled.items() if not text or text not in chosen.values()}
     overrides |= {name: text if text in texts else "" for name, text in chosen.items()}
     return {name: text for name, text in overrides.items() if name in layout.fields}
 

@@ -59,9 +59,9 @@ const withColumns = (...columns: string[]) =>
   ({ kind: 'persons', faults: FAULTS, columns: columns.map(read_as => ({ read_as })) }) as unknown as ImportView
 
 test.each([
-  [['name', 'home', 'phone'], ['birthday'], [3, 4]],
-  [['name', 'home', 'birthday'], ['phone'], [2, 4]],
-  [['name', 'home'], ['birthday', 'phone'], [4]],
+  [['name', 'home', 'phone'], ['birthday'], [4]],
+  [['name', 'home', 'birthday'], [], [2, 3, 4]],
+  [['name', 'home'], ['birthday'], [4]],
   [['name', 'home', 'id_number'], [], [2, 3, 4]],
 ])('a roster with %j lacks %j, which is said once and not for each row', (columns, missing, rows) => {
   expect(missingColumns(withColumns(...columns))).toEqual(missing)

@@ -60,6 +60,11 @@ class AnswerCanvass(RegistryCommand[CanvassReceipt]):
     ] = ()
     note: Annotated[str, words(0, LONGEST_NOTE)] = ""
     corrects: Annotated[bool, described("It replaces an earlier result; `note` says why.")] = False
+    replaces: Annotated[
+        tuple[UUID, ...],
+        limited(maxItems=500),
+        described("The answers that it corrects; by default all so far."),
+    ] = ()
     done_at: DoneAt | UnsetType = UNSET
     case_id: UUID | UnsetType = UNSET
 

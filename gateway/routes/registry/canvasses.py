@@ -85,7 +85,7 @@ routes.command(
 def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
     """Record a visit to a target, or correct its result. The visit enters the diary.
 
-    Questions that fail there for the first time become one case, with the `evidence`. The case of a person
+    Questions that newly fail there become one case, with the `evidence`. The case of a person
     or a door is confidential.
     """
     uploads = body.pop("evidence")

@@ -20,8 +20,10 @@ from contracts.registry.events import PersonDeleted
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions.repository import ChangedAccounts
+from services.registry.care.canvasses.repository import Targets
 from services.registry.care.rounds.watch_events import report_deletion
 from services.registry.privacy.erasures import PersonsToErase
+from services.registry.residents.imports.excerpts import erase_mentions
 from services.registry.residents.people import reads
 from services.registry.residents.people.caller_repository import Callers, callers_with
 from services.registry.residents.people.repository import PersonStore, corrections_of
@@ -47,9 +49,6 @@ _STATEMENTS = (
     "DELETE FROM diary_version WHERE person_id = ANY(:ids)",
     "DELETE FROM commitment WHERE person_id = ANY(:ids)",
     "DELETE FROM canvass_target WHERE person_id = ANY(:ids)",
-    """DELETE FROM canvass_target t USING residence r
-    WHERE r.person_id = ANY(:ids) AND r.household = t.household AND t.person_id IS NULL
-    AND timezone('Asia/Shanghai', t.answered_at)::date <= coalesce(r.valid_to, 'infinity')""",
     "DELETE FROM party_offer WHERE person_id = ANY(:ids)",
     "DELETE FROM team_member WHERE person_id = ANY(:ids)",
     "DELETE FROM volunteer_service WHERE person_id = ANY(:ids)",
@@ -132,15 +131,18 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
     """Delete all data that identifies a person or a guest, and have the other services do so too."""
     known = uow.store(PersonStore).get(person_id) or uow.store(Callers).get(person_id)
     callers = () if known is None else callers_with(uow.connection, phone=known.phone, name=known.name)
+    wording = _wording_of(person_id, callers, stated_name, uow)
     to_erase = DeletedPerson(
         person_id=person_id,
         deleted_at=at,
         callers=callers,
         community=reads.community_of(uow.connection, person_id),
-        wording=_wording_of(person_id, callers, stated_name, uow),
+        wording=wording,
     )
     uow.store(PersonsToErase).put(person_id, to_erase)
     report_deletion(person_id, uow)
+    uow.store(Targets).erase_door_notes(person_id)
+    erase_mentions(uow.connection, (*wording.passages, *wording.numbers))
     updates = updates_naming(uow.connection, person_id)
     record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers, updates=updates), uow)
     uow.after_commit(lambda: log.info("person.deleted"))

@@ -60,8 +60,8 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         raise ProofNeeded
     with database.reading() as connection:
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
-        notes = rounds.notes_of(connection, principal.account, grids=None)
         is_confirmed = principal.unconfirmed_since is None
+        notes = rounds.notes_of(connection, principal.account, grids=None, with_canvasses=is_confirmed)
         notes += canvasses.notes_of(connection, principal.account, grids=None) if is_confirmed else ()
         seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=is_confirmed)
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)

@@ -13,6 +13,7 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import FURTHER_GRIDS, Principal
 from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
+from contracts.registry.commands.rounds import CorrectEntry, WithdrawEntry
 from contracts.registry.queries.canvasses import (
     DraftCanvassCase,
     GetCanvass,
@@ -27,10 +28,12 @@ from contracts.registry.views.lists import PeopleFilter
 from contracts.retention import RETENTION
 from contracts.vocabulary import Role
 from services.registry.care.canvasses import queries
+from services.registry.care.canvasses.repository import Targets
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import own_record
 from services.registry.residents.people.settings import person_settings
+from tests.integration.registry.test_imports import NEXT_DOOR, a_csv, taken
 from tests.integration.registry.test_people import CLERK, FOREIGNER, do, everything, flower, refused
 from tests.integration.registry.test_rounds import GRID, NEIGHBOUR, WORKER, a_worker, planned
 from tests.support.messages import rows
@@ -121,10 +124,65 @@ class TestRunningCanvass:
         first = draft(estate, 0)
         assert (first.confidential, first.case_id) == (True, draft(estate, 0, by=COVER).case_id)
         give(estate, Result.FAILED, failed=(0,), case_id=first.case_id)
-        give(estate, Result.PASSED, corrects=True, note="点错了")
         assert draft(estate, 0).case_id is None
         assert draft(estate, 0, 1).text.splitlines()[1:] == ["药品够用：否"]
         assert refused(lambda: draft(estate, 2)) == "invalid"
+
+    def test_a_failure_after_a_mistaken_one_gets_its_own_case(self, estate: Database) -> None:
+        first = draft(estate, 0).case_id
+        mistake = an_answer(estate, Result.FAILED, failed=(0,), case_id=first)
+        do(estate, mistake, by=WORKER)
+        give(estate, Result.PASSED, corrects=True, note="点错了")
+        assert draft(estate, 0).case_id not in {None, first}
+        assert queries.draft_case(estate, WORKER, DraftCanvassCase(given=mistake)).case_id is None
+
+    def test_every_finding_counts_until_its_own_correction(self, estate: Database) -> None:
+        (first,) = give(estate, Result.FAILED, failed=(0,)).targets[0].answers
+        assert give(estate, Result.FAILED, by=COVER, failed=(1,), note=NOTE).counts.failed_by_question == (
+            1,
+            1,
+        )
+        view = give(estate, Result.PASSED, corrects=True, note="点错了", replaces=(first.answer_id,))
+        assert (view.counts.failed_by_question, view.targets[0].answers[1].note) == ((0, 1), NOTE)
+
+    def test_a_note_follows_its_diary_entry(self, estate: Database) -> None:
+        give(estate, Result.PASSED, note=NOTE)
+        ((entry_id,),) = rows(estate, "SELECT entry_id FROM diary_entry")
+        do(
+            estate,
+            CorrectEntry(command_id=uuid4(), entry_id=entry_id, heard="屋里很暖和", confidential=True),
+            by=WORKER,
+        )
+        assert [running(estate, by)[0].targets[0].answers[0].note for by in (WORKER, CLERK)] == [
+            "屋里很暖和",
+            "",
+        ]
+
+    def test_the_diary_neither_withdraws_nor_moves_a_result(self, estate: Database) -> None:
+        give(estate, Result.PASSED)
+        ((entry_id,),) = rows(estate, "SELECT entry_id FROM diary_entry")
+        for command in (
+            WithdrawEntry(command_id=uuid4(), entry_id=entry_id, reason="记错了人家"),
+            CorrectEntry(command_id=uuid4(), entry_id=entry_id, household=NEXT_DOOR),
+            CorrectEntry(command_id=uuid4(), entry_id=entry_id, met=None),
+        ):
+            assert do(estate, command, by=WORKER)[0].get("code") == "invalid"
+
+    def test_whoever_moves_next_door_is_visited_there(self, estate: Database) -> None:
+        before = running(estate)[0].targets[0].address
+        execute(estate, f"UPDATE residence SET household = '{NEXT_DOOR}'")  # noqa: S608 - a constant
+        (view,) = running(estate)
+        assert (view.remaining, view.counts.gone, draft(estate, 0).household) == (1, 0, NEXT_DOOR)
+        assert give(estate, Result.PASSED).targets[0].address == view.targets[0].address != before
+        assert rows(estate, "SELECT household FROM diary_entry") == [(NEXT_DOOR,)]
+
+    def test_after_a_move_to_another_grid_the_worker_can_still_report(self, estate: Database) -> None:
+        taken(estate, a_csv(("网格", "住址", "姓名"), (2, "示例里1-101", "空户")))
+        execute(estate, "UPDATE residence SET household = code FROM place WHERE name_zh = '示例里1号楼101'")
+        report = draft(estate, 0)
+        assert (report.grid, report.household) == (GRID, None)
+        assert report.text.startswith("现住示例里1号楼101")
+        assert give(estate, Result.FAILED, failed=(0,)).counts.failed == 1
 
     def test_only_a_correction_with_a_reason_removes_a_failure(self, estate: Database) -> None:
         give(estate, Result.FAILED, failed=(1,))
@@ -185,14 +243,47 @@ def test_a_person_sees_the_list_the_answer_and_who_looked(estate: Database, pers
     assert len(record.seen_by) == 1
 
 
+def test_own_data_holds_no_confidential_finding(estate: Database, person: UUID) -> None:
+    give(estate, Result.PASSED)
+    give(estate, Result.FAILED, failed=(0,), note=NOTE, corrects=True)
+    give(estate, Result.FAILED, failed=(1,), note=NOTE)
+    resident = Principal(subject=str(person), roles=frozenset({Role.RESIDENT}))
+    assert NOTE not in str(own_record(estate, resident, GetOwnRecord()).notes)
+
+
+def test_an_unconfirmed_number_learns_of_no_canvass(
+    estate: Database, person: UUID, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    give(estate, Result.NOT_HOME)
+    resident = Principal(subject=str(person), roles=frozenset({Role.RESIDENT}))
+    monkeypatch.setattr(Principal, "unconfirmed_since", today(estate))
+    assert own_record(estate, resident, GetOwnRecord()).notes == ()
+
+
+@pytest.mark.parametrize(("came_later", "note"), [(False, ""), (True, NOTE)])
+def test_a_deletion_leaves_the_door_and_earlier_tenants_notes(
+    estate: Database, *, came_later: bool, note: str
+) -> None:
+    person_id = flower(estate)
+    start(estate, subject=CanvassSubject.DOORS)
+    before = give(estate, Result.NOT_HOME, note=NOTE)
+    if came_later:
+        execute(estate, "UPDATE residence SET valid_from = current_date + 2")
+    with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
+        delete_person(uow, person_id, at=uow.now)
+    assert running(estate)[0].counts == before.counts
+    with estate.reading() as connection:
+        assert [given.note for each in Targets.read(connection, "", {}) for given in each.answers] == [note]
+
+
 @pytest.mark.parametrize("subject", [CanvassSubject.PEOPLE, CanvassSubject.DOORS])
-def test_answers_are_deleted_with_the_person(estate: Database, subject: CanvassSubject) -> None:
+def test_notes_are_deleted_with_the_person(estate: Database, subject: CanvassSubject) -> None:
     person_id = flower(estate)
     start(estate, subject=subject)
     give(estate, Result.PASSED, note=NOTE)
     with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
         delete_person(uow, person_id, at=uow.now)
-    assert not any(each.answers or each.person for each in running(estate)[0].targets)
+    assert not any(NOTE in str(each) or each.person for each in running(estate)[0].targets)
     assert rows(estate, "SELECT 1 FROM diary_entry") == []
 
 

@@ -111,7 +111,7 @@ def test_every_row_that_is_not_right_is_named_and_nothing_is_taken(estate: Datab
         (NEXT_DOOR, "其他", "赵六", "110105194912310021", "", "", ""),
         (NEXT_DOOR, "其他", "孙七", an_id_number(BORN, 906), "1970-01-02", 19912345678, "2012-05-31"),
         (NEXT_DOOR, "其他", "周八", WIFE, "", "", ""),
-        (NEXT_DOOR, "其他", "吴九", "", "1970-01-01", "", ""),
+        (NEXT_DOOR, "其他", "吴九", "", "", "", ""),
         (NEXT_DOOR, "其他", "郑十", "", "", "19900000009", ""),
     )
     report = tried(estate, content)

@@ -6,9 +6,11 @@ from uuid import uuid4
 import pytest
 
 from bench.generated.roster import roster
+from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
+from contracts.registry.commands.facts import CorrectPersonFacts
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import FindHomes, GetBuildingFacts, ListPersons
 from contracts.registry.views.imports import ImportView
@@ -17,11 +19,15 @@ from contracts.tables import TableChoice
 from contracts.vocabulary import Role
 from services.registry.places.organisation.place import check_tree
 from services.registry.places.organisation.repository import PlaceStore
+from services.registry.privacy.deletion import delete_person
+from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.imports import background
 from services.registry.residents.people.homes import find_homes
 from services.registry.residents.people.queries import list_persons
+from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property.buildings import building_facts
 from services.registry.service import COMMANDS
+from tests.integration.registry.test_canvasses import today
 from tests.integration.registry.test_import_jobs import seen, started
 from tests.integration.registry.test_imports import CLERK, HOME, HUSBAND, WIFE, a_csv, counts, taken
 from tests.support.ledger import HEADINGS, untidy_ledger
@@ -30,6 +36,7 @@ from tests.unit.registry.neighbours import correcting, registering
 
 OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))
 NEW = "SELECT tier, count(*) FROM place WHERE name_zh LIKE '示例%' GROUP BY tier ORDER BY tier"
+ASK = TableChoice(ask=True)
 AT_HOME = "四矿小区1号楼1单元101"
 
 
@@ -154,9 +161,86 @@ def test_a_community_adds_missing_facts_and_overwrites_none(estate: Database) ->
         return a_csv(("住址", "姓名", "身份证号", "独居", "低保"), (AT_HOME, "王小花", WIFE, *facts))
 
     imported(estate, saying("是", ""))
-    assert [imported(estate, saying("否", "是"), by).completed for by in (OPERATOR, CLERK, CLERK)] == [
+    assert imported(estate, saying("否", "是"), CLERK).completed == 0
+    assert [
+        imported(estate, saying("否", "是"), by, choice=ASK).completed for by in (OPERATOR, CLERK, CLERK)
+    ] == [
         0,
         1,
         0,
     ]
     assert imported(estate, saying("是", "是"), CLERK, correct=True).corrected == 0
+
+
+def her_row(heading: str, cell: str) -> bytes:
+    return a_csv(("住址", "姓名", "身份证号", heading), (AT_HOME, "王小花", WIFE, cell))
+
+
+def test_an_erased_fact_does_not_come_back(estate: Database) -> None:
+    imported(estate, her_row("低保", "是"), CLERK)
+    ((person_id,),) = rows(estate, "SELECT person_id FROM residence")
+    erasure = CorrectPersonFacts(command_id=uuid4(), person_id=person_id, on_allowance=None)
+    COMMANDS.process(estate, [a_command(erasure, CLERK)])
+    assert [
+        imported(estate, her_row(each, "是"), CLERK, choice=ASK).completed for each in ("低保", "独居")
+    ] == [0, 1]
+
+
+def test_a_chosen_status_column_is_read_with_its_heading(estate: Database) -> None:
+    for heading, cell, codes in (
+        ("已死亡", "是", ["gone"]),
+        ("死亡标识", "1", ["may_be_gone"]),
+        ("是否已故", "否", []),
+        ("健在", "否", ["gone"]),
+        ("健在", "是", []),
+        ("有效", "否", ["may_be_gone"]),
+        ("情形", "正常", []),
+    ):
+        choice = TableChoice(ask=True, columns={"status": heading})
+        found = imported(estate, her_row(heading, cell), CLERK, choice=choice, dry_run=True)
+        assert [each.code for each in found.faults] == codes, heading
+
+
+def test_an_unclear_moving_in_date_means_today(estate: Database) -> None:
+    imported(estate, her_row("入住日期", "去年年底"), CLERK)
+    assert rows(estate, "SELECT valid_from FROM residence") == [(today(estate),)]
+
+
+def test_each_form_keeps_the_columns_that_people_chose(estate: Database) -> None:
+    forms = {"其他": {"remark": "其他"}, "杂项": {"remark": "杂项"}, "电话": {"phone": ""}}
+    for heading, columns in forms.items():
+        imported(estate, her_row(heading, "无"), CLERK, choice=TableChoice(ask=True, columns=columns))
+    imported(estate, her_row("其他", "无"), CLERK, choice=TableChoice(columns={"address": "其他"}))
+    again = (imported(estate, her_row(each, "无"), CLERK, choice=ASK) for each in forms)
+    assert [each.columns[-1].read_as for each in again] == ["remark", "remark", None]
+
+
+def test_a_birthday_is_enough_for_children_and_elders(estate: Database) -> None:
+    people = (AT_HOME, "李小宝", "2020-05-01", ""), (AT_HOME, "李老太", "1935-05-01", "儿子19900000009")
+    content = a_csv(("住址", "姓名", "出生日期", "电话"), *people)
+    assert (imported(estate, content, CLERK).new, imported(estate, content, CLERK).known) == (2, 2)
+    assert rows(estate, "SELECT DISTINCT phone FROM person") == [(None,)]
+
+
+def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
+    estate: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    imported(estate, her_row("备注", ""), CLERK)
+    ((person_id,),) = rows(estate, "SELECT person_id FROM residence")
+    people = (AT_HOME, "王 小花", WIFE, "父亲已故"), (AT_HOME, "李建国", HUSBAND, "母亲已故")
+    receipt = started(
+        estate, a_csv(("住址", "姓名", "身份证号", "备注"), *people), CLERK, choice=ASK, dry_run=True
+    )
+    background.run_next(estate)
+    try:
+        for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
+            monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
+            person_settings.cache_clear()
+            reseal(estate)
+        assert len(seen(estate, receipt, CLERK).mentions) == 2
+        with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
+            delete_person(uow, person_id, at=uow.now)
+        assert [each.name for each in seen(estate, receipt, CLERK).mentions] == ["李建国"]
+    finally:
+        monkeypatch.undo()
+        person_settings.cache_clear()

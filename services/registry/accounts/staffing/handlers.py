@@ -73,7 +73,7 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
         if not query.dry_run:
             # The same file may be sent twice at once.
             lock_definitions(uow.connection)
-            mappings.remember(uow.connection, match, kind=_KIND)
+            mappings.remember(uow.connection, match, query.choice, kind=_KIND)
         members = staff_reads.members(uow.connection)
         plan = plan_of(
             table,
@@ -103,7 +103,9 @@ def _match_list(database: Database, query: LoadStaff) -> Match:
         raise UnfitFile("too_large")
     with database.reading() as connection:
         remembered = mappings.remembered(connection, query.choice, kind=_KIND)
-    return match_file(query.content, LAYOUT, query.choice, remembered=remembered, most_rows=MOST_ROWS)
+    return match_file(
+        query.content, LAYOUT, query.choice, remembered={}, forms=remembered, most_rows=MOST_ROWS
+    )
 
 
 def _directory(uow: UnitOfWork) -> Directory:

@@ -59,6 +59,7 @@ class Answer(msgspec.Struct, frozen=True, kw_only=True):
     corrects: bool
     entry_id: UUID
     case_id: UUID | None = None
+    replaces: tuple[UUID, ...] = ()
 
 
 class Target(msgspec.Struct, frozen=True, kw_only=True):
@@ -73,24 +74,29 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
     answers: tuple[Answer, ...] = ()
 
     @property
+    def standing(self) -> list[Answer]:
+        """The answers that no correction has replaced."""
+        replaced = {answer_id for each in self.answers for answer_id in each.replaces}
+        return [each for each in self.answers if each.answer_id not in replaced]
+
+    @property
+    def failed(self) -> tuple[int, ...]:
+        """The questions that fail in any standing answer. Each has been reported."""
+        return tuple(sorted({question for each in self.standing for question in each.failed}))
+
+    @property
     def current(self) -> Answer | None:
         """The answer that counts.
 
         Two phones may answer without knowing of each other. Only a correction replaces a finding with
         something less.
         """
-        start = max((index for index, each in enumerate(self.answers) if each.corrects), default=0)
-        return max(self.answers[start:], key=_weight, default=None)
+        return max(self.standing, key=_weight, default=None)
 
     @property
     def is_done(self) -> bool:
         """Whether it needs no further visit."""
         return self.current is not None and self.current.result is not Result.NOT_HOME
-
-    @property
-    def answered_at(self) -> datetime | None:
-        """The time of its first answer."""
-        return self.answers[0].at if self.answers else None
 
 
 def _weight(answer: Answer) -> tuple[bool, bool, datetime]:
@@ -132,15 +138,23 @@ def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datet
     )
 
 
+def replaced_by(target: Target, command: AnswerCanvass) -> list[Answer]:
+    """Return the standing answers that a command corrects, the weightiest first."""
+    named = (each for each in target.standing if not command.replaces or each.answer_id in command.replaces)
+    return sorted(named, key=_weight, reverse=True) if command.corrects else []
+
+
 def unreported(target: Target, answer: Answer) -> tuple[int, ...]:
-    """Return the questions that fail for the first time at a target."""
-    reported = {question for each in target.answers if each.case_id for question in each.failed}
-    return tuple(each for each in answer.failed if each not in reported)
+    """Return the questions that newly fail at a target; none if the answer is on record already."""
+    if any(each.answer_id == answer.answer_id for each in target.answers):
+        return ()
+    return tuple(each for each in answer.failed if each not in target.failed)
 
 
 def case_id_of(target: Target, questions: tuple[int, ...]) -> UUID:
-    """Return the id of the case about failed questions; it is the same for every retry and phone."""
-    return uuid5(target.target_id, f"case {questions}")
+    """Return the id of the case about newly failed questions; it is the same for every retry and phone."""
+    earlier_failures = sum(not set(questions).isdisjoint(each.failed) for each in target.answers)
+    return uuid5(target.target_id, f"case {questions} {earlier_failures}")
 
 
 def describe(canvass: Canvass, target: Target, answer: Answer) -> str:

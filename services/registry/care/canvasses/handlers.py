@@ -15,7 +15,14 @@ from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.rounds import Met
 from services.registry.care.canvasses import repository
-from services.registry.care.canvasses.canvass import Answer, Target, describe, new_answer, new_canvass
+from services.registry.care.canvasses.canvass import (
+    Answer,
+    Target,
+    describe,
+    new_answer,
+    new_canvass,
+    replaced_by,
+)
 from services.registry.care.canvasses.creation import create_canvass
 from services.registry.care.canvasses.queries import OffTheList, grid_in_care, progress_at_centre
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
@@ -52,6 +59,8 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
     grid = grid_in_care(uow.connection, uow.principal, target.building)
     answer = new_answer(canvass, message, by=own_account(uow.principal), now=uow.now)
     if all(each.answer_id != answer.answer_id for each in target.answers):
+        (target,) = repository.follow_moves(uow.connection, [target])
+        answer = replace(answer, replaces=tuple(each.answer_id for each in replaced_by(target, message)))
         entry_id = _write_diary(target, answer, uow, grid=grid, heard=describe(canvass, target, answer))
         answers = (*target.answers, replace(answer, entry_id=entry_id))
         uow.store(Targets).put(target.target_id, replace(target, answers=answers))
@@ -61,19 +70,18 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
 def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, heard: str) -> UUID:
     """Write the visit into the diary, or correct its entry if the caller may; return the entry's id."""
     entries, met = uow.store(Entries), _MET.get(answer.result) if target.household else None
-    earlier = entries.get(target.current.entry_id) if answer.corrects and target.current else None
-    if (
-        earlier
-        and earlier.household == target.household
-        and not earlier.withdrawn_at
-        and may_correct(uow.principal, earlier)
-    ):
+    entry_ids = {each.answer_id: each.entry_id for each in target.answers}
+    earlier = entries.get(entry_ids[answer.replaces[0]]) if answer.replaces else None
+    if earlier and earlier.household == target.household and may_correct(uow.principal, earlier):
+        # The diary refuses to change the result of an entry that is tied to a canvass.
+        entries.put(earlier.entry_id, replace(earlier, canvass_id=None))
         correction = CorrectEntry(command_id=answer.entry_id, entry_id=earlier.entry_id, heard=heard, met=met)
         entry_id = diary.correct_entry(correction, uow).entry_id
     else:
-        # The register may have been corrected since: the visit then counts for no household.
-        is_misplaced = target.person_id and not has_lived_in(
-            uow.connection, target.person_id, target.household
+        # If the person never lived there, or has moved to another grid, the visit counts for no household.
+        is_misplaced = target.person_id and (
+            not has_lived_in(uow.connection, target.person_id, target.household)
+            or repository.grid_of(uow.connection, target.household or target.building) != grid
         )
         visit = WriteEntry(
             command_id=answer.entry_id,
@@ -86,8 +94,14 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
         entry_id = diary.write_entry(visit, uow).entry_id
     entry = entries.get(entry_id)
     assert entry is not None, "it has just been written"
-    person_id, case_id = target.person_id or entry.person_id, entry.case_id or answer.case_id
-    entries.put(entry_id, replace(entry, person_id=person_id, case_id=case_id))
+    tied = replace(
+        entry,
+        canvass_id=target.canvass_id,
+        person_id=target.person_id or entry.person_id,
+        case_id=answer.case_id or entry.case_id,
+        confidential=entry.confidential or (bool(answer.failed) and target.premises is None),
+    )
+    entries.put(entry_id, tied)
     return entry_id
 
 

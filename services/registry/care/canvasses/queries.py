@@ -46,7 +46,7 @@ from services.registry.care.canvasses.canvass import (
 from services.registry.care.canvasses.repository import Canvasses, Progress, Targets
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
-from services.registry.care.rounds.authority import require_carer
+from services.registry.care.rounds.authority import may_read_confidential, require_carer
 from services.registry.care.rounds.queries import grids_in_care
 from services.registry.residents.people.authority import served_community
 
@@ -103,7 +103,7 @@ def list_running(database: Database, principal: Principal, _query: ListRunningCa
 
 
 def draft_case(database: Database, principal: Principal, query: DraftCanvassCase) -> CanvassCaseDraft:
-    """Return the report for what fails for the first time. Raises: Forbidden, OffTheList, Invalid."""
+    """Return the report for what newly fails. Raises: Forbidden, OffTheList, Invalid."""
     message = query.given
     with database.reading() as connection:
         target = Targets.find(connection, [message.target_id]).get(message.target_id)
@@ -112,13 +112,20 @@ def draft_case(database: Database, principal: Principal, query: DraftCanvassCase
         grid = grid_in_care(connection, principal, target.building)
         canvass = Canvasses.find(connection, [target.canvass_id])[target.canvass_id]
         given = new_answer(canvass, message, by=own_account(principal), now=cell_now(connection))
+        (target,) = repository.follow_moves(connection, [target])
+        building, household, moved_to = target.building, target.household, ""
+        if household and repository.grid_of(connection, household) != grid:
+            # A worker can only report in her own grid.
+            household, moved_to = None, f"现住{rounds.addresses(connection, {household})[household].zh}\n"
+        elif household:
+            building = repository.building_of(connection, household)
     questions = unreported(target, given)
     return CanvassCaseDraft(
         case_id=case_id_of(target, questions) if questions else None,
         grid=grid,
-        building=target.building,
-        household=target.household,
-        text=describe(canvass, target, replace(given, failed=questions)),
+        building=building,
+        household=household,
+        text=moved_to + describe(canvass, target, replace(given, failed=questions)),
         category=canvass.category,
         confidential=canvass.subject is not CanvassSubject.PREMISES,
         occurred_at=given.at,
@@ -151,7 +158,8 @@ def _read_on_record(database: Database, principal: Principal, found: Progress) -
         today = local_day(cell_now(connection))
         canvass = Canvasses.find(connection, [found.canvass_id])[found.canvass_id]
         targets = repository.targets_of(connection, found)
-        views = _target_views(connection, found, targets=targets, today=today)
+        readable = _with_diary_notes(connection, principal, canvass, targets)
+        views = _target_views(connection, found, targets=readable, today=today)
         names = rounds.addresses(connection, {*found.buildings})
     doors = (each.household for each in targets if each.answers and each.person_id is None)
     residents.log_access(
@@ -169,6 +177,30 @@ def _read_on_record(database: Database, principal: Principal, found: Progress) -
         ),
         targets=views,
     )
+
+
+def _with_diary_notes(
+    connection: Connection, principal: Principal, canvass: Canvass, targets: Sequence[Target]
+) -> list[Target]:
+    """Return the targets with their notes as the diary shows them to the caller today."""
+    entries = rounds.Entries.find(connection, [given.entry_id for each in targets for given in each.answers])
+
+    def note_of(target: Target, given: Answer) -> str:
+        entry = entries.get(given.entry_id)
+        if entry is None or (
+            entry.confidential
+            and not may_read_confidential(principal, grid=entry.grid, author=entry.written_by)
+        ):
+            return ""
+        latest = next(each for each in reversed(target.answers) if each.entry_id == given.entry_id)
+        if given is not latest or entry.corrected_at is None:
+            return given.note
+        return entry.heard.removeprefix(describe(canvass, target, replace(given, note=""))).strip()
+
+    return [
+        replace(each, answers=tuple(replace(given, note=note_of(each, given)) for given in each.answers))
+        for each in targets
+    ]
 
 
 def _target_views(
@@ -189,7 +221,7 @@ def _target_views(
             premises=each.premises,
             is_unlisted=each.premises is not None and each.premises.premises_id not in listed,
             result=results.get(each.target_id),
-            failed=each.current.failed if each.current else (),
+            failed=each.failed,
             answers=tuple(_answer_view(given, authors.get(given.by, "")) for given in each.answers),
         )
         for each in targets

@@ -5,16 +5,18 @@ No row names a grid or a community, so a canvass follows its buildings through a
 
 import re
 from collections.abc import Collection
-from datetime import datetime
+from datetime import date, datetime
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from chassis.data.table_store import TableStore
+from chassis.local_time import local_day
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.privacy import HomeNote
 from services.registry.care.canvasses.canvass import Canvass, Target
@@ -56,7 +58,6 @@ targets = sa.Table(
     sa.Column("premises", BYTEA),
     sa.Column("answers", BYTEA, nullable=False),
     sa.Column("is_done", sa.Boolean, nullable=False),
-    sa.Column("answered_at", _TIME),
 )
 
 _BUILDINGS = sa.text("""
@@ -68,11 +69,22 @@ _DOORS = sa.text("""
 SELECT home.code, doorway.parent FROM place doorway JOIN place home ON home.parent = doorway.code
 WHERE doorway.parent = ANY(:buildings) AND home.valid_to IS NULL
 """)
-_GRID = sa.text("SELECT place_above(:building, 'grid')")
-_HAS_LEFT = """t.person_id IS NOT NULL AND NOT EXISTS (
-    SELECT FROM residence r JOIN person USING (person_id)
-    WHERE r.person_id = t.person_id AND r.household = t.household AND r.valid_to IS NULL AND died_on IS NULL
-)"""
+_GRID = sa.text("SELECT place_above(:place, 'grid')")
+_BUILDING = sa.text("SELECT place_above(:place, 'building')")
+_PRESENT_HOME = """
+SELECT r.household FROM residence r JOIN person USING (person_id)
+WHERE r.person_id = t.person_id AND r.valid_to IS NULL AND died_on IS NULL
+AND (r.household = t.household
+    OR place_above(r.household, 'community') = place_above(t.building, 'community'))
+"""
+_HAS_LEFT = f"t.person_id IS NOT NULL AND NOT EXISTS ({_PRESENT_HOME})"
+_HOMES = sa.text(f"""
+SELECT target_id, ({_PRESENT_HOME}) FROM canvass_target t WHERE target_id = ANY(:ids)
+""")  # noqa: S608 - a constant
+_DOORS_OF_PERSON = sa.text("""
+SELECT target_id, valid_from, valid_to FROM canvass_target t JOIN residence r USING (household)
+WHERE r.person_id = :person_id AND t.person_id IS NULL ORDER BY target_id
+""")
 _DEPARTED = sa.text(f"""
 SELECT target_id FROM canvass_target t
 WHERE canvass_id = :canvass_id AND building = ANY(:buildings) AND NOT is_done AND {_HAS_LEFT}
@@ -133,6 +145,18 @@ class Targets(SealedStore[UUID, Target], table=targets, lock="UPDATE", upsert=Tr
     flush_order: ClassVar[int] = 1
     sealed = as_json = ("premises", "answers")
 
+    def erase_door_notes(self, person_id: UUID) -> None:
+        """Erase what was noted at a person's doors while they lived there. The results stay."""
+        for target_id, since, until in self.connection.execute(
+            _DOORS_OF_PERSON, {"person_id": person_id}
+        ).all():
+            if target := self.get(target_id):
+                answers = tuple(
+                    replace(each, note="") if since <= local_day(each.at) <= (until or date.max) else each
+                    for each in target.answers
+                )
+                self.put(target_id, replace(target, answers=answers))
+
 
 def buildings_in(connection: Connection, places: Collection[str]) -> set[str]:
     """Return the buildings that are among these places or lie in them."""
@@ -150,10 +174,25 @@ def premises_in(connection: Connection, buildings: Collection[str]) -> list[tupl
     return [(record.building, each) for record in records.values() for each in record.premises]
 
 
-def grid_of(connection: Connection, building: str) -> str | None:
-    """Return the grid in which a building lies today."""
-    grid: str | None = connection.scalar(_GRID, {"building": building})
+def grid_of(connection: Connection, place: str) -> str | None:
+    """Return the grid in which a building or a household lies today."""
+    grid: str | None = connection.scalar(_GRID, {"place": place})
     return grid
+
+
+def building_of(connection: Connection, household: str) -> str:
+    """Return the building of a household."""
+    return str(connection.scalar(_BUILDING, {"place": household}))
+
+
+def follow_moves(connection: Connection, found: Collection[Target]) -> list[Target]:
+    """Give the people who are still to be visited their present home in the community.
+
+    They stay on the list of the building where the canvass found them.
+    """
+    ids = [each.target_id for each in found if each.person_id and not each.is_done]
+    homes = {row[0]: row[1] for row in connection.execute(_HOMES, {"ids": ids})}
+    return [replace(each, household=homes.get(each.target_id) or each.household) for each in found]
 
 
 def progress(
@@ -166,7 +205,8 @@ def progress(
 
 def targets_of(connection: Connection, found: Progress) -> list[Target]:
     """Return the targets of a canvass in some grids, by address."""
-    return sorted(Targets.read(connection, _IN_BUILDINGS, found._asdict()), key=_walking_order)
+    stored = Targets.read(connection, _IN_BUILDINGS, found._asdict())
+    return sorted(follow_moves(connection, stored), key=_walking_order)
 
 
 def _walking_order(target: Target) -> tuple[str, UUID]:
@@ -176,7 +216,7 @@ def _walking_order(target: Target) -> tuple[str, UUID]:
 
 
 def departed(connection: Connection, found: Progress) -> set[UUID]:
-    """Return the ids of the targets who died or moved before they were reached."""
+    """Return the ids of the targets who died or left the community before they were reached."""
     return set(connection.scalars(_DEPARTED, found._asdict()))
 
 

@@ -35,6 +35,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     corrected_at: datetime | None = None
     person_id: UUID | None = None
     confidential: bool = False
+    canvass_id: UUID | None = None
     withdrawn_at: datetime | None = None
     withdrawal_reason: str | None = None
 
@@ -111,6 +112,8 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         promise=promise,
         promise_by=promise_by,
     )
+    if is_moved or corrected.met is not entry.met:
+        _refuse_canvass_result(entry, field="household" if is_moved else "met")
     is_reworded = (promise, promise_by) != (entry.promise, entry.promise_by)
     earlier = Version(
         version_id=command.command_id,
@@ -130,11 +133,19 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
 
 
 def withdraw(entry: Entry, *, reason: str, now: datetime) -> Entry:
-    """撤回: return the entry as withdrawn. Raises: EntryWithdrawn, TextTooShort, TextTooLong."""
+    """撤回: return the entry as withdrawn. Raises: EntryWithdrawn, Invalid, TextTooShort, TextTooLong."""
     if entry.withdrawn_at is not None:
         raise EntryWithdrawn
+    _refuse_canvass_result(entry, field="reason")
     why = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     return msgspec.structs.replace(entry, withdrawn_at=now, withdrawal_reason=why)
+
+
+def _refuse_canvass_result(entry: Entry, *, field: str) -> None:
+    if entry.canvass_id is not None:
+        raise Invalid(
+            "this comes from a door-to-door check; correct it there or tell the service centre", field=field
+        )
 
 
 def _corrected_promise(entry: Entry, command: CorrectEntry) -> tuple[str | None, date | None]:

@@ -68,6 +68,7 @@ entries = sa.Table(
     sa.Column("corrected_at", _TIME),
     sa.Column("person_id", sa.UUID),
     sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("canvass_id", sa.UUID),
     sa.Column("withdrawn_at", _TIME),
     sa.Column("withdrawal_reason", BYTEA),
 )
@@ -288,7 +289,9 @@ def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[U
     return set(connection.scalars(_LAPSED, {"ids": [each.commitment_id for each in found if each.errand]}))
 
 
-def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
+def notes_of(
+    connection: Connection, person_id: UUID, *, grids: list[str] | None, with_canvasses: bool = True
+) -> tuple[HomeNote, ...]:
     """Return the notes about a person that are neither confidential nor withdrawn, newest first.
 
     `grids=None` means all grids.
@@ -299,7 +302,11 @@ def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None
         Commitments.read(connection, _OF_PERSON.format(table=commitments.name), given),
     )
     notes = [
-        *(HomeNote(at=each.at, text=each.heard) for each in diary if each.heard),
+        *(
+            HomeNote(at=each.at, text=each.heard)
+            for each in diary
+            if each.heard and (with_canvasses or not each.canvass_id)
+        ),
         *(HomeNote(at=each.made_at, text=_note_text(each)) for each in agreed),
     ]
     return tuple(sorted(notes, key=lambda note: note.at, reverse=True))

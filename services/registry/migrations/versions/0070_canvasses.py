@@ -20,7 +20,7 @@ TABLES = {
     "canvass_target": """
         target_id uuid PRIMARY KEY, canvass_id uuid NOT NULL REFERENCES canvass ON DELETE CASCADE,
         building text NOT NULL, household text, person_id uuid, premises bytea, answers bytea NOT NULL,
-        is_done boolean NOT NULL, answered_at timestamptz
+        is_done boolean NOT NULL
     """,
 }
 INDEXES = (
@@ -34,9 +34,11 @@ INDEXES = (
 def upgrade() -> None:
     for table, columns in TABLES.items():
         op.execute(f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
+    op.execute("ALTER TABLE diary_entry ADD COLUMN IF NOT EXISTS canvass_id uuid")
     for index in INDEXES:
         op.execute(f"CREATE INDEX IF NOT EXISTS {index}")
 
 
 def downgrade() -> None:
     op.execute(f"DROP TABLE {', '.join(TABLES)}")
+    op.execute("ALTER TABLE diary_entry DROP COLUMN canvass_id")

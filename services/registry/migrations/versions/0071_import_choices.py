@@ -11,8 +11,9 @@ MAPPINGS = """
 CREATE TABLE IF NOT EXISTS column_mapping (
     kind text NOT NULL,
     scope text NOT NULL,
+    form text NOT NULL,
     columns jsonb NOT NULL,
-    PRIMARY KEY (kind, scope)
+    PRIMARY KEY (kind, scope, form)
 )
 """
 CHOICES = """

@@ -5,7 +5,6 @@ is saved and the next process starts the import again.
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
 from typing import TypeVar
 
 import msgspec
@@ -21,7 +20,7 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from chassis.tables.errors import UnfitFile
-from chassis.tables.matching import Match, match_file
+from chassis.tables.matching import Forms, Match, match_file
 from chassis.tables.reader import aligned_table_of
 from chassis.yielding import iter_yielding
 from contracts.registry.commands.imports import StartImport
@@ -39,6 +38,7 @@ from contracts.tables import NO_CHOICE, TableChoice
 from services.registry.residents.imports import job as imports
 from services.registry.residents.imports import jobs, mappings, repository
 from services.registry.residents.imports.errors import NotFinished
+from services.registry.residents.imports.excerpts import open_excerpts, seal_excerpts
 from services.registry.residents.imports.handlers import write
 from services.registry.residents.imports.job import LARGEST_BYTES, MOST_ROWS, MOST_TRIES, Excerpts, Job
 from services.registry.residents.imports.jobs import Jobs
@@ -76,9 +76,7 @@ def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     return job.receipt()
 
 
-def _match_encrypted_file(
-    content: bytes, kind: ImportKind, choice: TableChoice, remembered: dict[str, str]
-) -> Match:
+def _match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, remembered: Forms) -> Match:
     """Read an encrypted file. Raises: UnfitFile."""
     try:
         found = person_settings().vault.open_file(content, largest=LARGEST_BYTES + 1)
@@ -86,7 +84,7 @@ def _match_encrypted_file(
         raise Invalid("the file was not encrypted for registry", field="file") from error
     if len(found) > LARGEST_BYTES:
         raise UnfitFile("too_large")
-    return match_file(found, LAYOUTS[kind], choice, remembered=remembered, most_rows=MOST_ROWS)
+    return match_file(found, LAYOUTS[kind], choice, remembered={}, forms=remembered, most_rows=MOST_ROWS)
 
 
 def run_queued(database: Database) -> None:
@@ -136,13 +134,20 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
         return imports.refuse(_with_excerpts(job, match))
     table = aligned_table_of(match, most_rows=MOST_ROWS)
     lines = lines_of(table, job.kind, grid=job.grid)
-    terms = ImportOptions(job.kind, job.correct, community, local_day(uow.now), frozenset(job.present_rows))
+    terms = ImportOptions(
+        job.kind,
+        job.correct,
+        community,
+        local_day(uow.now),
+        frozenset(job.present_rows),
+        completes=job.choice.ask,
+    )
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         repository.prefer_indexes(uow.connection)
         write(plan, uow, tell(ImportState.WRITING))
-        mappings.remember(uow.connection, match, kind=job.kind, community=community)
+        mappings.remember(uow.connection, match, job.choice, kind=job.kind, community=community)
     result = seal_for(_registry_recipient().public, result_file(table, lines, plan.report, job))
     asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
     mentions = mentions_in(table, job.kind, asked) if job.dry_run else ()
@@ -152,17 +157,8 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
 def _with_excerpts(job: Job, match: Match, mentions: tuple[RowMention, ...] = ()) -> Job:
     if not job.choice.ask:
         return job
-    excerpts = msgspec.json.encode(Excerpts(match=match.view(read_as), mentions=mentions))
-    return msgspec.structs.replace(job, excerpts=seal_for(_registry_recipient().public, excerpts))
-
-
-def _open_excerpts(job: Job) -> Excerpts:
-    """Return a job's excerpts; none if their key has been retired since."""
-    if job.excerpts is not None:
-        with suppress(UnreadableFileError):
-            opened = person_settings().vault.open_file(job.excerpts, largest=LARGEST_BYTES)
-            return msgspec.json.decode(opened, type=Excerpts)
-    return Excerpts()
+    excerpts = Excerpts(match=match.view(read_as), mentions=mentions)
+    return msgspec.structs.replace(job, excerpts=seal_excerpts(excerpts))
 
 
 def _with_progress(items: Iterable[T], report: Callable[[int], None]) -> Iterator[T]:
@@ -193,7 +189,7 @@ def get_import(database: Database, principal: Principal, query: GetImport) -> Im
         job = jobs.job_of(connection, query.import_id, principal.subject)
         if job is None:
             raise NotFound
-        return imports.view(job, jobs.progress_of(connection, query.import_id), _open_excerpts(job))
+        return imports.view(job, jobs.progress_of(connection, query.import_id), open_excerpts(job.excerpts))
 
 
 def import_file(database: Database, principal: Principal, query: GetImportFile) -> ImportFile:

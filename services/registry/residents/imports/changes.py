@@ -1,5 +1,6 @@
 """Corrections that an imported file makes to persons on record. Pure."""
 
+from collections.abc import Collection
 from typing import NamedTuple
 
 import msgspec
@@ -47,9 +48,13 @@ def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change
     return Change(person, found.latest, residence, earlier)
 
 
-def completion_of(each: Newcomer, found: RegisteredPerson) -> Change | None:
-    """Return the change that gives a resident the facts that a row has and the record lacks, or None."""
-    stated, known = known_facts(each.person.facts), known_facts(found.person.facts)
+def completion_of(each: Newcomer, found: RegisteredPerson, once_known: Collection[str]) -> Change | None:
+    """Return the change that gives a resident the facts of a row that the record never had, or None."""
+    known = known_facts(found.person.facts)
+    erased = set(once_known) - known.keys()
+    if erased & _CONTACT:
+        erased |= _CONTACT
+    stated = {field: value for field, value in known_facts(each.person.facts).items() if field not in erased}
     if any(stated.get(field) != known[field] for field in known.keys() & _CONTACT):
         # One contact's name must not get another's phone.
         stated = {field: value for field, value in stated.items() if field not in _CONTACT}

@@ -1,4 +1,4 @@
-"""The columns that were last matched by hand, for each kind of file in a community or the district."""
+"""The columns that were last matched by hand, for each form of a file in a community or the district."""
 
 import re
 
@@ -6,29 +6,41 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.tables.matching import Match
+from chassis.tables.matching import Forms, Match, form_of
 from contracts.tables import TableChoice
 
 _SAVE = sa.text(
-    "INSERT INTO column_mapping (kind, scope, columns) VALUES (:kind, :scope, CAST(:columns AS jsonb)) "
-    "ON CONFLICT (kind, scope) DO UPDATE SET columns = EXCLUDED.columns"
+    "INSERT INTO column_mapping (kind, scope, form, columns) "
+    "VALUES (:kind, :scope, :form, CAST(:columns AS jsonb)) "
+    "ON CONFLICT (kind, scope, form) DO UPDATE SET columns = EXCLUDED.columns"
 )
-_READ = sa.text("SELECT columns FROM column_mapping WHERE kind = :kind AND scope = :scope")
+_READ = sa.text(
+    "SELECT form, columns FROM column_mapping WHERE kind = :kind AND scope = :scope ORDER BY form"
+)
 # In a file without headings, somebody's row is taken for them.
 _PERSONAL = re.compile(r"\d{7}")
 
 
 def remembered(
     connection: Connection, choice: TableChoice, *, kind: str, community: str | None = None
-) -> dict[str, str]:
-    """Return the headings by field. A program that does not `ask` is not affected by what people chose."""
+) -> Forms:
+    """Return the known forms. A program that does not `ask` is not affected by what people chose."""
     if not choice.ask:
         return {}
-    return connection.scalar(_READ, {"kind": kind, "scope": community or ""}) or {}
+    return {row[0]: row[1] for row in connection.execute(_READ, {"kind": kind, "scope": community or ""})}
 
 
-def remember(connection: Connection, match: Match, *, kind: str, community: str | None = None) -> None:
+def remember(
+    connection: Connection, match: Match, choice: TableChoice, *, kind: str, community: str | None = None
+) -> None:
     """Keep the unusual headings of an imported file for the next one."""
-    if match.overrides and not any(_PERSONAL.search(each.heading) for each in match.heading.columns):
+    if (
+        choice.ask
+        and match.overrides
+        and not any(_PERSONAL.search(each.heading) for each in match.heading.columns)
+    ):
         columns = msgspec.json.encode(match.overrides).decode()
-        connection.execute(_SAVE, {"kind": kind, "scope": community or "", "columns": columns})
+        connection.execute(
+            _SAVE,
+            {"kind": kind, "scope": community or "", "form": form_of(match.heading), "columns": columns},
+        )

@@ -53,7 +53,7 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
         faults.warn(line.number, "since", "date_left_out")
     died_on = faults.read(line, "died_on", day_of, "not_a_date")
     phone = faults.read(line, "phone", phone_of, "not_a_phone")
-    if number is None and phone is None and not faults.of(line.number):
+    if number is None and phone is None and birthday is None and not faults.of(line.number):
         faults.add(line.number, "id_number", "number_or_phone")
     if (
         birthday is None

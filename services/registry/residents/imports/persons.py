@@ -22,6 +22,7 @@ class ExistingRecords(NamedTuple):
     households: Mapping[str, Household]
     heads: Mapping[str, UUID]
     register: Register
+    former_facts: Mapping[UUID, set[str]] = {}
 
 
 class Outcome(NamedTuple):
@@ -73,7 +74,15 @@ def check(
                 done.add(found.person.person_id)
             elif each.person.phone not in {None, found.person.phone}:
                 other_phones.append(each.row)
-            if community and not correct and (completion := completion_of(each, found)):
+            if (
+                community
+                and not correct
+                and (
+                    completion := completion_of(
+                        each, found, known.former_facts.get(found.person.person_id, ())
+                    )
+                )
+            ):
                 completions.setdefault(found.person.person_id, completion)
         else:
             arrival = _with_new_residence(each, found, known.households[each.household], faults, today=today)
@@ -150,11 +159,11 @@ def _with_new_residence(
     """Return a person with their new residence.
 
     If the row has no date, the residence starts at the person's birth or when the household was created. For
-    a returning resident it starts today.
+    a returning resident, or with a date that cannot be read, it starts today.
     """
     if found is None:
         person = msgspec.structs.replace(each.person, person_id=uuid4())
-        since = each.since or max(household.valid_from, person.birthday)
+        since = each.since or (today if each.has_unclear_date else max(household.valid_from, person.birthday))
     else:
         person, since = merge_details(found.person, each.person), each.since or today
         if found.latest is not None and since < (found.latest.valid_to or today):

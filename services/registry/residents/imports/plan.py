@@ -43,7 +43,8 @@ class ImportOptions(NamedTuple):
     """The options of a comparison: the kind of file, whether to correct, the community and the date.
 
     Without a community, the file may be about the whole district. `present_rows` are the rows whose
-    people are confirmed to be present, whatever a remark mentions.
+    people are confirmed to be present, whatever a remark mentions. With `completes`, people on
+    record get the facts that they lack.
     """
 
     kind: ImportKind
@@ -51,6 +52,7 @@ class ImportOptions(NamedTuple):
     community: str | None
     today: date
     present_rows: frozenset[int] = frozenset()
+    completes: bool = False
 
 
 class Plan(NamedTuple):
@@ -133,6 +135,7 @@ def _compare_persons(
     new, changes, other_phones, completions = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
+    completions = completions if terms.completes else []
     vacant = flats_to_mark(connection, placed, faults)
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
     passed_over = tuple(sorted((*report.passed_over, *(line.number for line in placed.vacant))))
@@ -203,4 +206,5 @@ def _load_existing(
         households=people.households(connection, households | register.households()) | new,
         heads=people.heads(connection, [code for code in households if "\0" not in code]),
         register=register,
+        former_facts=people.former_facts(connection, register.households()),
     )

@@ -25,6 +25,11 @@ _REMARK = re.compile(
 # Whoever is gone has a "no" under these headings, and anything else under the next ones.
 _IF_PRESENT = re.compile(r"是否(健在|在世|在职|在岗)")
 _IF_GONE = re.compile(r"是否已?(死亡|去世|迁出|注销|离职)|(迁出|注销|离职)(日期|时间)")
+# The same for a column that somebody has chosen as the status.
+_FLAG = "(?:是否)?已?({})(?:标[识志记]|状态|情况|与否)?"
+_PRESENT_FLAG = re.compile(_FLAG.format("健在|在世|在职|在岗"))
+_GONE_FLAG = re.compile(_FLAG.format(f"{_DIED}|{_MOVED}|{_RESIGNED}"))
+_YES = frozenset({"是", "有", "yes", "y", "1", "true", "√", "✓", "✔"})
 _NO = frozenset({"否", "不是", "no", "n", "0", "false", "×"})
 _EMPTY = frozenset({"", "无", "暂无", "不详", "null", "n/a"})
 # An untidy cell of these columns does not keep its row out, so it is read like a remark.
@@ -94,23 +99,38 @@ class PresenceReader:
             line = line._replace(cells={**line.cells, self._name: Cell(name)})
             texts.append((self._name, note))
         found = filter(None, (self._absence_in(column, text) for column, text in texts if text))
-        return line, max(found, key=lambda each: each.is_certain, default=None)
+        return line, max(
+            (*found, *self._unclear_statuses(line)), key=lambda each: each.is_certain, default=None
+        )
 
     def notes(self, line: Line) -> Iterator[tuple[str, str]]:
         """Yield the kind and text of each status and remark; 是 under 是否死亡 becomes 死亡."""
-        for position, kind, heading in self._columns:
-            text = line.row[position].text[:_LONGEST_READ] if position < len(line.row) else ""
-            plain = compact(text).lower().strip(_SIGNS)
-            if plain in _EMPTY:
-                continue
+        for kind, heading, text, plain in self._filled_cells(line):
             if plain in _NO:
-                if present := _IF_PRESENT.fullmatch(heading):
+                if present := _PRESENT_FLAG.fullmatch(heading):
                     yield kind, "已故" if present[1] in {"健在", "在世"} else f"不{present[1]}"
-            elif gone := _IF_GONE.fullmatch(heading):
+            elif gone := _IF_GONE.fullmatch(heading) or _GONE_FLAG.fullmatch(heading):
                 # A date of leaving may be a planned one, so only a plain yes is certain.
                 yield kind, gone[1] if gone[1] and plain == "是" else f"{heading}：{text}"
             else:
                 yield kind, text
+
+    def _filled_cells(self, line: Line) -> Iterator[tuple[str, str, str, str]]:
+        """Yield the kind, heading, text and bare text of each status and remark."""
+        for position, kind, heading in self._columns:
+            text = line.row[position].text[:_LONGEST_READ] if position < len(line.row) else ""
+            if (plain := compact(text).lower().strip(_SIGNS)) not in _EMPTY:
+                yield kind, heading, text, plain
+
+    def _unclear_statuses(self, line: Line) -> Iterator[Absence]:
+        """Yield a question for each status that depends on a heading which is not understood."""
+        for kind, heading, text, plain in self._filled_cells(line):
+            if kind != "status" or any(
+                each.fullmatch(heading) for each in (_STATUS, _IF_GONE, _PRESENT_FLAG, _GONE_FLAG)
+            ):
+                continue
+            if plain in _YES or plain in _NO or self._wording.mention.search(heading):
+                yield Absence(kind, f"{heading}：{text}", is_certain=False)
 
     def _split_name(self, text: str) -> tuple[str, str]:
         text = half_width(text[:_LONGEST_READ])

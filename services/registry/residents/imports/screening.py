@@ -63,7 +63,7 @@ def screen_residents(
             is_borrowed = _is_borrowed(line, phone, reader, of_others)
             if phone is not None and not is_borrowed:
                 cells["phone"] = Cell(phone)
-            elif "id_number" in cells:
+            elif "id_number" in cells or "birthday" in cells:
                 faults.warn(line.number, "phone", "phone_of_another" if is_borrowed else "phone_left_out")
             elif is_borrowed:
                 faults.add(line.number, "phone", "own_phone_needed")

@@ -15,6 +15,7 @@ from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
 from chassis.yielding import iter_yielding
 from services.registry.residents.people.correction import Correction, Earlier
+from services.registry.residents.people.facts import FACTS, decode_facts, known_facts
 from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.models import corrections, persons, residences
 from services.registry.residents.people.person import Household, Person, Residence
@@ -69,6 +70,10 @@ _CORRECT_RESIDENCE = sa.text(
 _CORRECTIONS = sa.text(
     "SELECT correction_id, at, corrected_by, reason, earlier FROM person_correction "
     "WHERE person_id = :person_id ORDER BY at DESC, correction_id LIMIT :limit"
+)
+_CORRECTIONS_AT_HOME = sa.text(
+    "SELECT person_id, correction_id, earlier FROM person_correction JOIN residence USING (person_id) "
+    "WHERE household = ANY(:homes) AND valid_to IS NULL"
 )
 _EARLIER = ColumnRef(corrections.name, UUID(int=0), "earlier")
 _CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
@@ -206,11 +211,22 @@ def corrections_of(
     connection: Connection, person_id: UUID, *, limit: int
 ) -> list[tuple[sa.Row[Any], Earlier]]:
     """Return the corrections of a person with what they replaced, newest first."""
-    found = []
-    for row in connection.execute(_CORRECTIONS, {"person_id": person_id, "limit": limit}):
-        text = person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
-        found.append((row, msgspec.json.decode(text, type=Earlier)))
+    rows = connection.execute(_CORRECTIONS, {"person_id": person_id, "limit": limit})
+    return [(row, _open_earlier(row)) for row in rows]
+
+
+def former_facts(connection: Connection, homes: Collection[str]) -> dict[UUID, set[str]]:
+    """Return, for the residents of these homes, which facts had a value before any correction."""
+    found: dict[UUID, set[str]] = {}
+    for row in connection.execute(_CORRECTIONS_AT_HOME, {"homes": list(homes)}):
+        facts = decode_facts(_open_earlier(row).get(FACTS))
+        found.setdefault(row.person_id, set()).update(known_facts(facts))
     return found
+
+
+def _open_earlier(row: sa.Row[Any]) -> Earlier:
+    text = person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
+    return msgspec.json.decode(text, type=Earlier)
 
 
 def left_on(connection: Connection, person_id: UUID) -> date | None:

@@ -1,7 +1,7 @@
 import type { ImportView } from '../../api/types'
 
-/** A roster without identity numbers needs these columns. If one is missing, every row gets its error. */
-const ERROR_BY_REQUIRED_COLUMN = { birthday: 'birthday.required', phone: 'id_number.number_or_phone' }
+/** A roster without identity numbers needs these columns. If one is missing, every row gets one of its errors. */
+const ERROR_BY_REQUIRED_COLUMN = { birthday: ['birthday.required', 'id_number.number_or_phone'] }
 type RequiredColumn = keyof typeof ERROR_BY_REQUIRED_COLUMN
 
 /** Return the columns without which no row of a roster can be imported. */
@@ -13,7 +13,7 @@ export function missingColumns({ kind, columns }: ImportView): RequiredColumn[] 
 
 /** Return the errors that are not caused by a missing column. */
 export function rowErrors(job: ImportView): ImportView['faults'] {
-  const explained = missingColumns(job).map(name => ERROR_BY_REQUIRED_COLUMN[name])
+  const explained = missingColumns(job).flatMap(name => ERROR_BY_REQUIRED_COLUMN[name])
   return job.faults.filter(({ column, code }) => !explained.includes(`${column}.${code}`))
 }
 

@@ -13,7 +13,7 @@ const zh = {
   sample: '下载空白表格',
   needed: {
     persons:
-      '必须有姓名和住址（小区、楼、单元、门牌，分列或写在一格），每人还要有身份证号，或出生日期和电话。有新楼栋的，请选好网格，或在文件里写明。',
+      '必须有姓名和住址（小区、楼、单元、门牌，分列或写在一格），每人还要有身份证号或出生日期。有新楼栋的，请选好网格，或在文件里写明。',
     units: '必须有住址和建筑面积，每个产权人一行。',
   } as Record<string, string>,
   correct: '更正已登记的内容',
@@ -42,7 +42,6 @@ const zh = {
   missing: {
     birthday:
       '文件缺少“身份证号”或“出生日期”列，请在上面选出，或在文件里补上。选举和表决的名册只列年满18周岁的居民，所以需要每个人的出生日期。',
-    phone: '文件缺少“身份证号”或“电话”列，请在上面选出，或在文件里补上，用来确认居民的身份。',
   },
   counts: {
     rows: '文件行数',
@@ -141,7 +140,7 @@ const en: typeof zh = {
   sample: 'Download a template',
   needed: {
     persons:
-      'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number, or a date of birth and a phone. A new building needs its grid, chosen above or named in the file.',
+      'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number or a date of birth. A new building needs its grid, chosen above or named in the file.',
     units: 'It needs the address of each unit and its area, with one row for each owner.',
   },
   correct: 'Correct what is on record',
@@ -169,8 +168,6 @@ const en: typeof zh = {
   missing: {
     birthday:
       'The file has no column for the identity number or the date of birth: choose one above or add it. The rolls for elections and votes list only adults, so everybody needs a date of birth.',
-    phone:
-      'The file has no column for the identity number or the phone: choose one above or add it, so that residents can be identified.',
   },
   counts: {
     rows: 'Rows',

@@ -29,9 +29,9 @@ const form = useForm({
 const { values, files } = form
 // Fixed on opening: a colleague's answer that arrives meanwhile must not turn this one into its correction.
 const corrects = isDone(props.target)
+const replaces = corrects ? props.target.answers.map(({ answer_id }) => answer_id) : []
 const isEditing = ref(!corrects || !!history.state?.draft)
-const reported = computed(() => props.target.answers.flatMap(({ failed }) => failed))
-const makesCase = computed(() => values.failed.some(each => !reported.value.includes(each)))
+const makesCase = computed(() => values.failed.some(each => !props.target.failed.includes(each)))
 const failureLabel = computed(() => (makesCase.value ? t.report : t.save))
 /** The result of the pressed button; null for the primary one. */
 const otherResult = ref<AnswerCanvass['result'] | null>(null)
@@ -48,7 +48,7 @@ async function save() {
     kind: 'canvass',
     path: url('/canvasses/{canvass_id}/answers', canvass),
     title: [targetName(target), resultName(result, canvass), values.note].filter(Boolean).join(' · '),
-    body: { target_id: target.target_id, answer_id: uuid(), result, corrects, ...values },
+    body: { target_id: target.target_id, answer_id: uuid(), result, corrects, replaces, ...values },
     times: { done_at: Date.now() },
     shots: { evidence: makesCase.value ? files.evidence : [] },
   })
@@ -86,7 +86,7 @@ async function save() {
       <Photos v-model="files.evidence" :label="t.photo" compact />
       <p v-if="!target.premises" class="soft">{{ t.confidential }}</p>
     </template>
-    <p v-else-if="reported.length" class="soft">{{ values.failed.length ? t.reported : t.caseStays }}</p>
+    <p v-else-if="target.failed.length" class="soft">{{ values.failed.length ? t.reported : t.caseStays }}</p>
     <div class="results">
       <button class="button main" :disabled="form.busy" @click="otherResult = null">
         {{ values.failed.length ? failureLabel : t.allWell }}
