@@ -1,7 +1,12 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { requiredColumns, toCells } from '../src/desk/lists/columns'
 import { parseHeadings } from '../src/desk/lists/headings'
+import { useResidentList } from '../src/desk/lists/residentList'
 import { groupByFloor } from '../src/desk/people/floors'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+
+vi.mock('../src/desk/lists/exporting')
 
 test.each([
   ['序号\t姓 名\t"身份证\n号码"\t*年龄（周岁）\t\t备注\t\r\n', 'serial,name,id_number,age,,'],
@@ -9,6 +14,9 @@ test.each([
   ['姓名、性别，户籍所在地', 'name,sex,address'],
   ['姓名 联系电话 紧急联系人 联系电话', 'name,phone,emergency_name,emergency_phone'],
   ['姓名 监护人 联系电话 姓名 电话（子女） 地址（户籍）', 'name,,,,,'],
+  ['姓名|监护人姓名|关系|性别|联系电话|所属社区', 'name,,,,,community'],
+  ['姓名|紧急联系人|与老人关系|联系电话|居民身份证号', 'name,emergency_name,,emergency_phone,'],
+  ['户主姓名|姓名|性别|监护人|本人电话|身份证号', ',name,sex,,phone,id_number'],
   ['与户主关系 身份证号 是否低保 低保/特困', 'relation,id_number,,on_allowance'],
 ])('the headings %j are read as %s', (text, sources) => {
   expect(
@@ -34,4 +42,25 @@ test('floors go from the top down, and no door is left out', () => {
     '1: 101,102',
     '0: 东户',
   ])
+})
+
+test('showing always reads the list again, and an export does after a minute', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const server = fakeServer(({ body }) => json({ ...(body as object), rows: [], total: {}, grids: [] }))
+  const countReads = () => server.received.filter(({ path }) => path === '/residents/list').length
+  let list!: ReturnType<typeof useResidentList>
+  mount(document.createElement('div'), {
+    setup() {
+      list = useResidentList()
+      return () => null
+    },
+  })
+  await list.load()
+  await list.load()
+  await list.exportList()
+  expect(countReads()).toBe(2)
+  vi.setSystemTime(Date.now() + 61_000)
+  await list.exportList()
+  expect(countReads()).toBe(3)
 })

@@ -4,6 +4,19 @@ import patterns from './headings.json'
 
 const OTHER_PERSON = new RegExp(patterns.otherPeople)
 const OTHER_ADDRESS = new RegExp(patterns.otherAddress)
+const RESIDENT = new RegExp(patterns.resident)
+/** What a form may ask about a guardian or a contact too. */
+const PERSONAL: readonly string[] = [
+  'sex',
+  'age',
+  'birthday',
+  'birth_month',
+  'id_kind',
+  'id_number',
+  'phone',
+  'household',
+  'address',
+]
 /** A spreadsheet quotes a cell that contains a line break. */
 const CELL = new RegExp('(?:"((?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)', 'g')
 
@@ -47,12 +60,16 @@ function findSource(heading: string): Source | '' {
 /** Return a column for each pasted heading. */
 export function parseHeadings(text: string): Column[] {
   const columns: Column[] = []
+  // Columns that follow another person's are that person's, until a heading names the resident again.
+  let subject: 'resident' | 'contact' | 'other' = 'resident'
   for (const heading of splitHeadings(text.replace(/\r/g, ''))) {
-    const previous = columns[columns.length - 1]
     let source = findSource(heading)
-    // A number that follows another person's name is that person's.
-    if (source === 'phone' && previous?.source === 'emergency_name') source = 'emergency_phone'
-    else if (['phone', 'id_number'].includes(source) && OTHER_PERSON.test(previous?.heading ?? '')) source = ''
+    const isFirstName = source === 'name' && !columns.some(each => each.source === 'name')
+    if (source.startsWith('emergency_')) subject = 'contact'
+    else if (OTHER_PERSON.test(simplify(heading))) subject = 'other'
+    else if (isFirstName || (source && RESIDENT.test(simplify(heading)))) subject = 'resident'
+    if (subject === 'contact' && source === 'phone') source = 'emergency_phone'
+    else if (subject !== 'resident' && PERSONAL.includes(source)) source = ''
     columns.push({ heading, source: columns.some(each => each.source === source) ? '' : source })
   }
   return columns

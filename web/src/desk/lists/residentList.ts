@@ -10,6 +10,8 @@ import { t } from './words'
 
 const DEBOUNCE_MS = 150
 const LIST_TIMEOUT_S = 40
+/** For this long, an export takes the list that is shown. */
+const FRESH_MS = 60_000
 const MAX_AGE = 150
 const EVERYBODY = JSON.stringify(toPeopleFilter(emptyFilter()))
 
@@ -41,7 +43,7 @@ export function useResidentList() {
 
   const requestKey = computed(() => filterKey.value + values.purpose)
   const loaded = shallowRef<{ key: string; listing: ResidentListing }>()
-  let mayBeOutdated = false
+  let freshUntil = 0
   /** The loaded list, as long as its log entry covers the filter, the purpose and the columns. */
   const listing = computed(() => {
     if (loaded.value?.key !== requestKey.value) return undefined
@@ -51,26 +53,25 @@ export function useResidentList() {
   watch(requestKey, () => (notice.value = ''))
 
   async function load(): Promise<ResidentListing> {
-    if (listing.value && !mayBeOutdated) return listing.value
     const columns = requiredColumns(values.columns)
     if (!columns.length) throw new Error(t.needsColumn)
     const key = requestKey.value
     const body = { filter: toPeopleFilter(values.filter), columns, purpose: values.purpose as keyof typeof t.purposes }
     loaded.value = { key, listing: await api.post('/residents/list', body, { timeoutS: LIST_TIMEOUT_S }) }
-    mayBeOutdated = false
+    freshUntil = Date.now() + FRESH_MS
     return loaded.value.listing
   }
 
   async function exportList(): Promise<void> {
     const columns = values.columns.map(each => ({ ...each }))
-    const rows = toCells(await load(), columns)
+    const rows = toCells(listing.value && Date.now() < freshUntil ? listing.value : await load(), columns)
     await exportTable(t.title, columns.map(headingOf), rows)
     notice.value = t.exported(rows.length)
   }
 
   /** Count again after the register may have changed. The next export reads the names again too. */
   function refresh(): void {
-    mayBeOutdated = true
+    freshUntil = 0
     totals.value = undefined
     void counts.refresh()
   }
