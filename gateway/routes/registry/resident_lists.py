@@ -34,6 +34,7 @@ def count_residents(body: dict[str, Any]) -> Response:
     """Count the residents of your community or your grids who match a filter.
 
     The smallest `place` is a building. The committee and the district name a community, and nothing else.
+    A count that is narrowed to fewer than five people of a grid is recorded, and they can see that.
     """
     return answer(send_query(CountResidents(**body)))
 

@@ -139,6 +139,21 @@ def test_everybody_on_a_list_sees_its_one_entry(estate: Database, elder: UUID, n
     assert seen_by(estate, elder) == [(WORKER.subject, ("facts", "name")), (CLERK.subject, ("name",))]
 
 
+def test_a_count_that_singles_people_out_is_logged_once_a_day(estate: Database, elder: UUID) -> None:
+    counted(estate)
+    assert seen_by(estate, elder) == []
+    for _ in range(2):
+        assert counted(estate, min_age=80, needs=TWO_NEEDS).people == 0
+    assert seen_by(estate, elder) == [(CLERK.subject, ("birthday", "facts"))]
+
+
+def test_a_count_among_five_people_is_not_logged(estate: Database, elder: UUID) -> None:
+    for name in ("赵一", "赵二", "赵三", "赵四"):
+        do(estate, registering("c02-g02-s11-d1-h101", name=name, birthday=date(1940, 1, 1)))
+    assert counted(estate, min_age=80, needs=(CareNeed.LIVES_ALONE,)).people <= 1
+    assert seen_by(estate, elder) == []
+
+
 def test_a_list_that_is_too_long_is_not_logged(estate: Database, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(queries, "LARGEST_LIST_BYTES", 100)
     assert refused(lambda: names(estate)) == "invalid"

@@ -1,9 +1,11 @@
 """Query handlers that count residents, and list them for those who look after them."""
 
+from collections import Counter
 from datetime import date
 
 import msgspec
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -21,7 +23,7 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.residents.lists.counts import count_people
 from services.registry.residents.lists.rows import read_rows
-from services.registry.residents.lists.selection import SelectedPerson, select_people
+from services.registry.residents.lists.selection import SelectedPerson, has_facts, select_people
 from services.registry.residents.people.authority import may_view, served_community
 from services.registry.residents.people.facts import FACTS
 
@@ -34,6 +36,8 @@ _REASONS = {
     ListPurpose.EMERGENCY: "名单：应急联络 a list for an emergency",
     ListPurpose.VERIFICATION: "名单：核对登记信息 a list for checking the register",
 }
+_COUNT_REASON = "统计：范围内不足五人 a count among fewer than five people"
+_SMALLEST_ANONYMOUS_GROUP = 5
 # The columns that the log knows under another name.
 _LOGGED_AS = {
     "age": "birthday",
@@ -51,6 +55,14 @@ _LOG = sa.text(
     "INSERT INTO list_reveal (revealed_to, fields, reason, person_ids) "
     "VALUES (:revealed_to, :fields, :reason, :person_ids)"
 )
+# Counts follow the filter as it is typed, so a day's repetitions are one entry.
+_LOG_COUNT = sa.text("""
+INSERT INTO list_reveal (revealed_to, fields, reason, person_ids)
+SELECT :revealed_to, CAST(:fields AS text[]), :reason, CAST(:person_ids AS uuid[]) WHERE NOT EXISTS (
+    SELECT FROM list_reveal WHERE person_ids @> CAST(:person_ids AS uuid[]) AND revealed_to = :revealed_to
+    AND reason = :reason AND at >= date_trunc('day', clock_timestamp(), 'Asia/Shanghai')
+)
+""")
 
 
 def count_residents(database: Database, principal: Principal, query: CountResidents) -> ResidentCounts:
@@ -58,11 +70,35 @@ def count_residents(database: Database, principal: Principal, query: CountReside
     wanted = query.filter
     with database.reading() as connection:
         today = local_day(connection.execute(_NOW).scalar_one())
-        if principal.has(Role.CLERK, Role.GRID_WORKER):
-            people = _select_in_care(connection, principal, wanted, today=today)
-        else:
-            people = _select_community(connection, principal, wanted, today=today)
-    return count_people(people)
+        if not principal.has(Role.CLERK, Role.GRID_WORKER):
+            return count_people(_select_community(connection, principal, wanted, today=today))
+        # A count of nobody tells something too, so what matters is among whom it counts.
+        without_facts = replace(wanted, hukou=None, tenure=None, needs=(), any_need=False)
+        group = _select_in_care(connection, principal, without_facts, today=today)
+    if wanted != PeopleFilter():
+        without_needs = replace(wanted, needs=())
+        subgroup = [each for each in group if has_facts(each.facts, without_needs)]
+        _log_count(database, principal, _singled_out(group) + _singled_out(subgroup))
+    return count_people([each for each in group if has_facts(each.facts, wanted)])
+
+
+def _singled_out(people: list[SelectedPerson]) -> list[SelectedPerson]:
+    """Return those who are too few in their grid for its numbers to be anonymous."""
+    sizes = Counter(each.grid for each in people)
+    return [each for each in people if sizes[each.grid] < _SMALLEST_ANONYMOUS_GROUP]
+
+
+def _log_count(database: Database, principal: Principal, people: list[SelectedPerson]) -> None:
+    if not people:
+        return
+    entry = {
+        "revealed_to": principal.subject,
+        "fields": ["birthday", FACTS],
+        "reason": _COUNT_REASON,
+        "person_ids": sorted({each.person_id for each in people}),
+    }
+    with database.engine.begin() as connection:
+        connection.execute(_LOG_COUNT, entry)
 
 
 def reveal_list(database: Database, context: Context, query: RevealResidentList) -> ResidentListing:
@@ -93,7 +129,7 @@ def _select_in_care(
     within = set(principal.grids) if is_worker else {served_community(principal)}
     if wanted.place is not None:
         place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
-        # Counts are not logged, and those of a single flat would tell its residents' needs.
+        # The counts of a single flat would tell its residents' needs.
         is_area = place is not None and place.tier in (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
         if place is None or not is_area or within.isdisjoint((place.community, place.grid)):
             raise Invalid("choose a grid or a building that you look after today")

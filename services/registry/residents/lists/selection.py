@@ -78,7 +78,7 @@ def select_people(
         facts = decode_facts(decrypt_column(sealed, person_id, FACTS, vault))
         if wanted.sex and facts.sex is None:
             facts = replace(facts, sex=sex_by_number(id_number, person_id))
-        if _has_facts(facts, wanted):
+        if has_facts(facts, wanted):
             selected.append(SelectedPerson(person_id, household, grids[household], age, facts))
     return selected
 
@@ -96,7 +96,8 @@ def sex_by_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
     return Sex.MALE if number[-2] in "13579" else Sex.FEMALE
 
 
-def _has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:
+def has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:
+    """Return whether facts meet a filter's conditions on them."""
     combine = any if wanted.any_need else all
     return (
         wanted.sex in (None, facts.sex)
