@@ -419,6 +419,9 @@ SENTENCES = {
     "this person is not on record here; correct the update or decline it": (
         "这一户的登记中没有此人，请更正或退回"
     ),
+    "check whether this person is on record already; reload the page and choose": (
+        "需要核对此人是否已有登记，请刷新页面后选择"
+    ),
     "this person is on record here already; decline the update": "此人已登记在这一户，请退回这条变动",
     "this person is on record in another community; ask it to record the move out first": (
         "此人登记在其他社区，请先联系原社区办理迁出"

@@ -74,6 +74,7 @@ def decide(desk: Page, elder: str, tenant: str) -> None:
     desk.keyboard.press("Enter")
     desk.get_by_role("heading", name=elder).wait_for()
     check(desk)
+    desk.locator("article .button.main:enabled").wait_for()
     desk.keyboard.press("y")
     desk.get_by_role("heading", name="房屋空置").wait_for()
     desk.keyboard.press("n")

@@ -14,7 +14,8 @@ _Reason = Annotated[str, limited(minLength=SHORTEST_REASON, maxLength=LONGEST_RE
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
     """Hand in a move, a birth, a death, a new number or an empty flat in your grid.
 
-    The register changes only when the service centre confirms it. A death pauses routine visits meanwhile.
+    The register changes only when the service centre confirms it. Meanwhile, a death pauses routine visits
+    if nobody else lives there.
     """
 
     method: ClassVar[str] = "submit_register_update"
@@ -25,7 +26,11 @@ class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
 
 
 class ConfirmRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
-    """Enter an update in your community's register. Corrected `details` need a `reason`."""
+    """Enter an update in your community's register. Corrected `details` need a `reason`.
+
+    A newcomer with namesakes on record needs `same_as` or `is_another_person`. Without either, corrected
+    details are saved and the update keeps waiting.
+    """
 
     method: ClassVar[str] = "confirm_register_update"
     secrets: ClassVar[tuple[str, ...]] = ("details", "reason")
@@ -33,6 +38,8 @@ class ConfirmRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
     update_id: UUID
     details: UpdateDetails | None = None
     reason: _Reason | None = None
+    same_as: UUID | None = None
+    is_another_person: bool = False
 
 
 class DeclineRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):

@@ -57,15 +57,25 @@ class RegisterUpdateReceipt(msgspec.Struct, frozen=True, kw_only=True):
     state: UpdateState
 
 
+class NewcomerMatch(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody on record who may be a newcomer. Their last home and masked phone stay in their community."""
+
+    person_id: UUID
+    address: Name | None
+    has_left: bool
+    phone: str | None
+
+
 class RegisterUpdateView(msgspec.Struct, frozen=True, kw_only=True):
-    """An update. Its numbers are masked once it is settled; `original` is what a clerk has corrected."""
+    """An update. Only a clerk reads its numbers, while it waits; `original` is what was corrected."""
 
     update_id: UUID
     state: UpdateState
     details: UpdateDetails
     original: UpdateDetails | None
     address: Name | None
-    moves_from: Annotated[Name | None, described("Where in the community a newcomer is on record now.")]
+    matches: Annotated[tuple[NewcomerMatch, ...], described("For a clerk, while an arrival waits.")]
+    needs_choice: Annotated[bool, described("Whether `matches` share only the name and the birthday.")]
     submitted_by: str
     submitted_at: datetime
     due_at: datetime

@@ -143,7 +143,7 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
     report_deletion(person_id, uow)
     uow.store(Targets).erase_door_notes(person_id)
     erase_mentions(uow.connection, (*wording.passages, *wording.numbers))
-    updates = updates_naming(uow.connection, person_id)
+    updates = updates_naming(uow.connection, person_id, names=wording.passages, numbers=wording.numbers)
     record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers, updates=updates), uow)
     uow.after_commit(lambda: log.info("person.deleted"))
 

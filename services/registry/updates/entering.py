@@ -3,13 +3,10 @@
 from typing import Any
 from uuid import UUID, uuid4
 
-import sqlalchemy as sa
 from msgspec.structs import replace
-from sqlalchemy import Connection
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Conflict, Invalid
-from chassis.tables.values import name_of
 from contracts.envelope import uuid7
 from contracts.registry.commands.facts import SetVacancy
 from contracts.registry.commands.people import CorrectPerson, MovePerson, RegisterPerson
@@ -20,30 +17,25 @@ from services.registry.residents.people import reads
 from services.registry.residents.people.authority import served_community
 from services.registry.residents.people.correction_handlers import correct_person
 from services.registry.residents.people.fact_handlers import change_facts
-from services.registry.residents.people.identity import DoubtfulPerson
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.repository import PersonStore, ResidenceStore, register_of
+from services.registry.residents.people.repository import PersonStore, ResidenceStore
 from services.registry.residents.property.buildings import is_vacant, set_vacancy
 from services.registry.residents.updates.update import ARRIVALS, Replaced, newcomer
 
 _REASON = "网格员报送 handed in by the grid worker"
-_BORN_ON = sa.text("""
-WITH born AS MATERIALIZED (
-    SELECT person_id, household FROM person JOIN residence USING (person_id)
-    WHERE birthday = :birthday AND died_on IS NULL
-)
-SELECT person_id FROM born WHERE place_above(household, 'community') = place_above(:household, 'community')
-""")
 
 
-def enter(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID | None, Replaced]:
-    """Change the register; return the person and what was replaced. Raises: Invalid, Conflict and others."""
+def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> tuple[UUID | None, Replaced]:
+    """Change the register; return the person and what was replaced.
+
+    `known` is a newcomer's record. Raises: Invalid, Conflict and others.
+    """
     if details.kind is Kind.VACANCY:
         was_vacant = is_vacant(uow.connection, details.household)
         set_vacancy(SetVacancy(command_id=uuid7(), household=details.household, is_vacant=True), uow)
         return None, Replaced(was_vacant=was_vacant)
     if details.kind in ARRIVALS:
-        return _enter_arrival(details, uow)
+        return _enter_arrival(details, known, uow)
     person = None if details.person_id is None else uow.store(PersonStore).get(details.person_id)
     home = None if person is None else uow.store(ResidenceStore).get(person.person_id)
     if person is None or home is None or home.household != details.household:
@@ -59,31 +51,10 @@ def enter(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID | None, Replace
     return person.person_id, _replaced_of(person)
 
 
-def find_on_record(connection: Connection, details: UpdateDetails) -> Person | None:
-    """Return the newcomer's record, if any: a second one would be a second vote.
-
-    Within a community, name and birthday are enough unless the identity numbers differ.
-    """
-    person = newcomer(details, UUID(int=0))
-    try:
-        known = register_of(connection, [person], [details.household]).find(person, details.household)
-    except DoubtfulPerson:
-        # Registering the person names the doubt.
-        return None
-    if known is not None:
-        return known.person
-    ids = connection.scalars(_BORN_ON, {"birthday": person.birthday, "household": details.household})
-    namesakes = (
-        each for each in PersonStore.find(connection, ids).values() if name_of(each.name) == person.name
-    )
-    return next((each for each in namesakes if None in (each.id_number, person.id_number)), None)
-
-
-def _enter_arrival(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID, Replaced]:
-    known = find_on_record(uow.connection, details)
+def _enter_arrival(details: UpdateDetails, known: Person | None, uow: UnitOfWork) -> tuple[UUID, Replaced]:
     home = None if known is None else uow.store(ResidenceStore).get(known.person_id)
     replaced = replace(
-        Replaced(is_new_person=True) if known is None else _replaced_of(known),
+        Replaced() if known is None else _replaced_of(known),
         had_home=home is not None,
         was_vacant=is_vacant(uow.connection, details.household),
         lone_hosts=moves.lone_members(uow.connection, details.household),
@@ -94,6 +65,8 @@ def _enter_arrival(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID, Repla
         person_id = _move_within_community(known, details, uow)
     elif home is None:
         person_id = _register(details, uow)
+        # A name and a birthday do not claim a record that another community keeps.
+        replaced = replace(replaced, is_new_person=known is None or known.person_id != person_id)
     else:
         raise Conflict("this person is on record in another community; ask it to record the move out first")
     change_facts(person_id, uow, tenure=details.tenure)

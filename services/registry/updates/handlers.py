@@ -36,8 +36,9 @@ from services.registry.residents.people.errors import UnknownHousehold
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property.buildings import building_of
 from services.registry.residents.updates.repository import RegisterUpdates
-from services.registry.residents.updates.update import ARRIVALS, Content, RegisterUpdate, validate
+from services.registry.residents.updates.update import ARRIVALS, Content, RegisterUpdate, anonymised, validate
 from services.registry.updates.entering import enter
+from services.registry.updates.matching import find_matches
 from services.registry.updates.undoing import undo
 from services.wording import fit_text
 
@@ -69,12 +70,19 @@ def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterU
     update = _load(message.update_id, State.WAITING, uow)
     content = update.content
     details = _checked(message.details or content.details, uow)
-    if message.details is not None:
-        content = replace(content, original=content.details, reason=_fit_reason(message.reason or ""))
-        _publish(update, UpdateNews.CORRECTED, uow)
-    person_id, replaced = enter(details, uow)
-    content = replace(content, details=replace(details, person_id=person_id), replaced=replaced)
     update = replace(update, building=building_of(uow.connection, details.household))
+    matches = find_matches(uow.connection, details)
+    if message.details is not None:
+        reason = _fit_reason(message.reason or "")
+        content = Content(details=details, original=content.original or content.details, reason=reason)
+        if matches.needs_choice and not (message.same_as or message.is_another_person):
+            # The clerk cannot have seen the namesakes of details that are new.
+            return _save(replace(update, content=content), uow)
+    known = matches.choose(same_as=message.same_as, is_another_person=message.is_another_person)
+    if content.original is not None:
+        _publish(update, UpdateNews.CORRECTED, uow)
+    person_id, replaced = enter(details, uow, known=known)
+    content = replace(content, details=replace(details, person_id=person_id), replaced=replaced)
     return _settle(update, State.CONFIRMED, content, uow)
 
 
@@ -97,10 +105,11 @@ def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateR
     details, replaced = update.content.details, update.content.replaced
     assert replaced is not None, "it is confirmed"
     undo(details, replaced, uow)
+    original = update.content.original
     if replaced.is_new_person:
-        details = replace(details, person_id=None)
+        details, original = anonymised(details), anonymised(original) if original else None
     _publish(update, UpdateNews.UNDONE, uow)
-    content = replace(update.content, details=details, reason=reason, replaced=None)
+    content = Content(details=details, original=original, reason=reason)
     return _settle(update, State.UNDONE, content, uow)
 
 

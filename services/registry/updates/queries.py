@@ -1,8 +1,10 @@
 """Lists the updates to the register for a grid's workers and its service centre."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
+from uuid import UUID
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
@@ -15,19 +17,22 @@ from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from contracts.registry.queries.updates import CountRegisterUpdates, ListRegisterUpdates
 from contracts.registry.views.updates import (
+    NewcomerMatch,
     RegisterUpdateCount,
     RegisterUpdatePage,
     RegisterUpdateView,
     UpdateDetails,
 )
+from contracts.vocabulary import Role
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import carer, require_carer
 from services.registry.care.rounds.queries import LARGEST_PAGE, grids_in_care
 from services.registry.residents.people import masking
+from services.registry.residents.people.person import Person
 from services.registry.residents.updates.repository import RegisterUpdates
 from services.registry.residents.updates.update import RegisterUpdate
-from services.registry.updates.entering import find_on_record
+from services.registry.updates.matching import Matches, find_matches
 
 _IN_GRIDS = "building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
 _PAGE = f"""
@@ -38,6 +43,10 @@ _COUNT = f"""
 SELECT count(*), count(*) FILTER (WHERE due_at < %(now)s) FROM register_update
 WHERE settled_at IS NULL AND {_IN_GRIDS}
 """  # noqa: S608 - a constant
+_LAST_HOME = sa.text("""
+SELECT household, valid_to IS NOT NULL FROM residence WHERE person_id = :person_id
+ORDER BY valid_to DESC NULLS FIRST LIMIT 1
+""")
 _LARGEST_OFFSET = 1_000_000
 
 
@@ -60,10 +69,13 @@ def list_updates(database: Database, principal: Principal, query: ListRegisterUp
         given = {"grids": list(grids_in_care(connection, principal)), "limit": query.limit + 1}
         found = RegisterUpdates.read(connection, _PAGE, given | {"offset": offset})
         updates, further = CURSORS.page(found, query.limit, lambda _: Cursor(offset + query.limit))
-        items = _views(connection, principal, updates)
-    residents.log_access(
-        database, principal, (), persons=(each.person_id for each in updates if each.person_id)
-    )
+        to_decide = {
+            each.update_id: find_matches(connection, each.content.details)
+            for each in updates
+            if each.settled_at is None and principal.has(Role.CLERK)
+        }
+        items = _views(connection, principal, updates, to_decide)
+    _log_access(database, principal, items)
     return RegisterUpdatePage(items=items, next_cursor=further)
 
 
@@ -79,11 +91,12 @@ def count_updates(
 
 
 def _views(
-    connection: Connection, principal: Principal, updates: Sequence[RegisterUpdate]
+    connection: Connection,
+    principal: Principal,
+    updates: Sequence[RegisterUpdate],
+    to_decide: Mapping[UUID, Matches],
 ) -> tuple[RegisterUpdateView, ...]:
-    origins = {each.update_id: _present_home(connection, principal, each) for each in updates}
-    homes = {*origins.values(), *(each.content.details.household for each in updates)}
-    addresses = rounds.addresses(connection, homes)
+    addresses = rounds.addresses(connection, {each.content.details.household for each in updates})
     names = rounds.names(
         connection, {by for each in updates for by in (each.submitted_by, each.settled_by) if by}
     )
@@ -91,10 +104,14 @@ def _views(
         RegisterUpdateView(
             update_id=each.update_id,
             state=each.state,
-            details=_masked(each.content.details) if each.settled_at else each.content.details,
+            details=each.content.details if each.update_id in to_decide else _masked(each.content.details),
             original=_masked(each.content.original) if each.content.original else None,
             address=addresses.get(each.content.details.household),
-            moves_from=addresses.get(origins[each.update_id]),
+            matches=tuple(
+                _match_view(connection, principal, person)
+                for person in to_decide.get(each.update_id, Matches()).persons
+            ),
+            needs_choice=to_decide.get(each.update_id, Matches()).needs_choice,
             submitted_by=names.get(each.submitted_by, ""),
             submitted_at=each.submitted_at,
             due_at=each.due_at,
@@ -106,13 +123,28 @@ def _views(
     )
 
 
-def _present_home(connection: Connection, principal: Principal, update: RegisterUpdate) -> str | None:
-    """Return where a waiting newcomer is on record, if the caller looks after that household too."""
-    if update.settled_at or update.content.details.birthday is None:
-        return None
-    known = find_on_record(connection, update.content.details)
-    home = None if known is None else residents.home_of(connection, known.person_id)
-    return home.household if home and carer(principal, community=home.community, grid=home.grid) else None
+def _match_view(connection: Connection, principal: Principal, person: Person) -> NewcomerMatch:
+    last = connection.execute(_LAST_HOME, {"person_id": person.person_id}).first()
+    home = None if last is None else rounds.home(connection, last[0])
+    view = NewcomerMatch(
+        person_id=person.person_id, address=None, has_left=bool(last and last[1]), phone=None
+    )
+    if home is None or not carer(principal, community=home.community, grid=home.grid):
+        return view
+    address = rounds.addresses(connection, {home.household}).get(home.household)
+    return replace(view, address=address, phone=person.phone and masking.phone(person.phone))
+
+
+def _log_access(database: Database, principal: Principal, views: Sequence[RegisterUpdateView]) -> None:
+    """Log the look for everybody on record whom an update may be about, with the numbers shown in full."""
+    seen: dict[tuple[str, ...], set[UUID]] = {}
+    for view in views:
+        unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()
+        fields = ("home_notes", *(each for each in unmasked if getattr(view.details, each)))
+        ids = (view.details.person_id, *(each.person_id for each in view.matches))
+        seen.setdefault(fields, set()).update(each for each in ids if each)
+    for shown, persons in seen.items():
+        residents.log_access(database, principal, (), persons=persons, fields=shown)
 
 
 def _masked(details: UpdateDetails) -> UpdateDetails:

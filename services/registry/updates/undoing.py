@@ -29,12 +29,22 @@ from services.registry.residents.property.buildings import mark_occupied, set_va
 from services.registry.residents.updates.update import Replaced
 
 _REASON = "撤销误确认的变动 a mistaken update was undone"
+# The arrival itself accounts for one update, and for one correction if it has set the tenure.
 _IS_IN_USE = sa.text("""
 SELECT EXISTS (SELECT FROM account WHERE account_id = :id)
     OR EXISTS (SELECT FROM roll_elector WHERE person_id = :id)
     OR EXISTS (SELECT FROM ownership WHERE person_id = :id)
     OR EXISTS (SELECT FROM commitment WHERE person_id = :id)
     OR EXISTS (SELECT FROM diary_entry WHERE person_id = :id)
+    OR EXISTS (SELECT FROM diary_version WHERE person_id = :id)
+    OR EXISTS (SELECT FROM canvass_target WHERE person_id = :id)
+    OR EXISTS (SELECT FROM data_request WHERE person_id = :id)
+    OR EXISTS (SELECT FROM phone_change WHERE person_id = :id)
+    OR EXISTS (SELECT FROM party_offer WHERE person_id = :id)
+    OR EXISTS (SELECT FROM team_member WHERE person_id = :id)
+    OR EXISTS (SELECT FROM volunteer_service WHERE person_id = :id)
+    OR (SELECT count(*) FROM register_update WHERE person_id = :id) > 1
+    OR (SELECT count(*) FROM person_correction WHERE person_id = :id) > :own_corrections
 """)
 _DELETE_RESIDENCE = sa.text("DELETE FROM residence WHERE person_id = :id AND valid_to IS NULL")
 
@@ -79,7 +89,7 @@ def _undo_arrival(
 ) -> None:
     given = {"id": person.person_id}
     if replaced.is_new_person:
-        if uow.connection.scalar(_IS_IN_USE, given):
+        if uow.connection.scalar(_IS_IN_USE, {**given, "own_corrections": 1 if details.tenure else 0}):
             raise Conflict(
                 "this person has signed in or is in other records by now; record a move out instead"
             )

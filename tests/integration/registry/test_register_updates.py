@@ -20,6 +20,7 @@ from contracts.registry.queries.updates import (
 )
 from contracts.registry.views.updates import UpdateDetails
 from contracts.vocabulary import Role
+from services import retention
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.rounds.directory import find_residents, reveal_phone
 from services.registry.privacy.deletion import delete_person
@@ -36,13 +37,14 @@ from tests.integration.registry.test_people import (
     HOME,
     NAME,
     NEXT_DOOR,
+    NUMBER,
     do,
     flower,
     refused,
 )
 from tests.integration.registry.test_rounds import GRID, NEIGHBOUR, WORKER, planned, the_round, today
 from tests.support.messages import rows
-from tests.unit.registry.neighbours import moving, registering
+from tests.unit.registry.neighbours import correcting, moving, registering
 
 AS_WORKER, DAY, NEW_PHONE = replace(AS_CLERK, principal=WORKER), date(2024, 5, 1), "19900000077"
 TENANT = {"name": "周晓峰", "birthday": date(1998, 5, 12), "tenure": "tenant"}
@@ -118,7 +120,7 @@ def test_a_worker_finds_and_rings_only_her_own_residents_and_they_see_it(estate)
         ("move_out", {"name": NAME}),
         ("phone", {"name": NAME, "phone": NEW_PHONE}),
         ("birth", {"name": "安安"}),
-        ("move_in", TENANT),
+        ("move_in", TENANT | {"phone": NEW_PHONE}),
         ("vacancy", {}),
     ],
 )
@@ -146,23 +148,30 @@ def test_a_waiting_death_pauses_visits_until_it_is_withdrawn_or_declined(estate)
     assert the_round(estate).items
 
 
-def test_a_late_clerk_is_reminded_once_and_the_widow_is_visited_again(estate):
+def test_a_late_clerk_is_reminded_once(estate):
     flower(estate)
-    do(estate, registering(HOME))
-    planned(estate)
     submit(estate, "death", name=NAME)
     execute(estate, "UPDATE register_update SET due_at = submitted_at")
     remind_of_overdue(estate)
     remind_of_overdue(estate)
     assert count_updates(estate, CLERK, CountRegisterUpdates()).late == 1
     assert len(rows(estate, "SELECT type FROM outbox WHERE type = 'registry.update.changed.v1'")) == 2
+
+
+def test_a_death_pauses_no_visit_to_anybody_else(estate):
+    flower(estate)
+    planned(estate)
+    submit(estate, "death", name="写错了")
+    assert the_round(estate).items
+    do(estate, registering(HOME))
+    submit(estate, "death", name=NAME)
     assert the_round(estate).items
 
 
 def test_a_misspelt_name_is_corrected_and_the_new_number_still_awaits_the_district(estate):
     person, update = flower(estate), submit(estate, "phone", name="写错了", phone=NEW_PHONE)
     assert confirm(estate, update) == "invalid"
-    details = replace(listed(estate)[0].details, person_id=person)
+    details = replace(listed(estate, CLERK)[0].details, person_id=person)
     assert confirm(estate, update, details=details, reason="名字有误") == "confirmed"
     (view,) = listed(estate)
     assert (view.details.name, view.original.name, NEW_PHONE in repr(view)) == (NAME, "写错了", False)
@@ -178,8 +187,7 @@ def test_somebody_from_next_door_is_moved_and_no_stale_fact_stays(estate):
     confirm(estate, submit(estate, "vacancy"))
     before = door(estate, NEXT_DOOR)
     update = submit(estate, "move_in", name=known.name, birthday=known.birthday, phone=NEW_PHONE)
-    assert listed(estate)[0].moves_from
-    assert confirm(estate, update) == "confirmed"
+    assert confirm(estate, update, same_as=known.person_id) == "confirmed"
     assert {each.person_id: (each.facts.tenure, each.facts.lives_alone) for each in door(estate).items} == {
         host: ("owner", None),
         known.person_id: (None, None),
@@ -210,6 +218,87 @@ def test_updates_are_encrypted_in_the_own_data_and_deleted_with_the_person(estat
     assert listed(estate) == ()
 
 
+def test_the_clerk_says_whether_a_newcomer_is_a_namesake_on_record(estate):
+    person = {"name": TENANT["name"], "birthday": TENANT["birthday"], "phone": None, "id_number": None}
+    present, former = (registering(home, **person) for home in (NEXT_DOOR, "c02-g02-s11-d1-h101"))
+    do(estate, present, former)
+    do(estate, moving(former.person_id, None, DAY))
+    before, update = door(estate, NEXT_DOOR), submit(estate, "move_in", **TENANT, phone=NEW_PHONE)
+    assert confirm(estate, update) == "conflict"
+    assert {each.person_id: each.has_left for each in listed(estate, CLERK)[0].matches if each.address} == {
+        present.person_id: False,
+        former.person_id: True,
+    }
+    assert listed(estate)[0].matches == ()
+    assert confirm(estate, update, same_as=uuid4()) == "conflict"
+    assert confirm(estate, update, is_another_person=True) == "confirmed"
+    assert (door(estate, NEXT_DOOR), len(rows(estate, "SELECT 1 FROM person"))) == (before, 3)
+
+
+def test_a_correction_that_finds_a_namesake_is_kept_until_the_clerk_chooses(estate):
+    person, update = flower(estate), submit(estate, "move_in", NEXT_DOOR, name=NAME)
+    details = replace(listed(estate)[0].details, birthday=date(1970, 1, 1))
+    assert confirm(estate, update, details=details, reason="补上生日") == "waiting"
+    assert listed(estate, CLERK)[0].needs_choice
+    assert confirm(estate, update, same_as=person) == "confirmed"
+    assert listed(estate)[0].reason == "补上生日"
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        lambda estate, person: change(estate, person, needs_power=True),
+        lambda estate, _: submit(estate, "move_out", name=TENANT["name"]),
+    ],
+    ids=["correction", "update"],
+)
+def test_undoing_an_arrival_deletes_nothing_that_was_recorded_since(estate, use):
+    update = submit(estate, "move_in", **TENANT)
+    confirm(estate, update)
+    use(estate, door(estate).items[0].person_id)
+    assert undo(estate, update) == "conflict"
+
+
+def test_an_undone_arrival_keeps_nothing_about_the_newcomer(estate):
+    update = submit(estate, "move_in", name=NAME, id_number=NUMBER, phone=NEW_PHONE, note="新租客")
+    confirm(estate, update, details=listed(estate, CLERK)[0].details, reason="已核对")
+    assert undo(estate, update) == "undone"
+    (view,) = listed(estate)
+    assert view.details == view.original == UpdateDetails(kind="move_in", household=HOME, on=DAY)
+
+
+def test_a_deletion_finds_arrivals_elsewhere_and_under_an_earlier_name(estate):
+    person = flower(estate)
+    submit(estate, "move_in", "c02-g01-s02-d1-h101", name="写错了", id_number=NUMBER)
+    submit(estate, "move_in", NEXT_DOOR, name=NAME, birthday=date(1970, 1, 1))
+    namesake = submit(estate, "move_in", NEXT_DOOR, name=NAME, birthday=date(1980, 1, 1))
+    do(estate, correcting(person, name="王改名"))
+    with estate.writing(AS_CLERK) as uow:
+        delete_person(uow, person, at=uow.now)
+    assert [each.update_id for each in listed(estate)] == [namesake]
+
+
+@pytest.mark.parametrize(
+    ("kind", "home", "fields"),
+    [("move_in", NEXT_DOOR, ("id_number", "phone")), ("phone", HOME, ("phone",))],
+)
+def test_only_the_clerk_reads_the_numbers_and_the_resident_sees_that(estate, kind, home, fields):
+    person = flower(estate)
+    submit(estate, kind, home, name=NAME, id_number=NUMBER, phone=NEW_PHONE)
+    assert not any(each in repr(listed(estate)) for each in (NUMBER, NEW_PHONE))
+    assert listed(estate, CLERK)[0].details.phone == NEW_PHONE
+    assert own_data(estate, person).seen_by[0].fields == ("home_notes", *fields)
+
+
+def test_an_update_is_kept_while_it_waits_and_for_180_days_after(estate):
+    waiting, settled = submit(estate, "vacancy"), submit(estate, "vacancy", NEXT_DOOR)
+    confirm(estate, settled)
+    settled_at = listed(estate)[1].settled_at
+    for days, left in ((179, [waiting, settled]), (181, [waiting])):
+        retention.delete_old(estate, now=settled_at + timedelta(days))
+        assert [each.update_id for each in listed(estate)] == left
+
+
 def test_an_update_follows_its_building_and_survives_a_new_key(estate, monkeypatch):
     submit(estate, "vacancy")
     execute(estate, "UPDATE place SET parent = 'c02-g02' WHERE code = 'c02-g01-s01'")
@@ -220,6 +309,7 @@ def test_an_update_follows_its_building_and_survives_a_new_key(estate, monkeypat
             reseal(estate)
         assert [len(listed(estate, each)) for each in (WORKER, NEIGHBOUR, FOREIGNER)] == [0, 1, 0]
     finally:
+        execute(estate, "UPDATE place SET parent = 'c02-g01' WHERE code = 'c02-g01-s01'")
         monkeypatch.undo()
         person_settings.cache_clear()
 

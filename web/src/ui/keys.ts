@@ -9,6 +9,9 @@ export interface Shortcut {
   handler: (key: string) => void
 }
 
+/** Only keys that move repeat while held: any other would act on one row after another. */
+const REPEATING = /^(j|k|arrow.+)$/
+
 /** The active shortcuts, highest priority first. */
 export const activeShortcuts = shallowReactive<Shortcut[]>([])
 
@@ -41,7 +44,7 @@ function onKeydown(event: KeyboardEvent): void {
   const shortcut = activeShortcuts.find(({ keys }) => keys.includes(pressed))
   if (!shortcut) return
   event.preventDefault()
-  shortcut.handler(pressed)
+  if (!event.repeat || REPEATING.test(pressed)) shortcut.handler(pressed)
 }
 
 addEventListener('keydown', onKeydown)

@@ -118,13 +118,13 @@ AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
 """)  # noqa: S608 - a constant
 # The rows that a `Reader` may see; `authority.may_read_confidential` is the same rule for one row.
 _READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
-# A death awaits confirmation. Whoever else lives there does not go unvisited because a clerk is late.
+# The death of a household's only resident awaits confirmation.
 _PAUSED = """{visits}.kind = 'visit' AND EXISTS (
     SELECT FROM register_update u WHERE u.paused_household = {visits}.household
-    AND (u.reminded_at IS NULL OR NOT EXISTS (
+    AND u.person_id IS NOT NULL AND NOT EXISTS (
         SELECT FROM residence r WHERE r.household = u.paused_household AND r.valid_to IS NULL
-        AND r.person_id IS DISTINCT FROM u.person_id
-    ))
+        AND r.person_id <> u.person_id
+    )
 )"""
 _DUE = f"""
 WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}

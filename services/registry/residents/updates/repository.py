@@ -1,5 +1,6 @@
 """Updates to the register in PostgreSQL."""
 
+from collections.abc import Collection
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -8,7 +9,7 @@ from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from chassis.tables.values import name_of
 from contracts.registry.views.privacy import HomeNote
-from contracts.registry.views.updates import UpdateKind, UpdateState
+from contracts.registry.views.updates import UpdateDetails, UpdateKind, UpdateState
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.sealed_store import SealedStore
 from services.registry.residents.updates.update import RegisterUpdate
@@ -34,9 +35,6 @@ updates = sa.Table(
 )
 
 _OF_PERSON = "WHERE person_id = %(person_id)s ORDER BY submitted_at DESC"
-_IN_BUILDINGS_OF = """
-WHERE building IN (SELECT place_above(household, 'building') FROM residence WHERE person_id = %(person_id)s)
-"""
 _HOMES = sa.text("SELECT household FROM residence WHERE person_id = :person_id")
 _LABELS: dict[str, str] = {
     UpdateKind.MOVE_IN: "迁入 moved in",
@@ -58,17 +56,36 @@ class RegisterUpdates(SealedStore[UUID, RegisterUpdate], table=updates, lock="UP
     sealed = as_json = ("content",)
 
 
-def updates_naming(connection: Connection, person_id: UUID) -> tuple[UUID, ...]:
-    """Return the updates that have a person's name and home, whether or not they are linked to the person."""
-    person, given = PersonStore.find(connection, [person_id]).get(person_id), {"person_id": person_id}
+def updates_naming(
+    connection: Connection, person_id: UUID, *, names: Collection[str], numbers: Collection[str]
+) -> tuple[UUID, ...]:
+    """Return the updates about a person, linked or not, given every name and number that they have had.
+
+    All are decrypted, since an arrival may have been handed in anywhere in the district.
+    """
+    person = PersonStore.find(connection, [person_id]).get(person_id)
     if person is None:
         return ()
-    homes = set(connection.scalars(_HOMES, given))
+    homes = set(connection.scalars(_HOMES, {"person_id": person_id}))
+    known_names = {name_of(each) for each in (person.name, *names)}
+
+    def is_about_person(details: UpdateDetails) -> bool:
+        if details.person_id is not None:
+            return details.person_id == person_id
+        if details.id_number in numbers:
+            return True
+        has_other_number = bool(details.id_number and person.id_number)
+        is_alike = details.birthday == person.birthday or details.phone in numbers
+        return name_of(details.name) in known_names and (
+            details.household in homes or (is_alike and not has_other_number)
+        )
+
     return tuple(
         each.update_id
-        for each in RegisterUpdates.read(connection, _IN_BUILDINGS_OF, given)
-        for details in (each.content.details, each.content.original)
-        if details and details.household in homes and name_of(details.name) == name_of(person.name)
+        for each in RegisterUpdates.read(connection, "", {})
+        if any(
+            details and is_about_person(details) for details in (each.content.details, each.content.original)
+        )
     )
 
 

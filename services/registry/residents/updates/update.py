@@ -63,7 +63,7 @@ class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def paused_household(self) -> str | None:
-        """The household whose routine visits it pauses."""
+        """The household whose routine visits it pauses, if nobody else lives there."""
         details = self.content.details
         return details.household if (self.state, details.kind) == (UpdateState.WAITING, Kind.DEATH) else None
 
@@ -96,6 +96,11 @@ def validate(given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
         if birthday > details.on:
             raise UnfitPerson({"birthday": "out_of_range"})
     return details
+
+
+def anonymised(details: UpdateDetails) -> UpdateDetails:
+    """Return the details without anything about the person."""
+    return UpdateDetails(kind=details.kind, household=details.household, on=details.on)
 
 
 def newcomer(details: UpdateDetails, person_id: UUID) -> Person:

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref } from 'vue'
+import { computed, nextTick, onScopeDispose, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -8,6 +8,7 @@ import { t as facts } from '../../care/facts/words'
 import { describeDetails, isArrival, joinParts, updateTitle, useDoor } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { t as care } from '../../care/words'
+import ChoiceField from '../../forms/ChoiceField.vue'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
@@ -25,6 +26,25 @@ const pane = ref<HTMLElement>()
 const step = ref<'correct' | 'decline' | 'undo'>()
 const confirming = useAction()
 
+/** The next update appears at once, and a second press must not confirm it unread. */
+const READING_MS = 500
+const isReady = ref(false)
+const timer = setTimeout(() => (isReady.value = true), READING_MS)
+onScopeDispose(() => clearTimeout(timer))
+
+const ANOTHER = 'another'
+const choice = ref('')
+const matches = computed(() =>
+  update.matches.map(({ person_id, address, has_left, phone }) => ({
+    value: person_id,
+    label: joinParts(address ? localized(address) : t.elsewhere, has_left && t.hasLeft, phone),
+  })),
+)
+const choices = computed(() => [
+  ...matches.value.map(({ value, label }) => ({ value, label: joinParts(t.samePerson, label) })),
+  { value: ANOTHER, label: t.anotherPerson },
+])
+
 const rows = computed((): [string, string | null | undefined][] => {
   const { details, original, settled_at: settledAt } = update
   const residents = door.value?.items.map(({ name, age }) => care.person(name, age))
@@ -36,7 +56,7 @@ const rows = computed((): [string, string | null | undefined][] => {
     [t.relation, care.relations[details.relation ?? '']],
     [facts.fields.tenure, details.tenure && facts.options.tenure[details.tenure]],
     [t.note, details.note],
-    [t.movesFrom, update.moves_from && localized(update.moves_from)],
+    [t.movesFrom, update.needs_choice ? null : matches.value[0]?.label],
     [t.onRecord, residents && (residents.join(facts.separator) || t.nobody)],
     [t.submitted, joinParts(update.submitted_by, formatDateTime(update.submitted_at))],
     [t.original, original && joinParts(updateTitle(original), describeDetails(original))],
@@ -49,17 +69,25 @@ const rows = computed((): [string, string | null | undefined][] => {
 })
 const obstacle = computed(() => {
   const { kind, birthday, person_id } = update.details
+  if (update.needs_choice && !choice.value) return t.needsChoice
   if (isArrival(kind)) return birthday ? '' : t.needsBirthday
   return kind === 'vacancy' || person_id ? '' : t.needsPerson
 })
 
-const onDone = ({ state }: RegisterUpdateReceipt) =>
+function onDone({ state }: RegisterUpdateReceipt) {
+  // A correction that finds namesakes leaves the update waiting.
+  if (state === 'waiting') {
+    step.value = undefined
+    choice.value = ''
+  }
   emit('settled', joinParts(t.states[state], updateTitle(update.details)))
+}
 
 async function confirmUpdate() {
-  if (step.value || obstacle.value) return
+  if (!isReady.value || step.value || obstacle.value) return
+  const body = choice.value === ANOTHER ? { is_another_person: true } : { same_as: choice.value || null }
   await confirming.run(async () =>
-    onDone(await api.post(url('/register-updates/{update_id}/confirmation', update), {})),
+    onDone(await api.post(url('/register-updates/{update_id}/confirmation', update), body)),
   )
 }
 
@@ -86,10 +114,24 @@ if (update.state === 'waiting')
     <DetailList :items="rows" />
     <DecisionForm v-if="step" :key="step" :update="update" :step="step" @done="onDone" @cancel="step = undefined" />
     <template v-else-if="update.state === 'waiting'">
+      <ChoiceField
+        v-if="update.needs_choice"
+        v-model="choice"
+        name="same_as"
+        :label="t.namesakes"
+        :options="choices"
+        list
+        required
+      />
       <p>{{ obstacle || t.effects[update.details.kind] }}</p>
       <ErrorMessage :error="confirming.error" />
       <div class="wrap">
-        <button type="button" class="button main" :disabled="confirming.busy || !!obstacle" @click="confirmUpdate">
+        <button
+          type="button"
+          class="button main"
+          :disabled="!isReady || confirming.busy || !!obstacle"
+          @click="confirmUpdate"
+        >
           {{ t.confirm }}
           <KeyCap of="y" />
         </button>

@@ -1,0 +1,60 @@
+"""Finds a newcomer on record. A second record would be a second vote, and a namesake's is not theirs."""
+
+from typing import NamedTuple
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.refusal import Conflict
+from chassis.tables.values import name_of
+from contracts.registry.views.updates import UpdateDetails
+from services.registry.residents.people.identity import DoubtfulPerson
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import PersonStore, register_of
+from services.registry.residents.updates.update import newcomer
+
+_BORN_ON = sa.text("""
+WITH born AS MATERIALIZED (
+    SELECT person_id, household FROM person JOIN residence USING (person_id)
+    WHERE birthday = :birthday AND died_on IS NULL
+)
+SELECT person_id FROM born WHERE place_above(household, 'community') = place_above(:household, 'community')
+""")
+
+
+class Matches(NamedTuple):
+    """The one person whom the register identifies, or else the namesakes among whom a clerk chooses."""
+
+    persons: tuple[Person, ...] = ()
+    needs_choice: bool = False
+
+    def choose(self, *, same_as: UUID | None, is_another_person: bool) -> Person | None:
+        """Return the newcomer's record, if any. Raises: Conflict if the choice is missing or outdated."""
+        if same_as is None and is_another_person == self.needs_choice:
+            return self.persons[0] if self.persons and not is_another_person else None
+        chosen = next((each for each in self.persons if each.person_id == same_as), None)
+        if chosen is None or is_another_person:
+            raise Conflict("check whether this person is on record already; reload the page and choose")
+        return chosen
+
+
+def find_matches(connection: Connection, details: UpdateDetails) -> Matches:
+    """Return who on record may be the newcomer; nobody for other updates, which have no birthday."""
+    if details.birthday is None:
+        return Matches()
+    person = newcomer(details, UUID(int=0))
+    try:
+        known = register_of(connection, [person], [details.household]).find(person, details.household)
+    except DoubtfulPerson:
+        # Registering the person names the doubt.
+        return Matches()
+    if known is not None:
+        return Matches((known.person,))
+    ids = connection.scalars(_BORN_ON, {"birthday": person.birthday, "household": details.household})
+    namesakes = tuple(
+        each
+        for _, each in sorted(PersonStore.find(connection, ids).items())
+        if name_of(each.name) == person.name and None in (each.id_number, person.id_number)
+    )
+    return Matches(namesakes, needs_choice=bool(namesakes))
