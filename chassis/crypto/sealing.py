@@ -44,7 +44,7 @@ class ColumnRef(NamedTuple):
     """The table, row and column in which an encrypted value is stored."""
 
     table: str
-    row: UUID
+    row: UUID | str
     column: str
 
     @property

@@ -2,9 +2,9 @@
 
 from collections.abc import Collection
 from datetime import date
-from typing import NamedTuple
 from uuid import UUID
 
+import msgspec
 import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
@@ -17,7 +17,8 @@ from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 
 _ID_NUMBER_LENGTH = 18
-_HOUSEHOLDS = sa.text("""
+# OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district.
+_RESIDENTS = sa.text("""
 WITH RECURSIVE below AS (
     SELECT code, tier, place_above(code, 'grid') AS grid,
            CAST(:place AS text) IS NULL
@@ -28,21 +29,18 @@ WITH RECURSIVE below AS (
     FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
     WHERE below.tier <> 'household'
 )
-SELECT code, grid FROM below WHERE tier = 'household' AND is_wanted
-""")
-# OFFSET 0 keeps the planner to the indexes, here and above: it would otherwise scan the whole district.
-_RESIDENTS = sa.text("""
-SELECT r.person_id, r.household, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END
-FROM residence r, LATERAL (
+SELECT CAST(r.person_id AS text), code, grid, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END
+FROM below, LATERAL (
+    SELECT person_id FROM residence WHERE household = code AND valid_to IS NULL OFFSET 0
+) r, LATERAL (
     SELECT birthday, facts, id_number FROM person WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
 ) p
-WHERE r.household = ANY(:households) AND r.valid_to IS NULL
-  AND date_part('year', p.birthday) BETWEEN :first_year AND :last_year
-ORDER BY r.household COLLATE "C", p.birthday, r.person_id
+WHERE tier = 'household' AND is_wanted AND date_part('year', p.birthday) BETWEEN :first_year AND :last_year
+ORDER BY code COLLATE "C", p.birthday, r.person_id
 """)
 
 
-class SelectedPerson(NamedTuple):
+class SelectedPerson(msgspec.Struct, frozen=True, gc=False):
     """A resident whom a filter selects; `age` is that on the filter's day."""
 
     person_id: UUID
@@ -60,26 +58,27 @@ def select_people(
     `within` are the places that the caller may see, such as a community or some grids. A filter for a place
     outside them selects nobody.
     """
-    homes = connection.execute(_HOUSEHOLDS, {"within": list(within), "place": wanted.place}).all()
-    grids = {row[0]: row[1] for row in homes}
     vault, day = person_settings().vault, wanted.age_on or today
     given = {
-        "households": list(grids),
+        "within": list(within),
+        "place": wanted.place,
         "by_sex": bool(wanted.sex),
         "first_year": 0 if wanted.max_age is None else day.year - wanted.max_age - 1,
         "last_year": day.year - (wanted.min_age or 0),
     }
     rows = connection.execute(_RESIDENTS, given).all()
     selected = []
-    for person_id, household, birthday, sealed, id_number in iter_yielding(rows):
+    for key, household, grid, birthday, sealed, id_number in iter_yielding(rows):
         age = age_on(birthday, day)
         if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
             continue
-        facts = decode_facts(decrypt_column(sealed, person_id, FACTS, vault))
+        # Decryption needs the id as text; the standard library's conversions would cost as much again.
+        person_id = msgspec.convert(key, UUID)
+        facts = decode_facts(decrypt_column(sealed, key, FACTS, vault))
         if wanted.sex and facts.sex is None:
             facts = replace(facts, sex=sex_by_number(id_number, person_id))
         if has_facts(facts, wanted):
-            selected.append(SelectedPerson(person_id, household, grids[household], age, facts))
+            selected.append(SelectedPerson(person_id, household, grid, age, facts))
     return selected
 
 

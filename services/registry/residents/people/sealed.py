@@ -43,7 +43,7 @@ def person_of(row: Any, vault: Vault) -> Person:
     )
 
 
-def decrypt_column(sealed: bytes | None, person_id: UUID, column: str, vault: Vault) -> Any:
+def decrypt_column(sealed: bytes | None, person_id: UUID | str, column: str, vault: Vault) -> Any:
     """Decrypt one column. Raises: UnsealableError."""
     return None if sealed is None else vault.open(bytes(sealed), ColumnRef(TABLE, person_id, column))
 
