@@ -121,8 +121,8 @@ kinds:
     zh: "您就个人信息提出的申请和答复：供双方查证。"
     en: "Your requests about your data and our answers, as proof for both sides."
   - rules: [registry.register_update]
-    zh: "网格员报送的迁入迁出、出生、去世、新号码和空置房屋，自处理之日起计：便于核对和纠错。"
-    en: "Moves, births, deaths, new numbers and empty flats that grid workers handed in, once settled, so that mistakes can be undone."
+    zh: "网格员报送的迁入迁出、出生、去世、新号码、关怀需求和空置房屋，自处理之日起计：便于核对和纠错。"
+    en: "Moves, births, deaths, new numbers, care needs and empty flats that grid workers handed in, once settled, so that mistakes can be undone."
   - rules: [registry.diary_entry, registry.commitment where kind <> 'pledge']
     zh: "民情日志，以及已结束的走访、承诺和求助：便于接续服务。"
     en: "Grid workers' diaries, and visits, promises and requests for help that have ended, so that care can continue."

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { requiredColumns, toCells } from '../src/desk/lists/columns'
-import { parseHeadings } from '../src/desk/lists/headings'
+import { countMissing, requiredColumns, toCells, toTable } from '../src/desk/lists/columns'
+import { parseHeadings, suggestSource } from '../src/desk/lists/headings'
 import { useResidentList } from '../src/desk/lists/residentList'
 import { groupByFloor } from '../src/desk/people/floors'
 import { mount } from './pages'
@@ -32,6 +32,20 @@ test('a form discloses only what it asks for, and counts its rows', () => {
   expect(columns).toEqual(['birthday', 'phone'])
   const rows = [{ person_id: 'a', cells: ['1940-02-29', '03532296000'] }]
   expect(toCells({ columns, rows }, form)).toEqual([[1, '1940-02', '', '03532296000']])
+})
+
+test('a heading that nearly fits gets a suggestion', () => {
+  expect(parseHeadings('所属街道')[0]!.source).toBe('street')
+  expect(['是否低保', '子女电话', '银行卡号'].map(suggestSource)).toEqual(['on_allowance', 'emergency_phone', ''])
+})
+
+test('a table marks a reported death, and its gaps are counted', () => {
+  const form = parseHeadings('姓名 身份证号')
+  const rows = [{ person_id: 'a', cells: ['张三', ''], reported: 'death' as const }]
+  const listing = { columns: requiredColumns(form), rows }
+  expect(toTable(listing, form).headings).toHaveLength(3)
+  expect(toTable(listing, form).rows[0]![2]).toMatch(/去世|dead/)
+  expect(countMissing(listing, form)).toEqual([{ heading: '身份证号', count: 1 }])
 })
 
 test('floors go from the top down, and no door is left out', () => {

@@ -12,7 +12,7 @@ _Reason = Annotated[str, limited(minLength=SHORTEST_REASON, maxLength=LONGEST_RE
 
 
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
-    """Hand in a move, a birth, a death, a new number or an empty flat in your grid.
+    """Hand in a move, a birth, a death, a new number, a care need or an empty flat in your grid.
 
     The register changes only when the service centre confirms it. Meanwhile, a death pauses routine visits
     if nobody else lives there.

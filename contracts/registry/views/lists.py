@@ -90,6 +90,7 @@ class ListColumn(StrEnum):
     ID_KIND = "id_kind"
     ID_NUMBER = "id_number"
     PHONE = "phone"
+    STREET = "street"
     COMMUNITY = "community"
     GRID = "grid"
     BUILDING = "building"
@@ -111,11 +112,20 @@ class ListColumn(StrEnum):
     EMERGENCY_PHONE = "emergency_phone"
 
 
+class ReportedDeparture(StrEnum):
+    """An update that would take a person off a list, and awaits confirmation."""
+
+    DEATH = "death"
+    MOVE_OUT = "move_out"
+    VACANCY = "vacancy"
+
+
 class ResidentListRow(msgspec.Struct, frozen=True, kw_only=True):
     """A person's values as text, empty where unknown. Places are names; care needs are `true` or `false`."""
 
     person_id: UUID
     cells: tuple[str, ...]
+    reported: ReportedDeparture | msgspec.UnsetType = msgspec.UNSET
 
 
 class ResidentListing(msgspec.Struct, frozen=True, kw_only=True):

@@ -72,6 +72,13 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
     office: str | None = None
 
 
+class HouseholdDeath(StrEnum):
+    """A death in a visited household: one that awaits confirmation, or one of the last 90 days."""
+
+    REPORTED = "reported"
+    CONFIRMED = "confirmed"
+
+
 class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     """A commitment to a household or a grid; `seen_on` is the day of the last visit.
 
@@ -92,6 +99,7 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     lapsed: bool = False
     confidential: bool = False
     lacks_principal: bool | UnsetType = UNSET
+    death: HouseholdDeath | UnsetType = UNSET
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):

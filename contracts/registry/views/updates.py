@@ -9,6 +9,7 @@ import msgspec
 
 from contracts.limits import AnyDay, Code, described, limited
 from contracts.registry.views.facts import HomeTenure, PersonFacts
+from contracts.registry.views.lists import CareNeed
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import Name
 
@@ -21,6 +22,7 @@ class UpdateKind(StrEnum):
     BIRTH = "birth"  # 出生
     DEATH = "death"  # 去世
     PHONE = "phone"  # 换号码
+    CARE_NEED = "care_need"  # 关怀需求
     VACANCY = "vacancy"  # 房屋空置
 
 
@@ -47,6 +49,7 @@ class UpdateDetails(msgspec.Struct, frozen=True, kw_only=True):
     phone: Annotated[str, limited(maxLength=40)] = ""
     relation: Relation = Relation.OTHER
     tenure: HomeTenure | None = None
+    needs: Annotated[tuple[CareNeed, ...], limited(maxItems=len(CareNeed))] = ()
     note: Annotated[str, limited(maxLength=200)] = ""
 
 

@@ -31,6 +31,8 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
     `known` is a newcomer's record. Raises: Invalid, Conflict and others.
     """
     if details.kind is Kind.VACANCY:
+        if any(each.died_on is None for each in moves.members_of(uow.connection, details.household)):
+            raise Conflict("people are on record here; record their moves first, or decline the update")
         was_vacant = is_vacant(uow.connection, details.household)
         set_vacancy(SetVacancy(command_id=uuid7(), household=details.household, is_vacant=True), uow)
         return None, Replaced(was_vacant=was_vacant)
@@ -42,6 +44,10 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
         raise Invalid(
             "this person is not on record here; correct the update or decline it", field="person_id"
         )
+    if details.kind is Kind.CARE_NEED:
+        earlier = {need.value: getattr(person.facts, need) for need in details.needs}
+        change_facts(person.person_id, uow, **dict.fromkeys(earlier, True))
+        return person.person_id, Replaced(needs=earlier)
     if details.kind is Kind.MOVE_OUT:
         moves.move(MovePerson(command_id=uuid7(), person_id=person.person_id, on=details.on), uow)
     elif details.kind is Kind.DEATH:

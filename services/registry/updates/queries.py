@@ -29,6 +29,7 @@ from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import carer, require_carer
 from services.registry.care.rounds.queries import LARGEST_PAGE, grids_in_care
 from services.registry.residents.people import masking
+from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
 from services.registry.residents.updates.repository import RegisterUpdates
 from services.registry.residents.updates.update import RegisterUpdate
@@ -140,7 +141,8 @@ def _log_access(database: Database, principal: Principal, views: Sequence[Regist
     seen: dict[tuple[str, ...], set[UUID]] = {}
     for view in views:
         unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()
-        fields = ("home_notes", *(each for each in unmasked if getattr(view.details, each)))
+        facts = (FACTS,) if view.details.needs or (view.original and view.original.needs) else ()
+        fields = ("home_notes", *facts, *(each for each in unmasked if getattr(view.details, each)))
         ids = (view.details.person_id, *(each.person_id for each in view.matches))
         seen.setdefault(fields, set()).update(each for each in ids if each)
     for shown, persons in seen.items():

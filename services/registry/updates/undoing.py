@@ -63,6 +63,8 @@ def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
         _correct(person, uow, remove=(Removable.DIED_ON,))
     elif details.kind is Kind.PHONE:
         _restore_numbers(person, details, replaced, uow)
+    elif details.kind is Kind.CARE_NEED:
+        change_facts(person.person_id, uow, **replaced.needs)
     elif details.kind is Kind.MOVE_OUT:
         _check_head(homes[0], uow)
         _reopen(homes[0], replaced, uow)
@@ -77,6 +79,10 @@ def _still_holds(details: UpdateDetails, person: Person, latest: Residence) -> b
         return person.died_on == details.on
     if details.kind is Kind.PHONE:
         return person.phone == details.phone
+    if details.kind is Kind.CARE_NEED:
+        return latest.household == details.household and all(
+            getattr(person.facts, need) for need in details.needs
+        )
     if person.died_on is not None or latest.household != details.household:
         return False
     if details.kind is Kind.MOVE_OUT:

@@ -11,6 +11,8 @@ from contracts.appointments import Appointment
 from contracts.registry.commands import updates
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.commands.cover import ArrangeCover, EndCover
+from contracts.registry.commands.facts import SetVacancy
+from contracts.registry.queries.lists import RevealResidentList
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.updates import (
     CountRegisterUpdates,
@@ -18,6 +20,7 @@ from contracts.registry.queries.updates import (
     ListRegisterUpdates,
     RevealResidentPhone,
 )
+from contracts.registry.views.lists import ListColumn, ListPurpose, PeopleFilter
 from contracts.registry.views.updates import UpdateDetails
 from contracts.vocabulary import Role
 from services import retention
@@ -26,6 +29,7 @@ from services.registry.care.rounds.directory import find_residents, reveal_phone
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import own_record
+from services.registry.residents.lists.queries import reveal_list
 from services.registry.residents.people.phone_changes import unconfirmed_since
 from services.registry.residents.people.settings import person_settings
 from services.registry.updates.handlers import remind_of_overdue
@@ -121,7 +125,7 @@ def test_a_worker_finds_and_rings_only_her_own_residents_and_they_see_it(estate)
         ("phone", {"name": NAME, "phone": NEW_PHONE}),
         ("birth", {"name": "安安"}),
         ("move_in", TENANT | {"phone": NEW_PHONE}),
-        ("vacancy", {}),
+        ("care_need", {"name": NAME, "needs": ("lives_alone", "needs_power")}),
     ],
 )
 def test_an_update_counts_once_it_is_confirmed_and_can_be_undone(estate, kind, given):
@@ -146,6 +150,60 @@ def test_a_waiting_death_pauses_visits_until_it_is_withdrawn_or_declined(estate)
     assert the_round(estate).items
     step(estate, updates.DeclineRegisterUpdate, submit(estate, "death", name=NAME), reason="只是住院")
     assert the_round(estate).items
+
+
+def resident_list(database, column):
+    query = RevealResidentList(filter=PeopleFilter(), columns=(column,), purpose=ListPurpose.OFFICIAL_FORM)
+    return reveal_list(database, AS_CLERK, query).rows
+
+
+@pytest.mark.parametrize("kind", ["death", "move_out", "vacancy"])
+def test_a_list_marks_those_who_are_reported_gone(estate, kind):
+    flower(estate)
+    do(estate, registering(NEXT_DOOR))
+    update = submit(estate, kind, name=NAME)
+    marked = [(each.cells, each.reported) for each in resident_list(estate, ListColumn.NAME) if each.reported]
+    assert marked == [((NAME,), kind)]
+    step(estate, updates.WithdrawRegisterUpdate, update, by=WORKER)
+    assert not any(each.reported for each in resident_list(estate, ListColumn.NAME))
+
+
+def test_a_list_names_the_street_office(estate):
+    flower(estate)
+    execute(estate, "UPDATE place SET street = '城关街道' WHERE code = 'c02'")
+    try:
+        assert resident_list(estate, ListColumn.STREET)[0].cells == ("城关街道",)
+    finally:
+        execute(estate, "UPDATE place SET street = NULL WHERE code = 'c02'")
+
+
+def test_a_visit_to_the_bereaved_mentions_the_death(estate):
+    flower(estate)
+    do(estate, registering(HOME))
+    planned(estate)
+    update = submit(estate, "death", name=NAME)
+    assert the_round(estate).items[0].death == "reported"
+    confirm(estate, update, details=replace(listed(estate)[0].details, on=today(estate)), reason="日期有误")
+    assert the_round(estate).items[0].death == "confirmed"
+    undo(estate, update)
+    assert not the_round(estate).items[0].death
+
+
+def test_a_flat_is_empty_only_once_its_residents_are_gone(estate):
+    flower(estate)
+    update = submit(estate, "vacancy")
+    assert confirm(estate, update) == "conflict"
+    confirm(estate, submit(estate, "move_out", name=NAME))
+    assert (confirm(estate, update), door(estate).is_vacant) == ("confirmed", True)
+    assert (undo(estate, update), door(estate).is_vacant) == ("undone", False)
+
+
+def test_a_resident_sees_a_care_need_and_who_has_read_it(estate):
+    person = flower(estate)
+    submit(estate, "care_need", name=NAME, needs=("lives_alone",))
+    listed(estate)
+    assert "独居" in own_data(estate, person).notes[0].text
+    assert "facts" in own_data(estate, person).seen_by[0].fields
 
 
 def test_a_late_clerk_is_reminded_once(estate):
@@ -184,7 +242,7 @@ def test_somebody_from_next_door_is_moved_and_no_stale_fact_stays(estate):
     do(estate, known)
     for each in (host, known.person_id):
         change(estate, each, lives_alone=True, tenure="owner")
-    confirm(estate, submit(estate, "vacancy"))
+    do(estate, SetVacancy(command_id=uuid4(), household=HOME, is_vacant=True))
     before = door(estate, NEXT_DOOR)
     update = submit(estate, "move_in", name=known.name, birthday=known.birthday, phone=NEW_PHONE)
     assert confirm(estate, update, same_as=known.person_id) == "confirmed"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
+import { useQuery } from '../api/query'
 import { navigate, path } from '../router/router'
 import { account, hasRole } from '../session/session'
 import SessionEnded from '../session/SessionEnded.vue'
@@ -7,7 +8,7 @@ import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { useKeys } from '../ui/keys'
 import MenuButton from '../ui/MenuButton.vue'
-import { availableDesks } from './desks'
+import { availableDesks, findDeskName } from './desks'
 import Bell from './frame/Bell.vue'
 import { useDeskCounts } from './frame/counts'
 import { splitTabs } from './frame/tabs'
@@ -25,15 +26,16 @@ const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 const Restored = defineAsyncComponent(() => import('../session/restore/Restored.vue'))
 const { tabs, more } = splitTabs(availableDesks())
-const isCurrent = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
+const isCurrent = ({ name }: { name: string }) => name === findDeskName(path.value)
 const counts = useDeskCounts()
 defineExpose({ counts })
 /** Counters that have no tab of their own, and the tab that shows each. */
 const TAB_BY_COUNTER: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
-const currentTabName = [...tabs, ...more].find(isCurrent)?.name
+const currentTabName = [...tabs, ...more].find(({ to }) => to === path.value)?.name
+const updates = hasRole('clerk') ? useQuery(() => '/register-updates/count', { canWait: true }).data : undefined
 /** Return a tab's counter, if anything is waiting there. */
 const findCount = (name: string) =>
-  counts.value?.items
+  [...(counts.value?.items ?? []), ...(updates?.value ? [{ desk: 'people', ...updates.value }] : [])]
     .map(each => (each.desk === currentTabName ? { ...each, waiting: props.waiting ?? each.waiting } : each))
     .find(({ desk, waiting }) => (TAB_BY_COUNTER[desk] ?? desk) === name && waiting)
 const countWaitingInMenu = () => more.reduce((all, { name }) => all + (findCount(name)?.waiting ?? 0), 0)

@@ -158,5 +158,8 @@ const DESKS: readonly Desk[] = [
 
 export const availableDesks = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
 
+/** Return the name of the tab that a page belongs to. */
+export const findDeskName = (path: string): Desk['name'] | undefined => DESKS.find(({ to }) => to === path)?.name
+
 /** Return the loader of the page at a path. Roles are not checked: the page shows the server's refusal. */
 export const findDeskPage = (path: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === path)?.page

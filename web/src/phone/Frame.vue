@@ -10,7 +10,7 @@ import { nameOf, words } from '../words/words'
 import UnreadBadge from './home/UnreadBadge.vue'
 
 /** The layout of every phone page: header, connection notices and tab bar. */
-defineProps<{ back?: string }>()
+defineProps<{ back?: string; wide?: boolean }>()
 
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 
@@ -56,7 +56,7 @@ function tabsForRole(): (keyof typeof ICONS)[] {
 </script>
 
 <template>
-  <div class="frame">
+  <div class="frame" :data-wide="wide || undefined">
     <header class="place soft unprinted">
       <a v-if="back" :href="back === '/' && !account ? visitorHomePath : back" class="back">‹ {{ words.back }}</a>
       <template v-else>
@@ -195,5 +195,8 @@ nav svg {
   color: var(--paper);
   font-size: min(0.6875rem, 4.5vw);
   line-height: 1.6;
+}
+.frame[data-wide] {
+  max-width: 80rem;
 }
 </style>

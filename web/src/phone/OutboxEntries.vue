@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import type { UpdateDetails } from '../api/types'
 import { reopenDraft } from '../forms/draftStorage'
 import { connection, discard, isFileOverLimit, pauseEntry, resumeEntry } from '../outbox/outbox'
 import { t } from '../outbox/words'
@@ -19,8 +20,14 @@ function formatState(entry: Entry): string {
   return isPaused(entry) ? words.held : words.entryStates[entry.state]
 }
 /** An entry without text already has its kind as its title. */
-const formatDetails = ({ kind, title, keptAt }: Entry) =>
-  [words.entryKinds[kind], formatRelative(keptAt)].filter(each => each !== title).join(' · ')
+const formatDetails = ({ kind, title, keptAt, body }: Entry) =>
+  [
+    kind === 'update' && (body.details as UpdateDetails | undefined)?.name,
+    words.entryKinds[kind],
+    formatRelative(keptAt),
+  ]
+    .filter(each => each && each !== title)
+    .join(' · ')
 
 async function confirmDiscard(entry: Entry) {
   if (confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard)) await discard(entry)

@@ -81,6 +81,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
         addresses = repository.addresses(connection, {each.household for each in found})
         done = repository.activity_counts(connection, principal.account, since=first_moment(today))
         lapsed = repository.lapsed_errands(connection, found)
+        deaths = repository.recent_deaths(connection, found, today=today)
     residents.log_note_access(database, principal, found)
     return Round(
         today=today,
@@ -99,6 +100,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
                 lapsed=each.commitment_id in lapsed,
                 confidential=each.confidential,
                 lacks_principal=each.person_id is None if each.errand else UNSET,
+                death=deaths.get(each.household, UNSET),
             )
             for each in found
         ),

@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
 from contracts.registry.views.privacy import HomeNote
-from contracts.registry.views.rounds import Doorstep
+from contracts.registry.views.rounds import Doorstep, HouseholdDeath
 from contracts.vocabulary import Name
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry, Version
@@ -126,6 +126,13 @@ _PAUSED = """{visits}.kind = 'visit' AND EXISTS (
         AND r.person_id <> u.person_id
     )
 )"""
+_DEATHS = sa.text("""
+SELECT household, 'confirmed' AS death FROM residence JOIN person USING (person_id)
+WHERE household = ANY(:households) AND died_on >= CAST(:today AS date) - 90
+AND (valid_to IS NULL OR died_on <= valid_to)
+UNION SELECT paused_household, 'reported' FROM register_update WHERE paused_household = ANY(:households)
+ORDER BY death
+""")
 _DUE = f"""
 WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
 AND (kind = 'errand' OR kind IN ('visit', 'promise') AND due_on <= %(until)s)
@@ -282,6 +289,14 @@ def errands(
 def delete_for_departed(connection: Connection) -> set[UUID]:
     """Delete the visits and requests of people who have died or moved away; return their ids."""
     return set(connection.scalars(_FORGET_LEFT))
+
+
+def recent_deaths(
+    connection: Connection, found: Sequence[Commitment], *, today: date
+) -> dict[str | None, HouseholdDeath]:
+    """Return the households of these commitments in which somebody has died lately, or is reported dead."""
+    given = {"households": [each.household for each in found if each.household], "today": today}
+    return {row.household: HouseholdDeath(row.death) for row in connection.execute(_DEATHS, given)}
 
 
 def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:

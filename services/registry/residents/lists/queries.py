@@ -43,7 +43,7 @@ _LOGGED_AS = {
     "age": "birthday",
     "id_kind": "id_number",
     "since": "valid_from",
-    **dict.fromkeys(("community", "grid", "building", "doorway", "door"), "household"),
+    **dict.fromkeys(("street", "community", "grid", "building", "doorway", "door"), "household"),
     **dict.fromkeys(PersonFacts.__struct_fields__, FACTS),
 }
 _PLACE = sa.text("""

@@ -2,16 +2,20 @@
 
 import re
 from collections.abc import Collection, Sequence
+from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict
 from sqlalchemy import Connection
 
 from chassis.yielding import iter_yielding
-from contracts.registry.views.lists import ListColumn, ResidentListRow
+from contracts.registry.views.lists import ListColumn, ReportedDeparture, ResidentListRow
+from contracts.registry.views.updates import UpdateKind
 from services.registry.residents.lists.selection import SelectedPerson, sex_by_number
 from services.registry.residents.people.sealed import SEALED, decrypt_column
 from services.registry.residents.people.settings import person_settings
+from services.registry.residents.updates.repository import RegisterUpdates
 
 _PERSONS = sa.text("""
 SELECT person_id, name, birthday, id_number, CASE WHEN id_number IS NOT NULL THEN id_kind END AS id_kind,
@@ -20,11 +24,13 @@ FROM person JOIN residence USING (person_id) WHERE person_id = ANY(:ids) AND val
 """)
 _PLACES = sa.text("""
 WITH RECURSIVE above AS (
-    SELECT code, parent, tier, name_zh, name_en FROM place WHERE code = ANY(:households)
-    UNION SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en FROM place p JOIN above a ON p.code = a.parent
+    SELECT code, parent, tier, street, name_zh, name_en FROM place WHERE code = ANY(:households)
+    UNION SELECT p.code, p.parent, p.tier, p.street, p.name_zh, p.name_en
+    FROM place p JOIN above a ON p.code = a.parent
 )
-SELECT code, parent, tier, CASE WHEN :in_chinese THEN name_zh ELSE name_en END AS name FROM above
+SELECT code, parent, tier, street, CASE WHEN :in_chinese THEN name_zh ELSE name_en END AS name FROM above
 """)
+_WAITING = "WHERE settled_at IS NULL AND building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
 _NUMBER = re.compile(r"[0-9]+")
 
 
@@ -40,12 +46,32 @@ def read_rows(
     order = {code: _NUMBER.sub(lambda n: n[0].zfill(6), home["household"]) for code, home in homes.items()}
     found = connection.execute(_PERSONS, {"ids": [each.person_id for each in people]}).mappings()
     records = {row["person_id"]: row for row in iter_yielding(found)}
+    reported = _reported_departures(connection, people)
     # Somebody may have left or been deleted since the selection.
     present = (each for each in people if each.person_id in records)
     return tuple(
-        _make_row(each, records[each.person_id], homes[each.household], columns)
+        _make_row(
+            each, records[each.person_id], homes[each.household], columns, reported.get(each.person_id, UNSET)
+        )
         for each in iter_yielding(sorted(present, key=lambda each: (each.grid, order[each.household])))
     )
+
+
+def _reported_departures(
+    connection: Connection, people: Sequence[SelectedPerson]
+) -> dict[UUID, ReportedDeparture]:
+    """Return who is reported gone; of several reports, the gravest counts."""
+    updates = RegisterUpdates.read(connection, _WAITING, {"grids": list({each.grid for each in people})})
+    waiting = [each.content.details for each in updates]
+    empty = {each.household for each in waiting if each.kind is UpdateKind.VACANCY}
+    reported = {each.person_id: ReportedDeparture.VACANCY for each in people if each.household in empty}
+    for kind in (UpdateKind.MOVE_OUT, UpdateKind.DEATH):
+        reported |= {
+            each.person_id: ReportedDeparture(kind)
+            for each in waiting
+            if each.kind is kind and each.person_id
+        }
+    return reported
 
 
 def _name_homes(
@@ -56,9 +82,10 @@ def _name_homes(
     places = {row.code: row for row in rows}
     homes = {}
     for household in iter_yielding(households):
-        code, names = household, {"building": "", "doorway": ""}
+        code, names = household, {"building": "", "doorway": "", "street": ""}
         while code in places:
             names[places[code].tier] = places[code].name
+            names["street"] = places[code].street or names["street"]
             code = places[code].parent
         homes[household] = names | {
             "door": names["household"].removeprefix(names["doorway"]).lstrip(", "),
@@ -68,7 +95,11 @@ def _name_homes(
 
 
 def _make_row(
-    person: SelectedPerson, record: sa.RowMapping, home: dict[str, str], columns: Sequence[ListColumn]
+    person: SelectedPerson,
+    record: sa.RowMapping,
+    home: dict[str, str],
+    columns: Sequence[ListColumn],
+    reported: ReportedDeparture | UnsetType,
 ) -> ResidentListRow:
     values = {**record, **home, **asdict(person.facts), "age": person.age}
     for column in SEALED:
@@ -77,7 +108,7 @@ def _make_row(
     if ListColumn.SEX in columns and person.facts.sex is None:
         values["sex"] = sex_by_number(record["id_number"], person.person_id)
     return ResidentListRow(
-        person_id=person.person_id, cells=tuple(_as_text(values[each]) for each in columns)
+        person_id=person.person_id, cells=tuple(_as_text(values[each]) for each in columns), reported=reported
     )
 
 

@@ -8,6 +8,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from chassis.tables.values import name_of
+from contracts.registry.views.lists import CareNeed
 from contracts.registry.views.privacy import HomeNote
 from contracts.registry.views.updates import UpdateDetails, UpdateKind, UpdateState
 from services.registry.residents.people.repository import PersonStore
@@ -42,6 +43,13 @@ _LABELS: dict[str, str] = {
     UpdateKind.BIRTH: "出生 birth",
     UpdateKind.DEATH: "去世 death",
     UpdateKind.PHONE: "换号码 new number",
+    UpdateKind.CARE_NEED: "关怀需求 care need",
+    CareNeed.LIVES_ALONE: "独居 lives alone",
+    CareNeed.HAS_DISABILITY: "残疾 has a disability",
+    CareNeed.LIMITED_MOBILITY: "行动不便 limited mobility",
+    CareNeed.NEEDS_POWER: "依赖用电医疗设备 needs power for medical equipment",
+    CareNeed.ON_ALLOWANCE: "低保或特困 on an allowance",
+    CareNeed.CHILD_WITHOUT_CARER: "无人照护儿童 child without a carer",
     UpdateState.WAITING: "待确认 awaits confirmation",
     UpdateState.CONFIRMED: "已确认 confirmed",
     UpdateState.DECLINED: "已退回 declined",
@@ -97,5 +105,6 @@ def update_notes(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...
 
 def _note_text(update: RegisterUpdate) -> str:
     details = update.content.details
-    parts = (_LABELS[details.kind], str(details.on), details.phone, details.note, _LABELS[update.state])
+    what = (_LABELS[each] for each in (details.kind, *details.needs))
+    parts = (*what, str(details.on), details.phone, details.note, _LABELS[update.state])
     return " · ".join(each for each in (*parts, update.content.reason) if each)

@@ -31,6 +31,7 @@ class Replaced(msgspec.Struct, frozen=True, kw_only=True):
     tenure: HomeTenure | None = None
     lives_alone: bool | None = None
     lone_hosts: tuple[UUID, ...] = ()
+    needs: dict[str, bool | None] = msgspec.field(default_factory=dict)
 
 
 class Content(msgspec.Struct, frozen=True, kw_only=True):
@@ -81,8 +82,14 @@ def validate(given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
         raise UnfitPerson({"name": "required"})
     if given.kind is Kind.PHONE or (given.kind is Kind.MOVE_IN and given.phone):
         details = replace(details, phone=parse_phone(given.phone, demo=demo))
-    if given.kind not in ARRIVALS:
-        return details
+    if given.kind is Kind.CARE_NEED:
+        if not given.needs:
+            raise Invalid("choose at least one care need", field="needs")
+        return replace(details, needs=tuple(dict.fromkeys(given.needs)))
+    return _with_newcomer(details, given, demo=demo, today=today) if given.kind in ARRIVALS else details
+
+
+def _with_newcomer(details: UpdateDetails, given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
     number, birthday = number_of(given.id_number), given.on if given.kind is Kind.BIRTH else given.birthday
     if number:
         if fault := id_number.fault_of(number, demo=demo, today=today):

@@ -123,6 +123,7 @@ const zh = {
   handIn: '已递交',
   withOffice: (office: string): string => `材料在${office}`,
   returned: '材料已全部退还，委托人已签收',
+  deaths: { reported: '这一户已报有人去世，待确认', confirmed: '这一户近期有人去世，请核对是否还需走访' },
   lapsed: '委托已终止，请把材料退还家属',
   principalReads: '委托人能在“我的资料”里看到这项代办，同住的人看不到。',
   choosePrincipal: '请选择委托人。不选的话，居民都看不到这项代办。',
@@ -293,6 +294,10 @@ const en: typeof zh = {
   handIn: 'Handed in',
   withOffice: office => `The papers are with: ${office}`,
   returned: 'All papers are given back, and their receipt is signed',
+  deaths: {
+    reported: 'A death here awaits confirmation',
+    confirmed: 'Somebody here has died recently; check whether visits are still needed',
+  },
   lapsed: 'The authorisation has ended. Give the papers to the relatives',
   principalReads: 'The person who signs can read this errand in their own data. Nobody else at home can.',
   choosePrincipal: 'Choose who signs. Otherwise no resident can read this errand.',

@@ -19,6 +19,7 @@ const residents = computed(() => door.value?.items ?? [])
 const options = computed(() =>
   residents.value.map(({ person_id, name, age }) => ({ value: person_id, label: care.person(name, age) })),
 )
+const asksWhereTo = computed(() => values.value.kind === 'vacancy' && residents.value.length > 0)
 
 function chooseResident(id: string | null) {
   values.value.person_id = id
@@ -71,6 +72,13 @@ function onKindChanged(kind: string | null) {
       v-bind="limits.phone"
       required
     />
+    <ChoiceField
+      v-else-if="values.kind === 'care_need'"
+      v-model="values.needs"
+      name="needs"
+      :label="t.whichNeeds"
+      :options="facts.needs"
+    />
     <TextField
       v-else
       v-model="values.on"
@@ -103,11 +111,12 @@ function onKindChanged(kind: string | null) {
     <TextField
       v-model="values.note"
       name="note"
-      :label="t.note"
-      :hint="t.noteHow"
+      :label="asksWhereTo ? t.whereTo : t.note"
+      :hint="asksWhereTo ? options.map(({ label }) => label).join(facts.separator) : t.noteHow"
       rows="2"
       v-bind="limits.note"
-      optional
+      :required="asksWhereTo"
+      :optional="!asksWhereTo"
     />
   </template>
 </template>

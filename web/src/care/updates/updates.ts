@@ -1,9 +1,11 @@
 import { api } from '../../api/client'
 import { useCustomQuery, useListQuery } from '../../api/query'
 import type { GridResidents, RegisterUpdateView, UpdateDetails, UpdateDetailsGiven } from '../../api/types'
+import { FieldErrors } from '../../forms/form'
 import { localDay } from '../../time/calendar'
 import { isPast } from '../../time/clock'
 import { formatFullDate } from '../../time/format'
+import { t as facts } from '../facts/words'
 import { t } from './words'
 
 /** Load a household's residents with their full names. They are never stored on the device. */
@@ -28,9 +30,19 @@ export const toValues = (details: Partial<UpdateDetails> = {}) => ({
   phone: details.phone ?? '',
   relation: details.relation ?? 'other',
   tenure: details.tenure ?? null,
+  needs: [...(details.needs ?? [])],
   note: details.note ?? '',
 })
 export type UpdateValues = ReturnType<typeof toValues>
+
+const PHONE = /^(1\d{10}|0\d{9,11}|(00)?86\d{9,12})$/
+
+/** Refuse slips while the worker is still at the door: the server may see the update hours later. */
+export function checkValues({ kind, phone, needs }: UpdateValues): void {
+  const hasPhone = kind === 'phone' || (kind === 'move_in' && phone)
+  if (hasPhone && !PHONE.test(phone.normalize('NFKC').replace(/\D/g, ''))) throw new FieldErrors({ phone: t.badPhone })
+  if (kind === 'care_need' && !needs.length) throw new FieldErrors({ needs: t.needsNeed })
+}
 
 /** The server drops what the kind does not use. */
 export const toDetails = (values: UpdateValues, household: string): UpdateDetailsGiven => ({
@@ -42,10 +54,13 @@ export const toDetails = (values: UpdateValues, household: string): UpdateDetail
 
 export const joinParts = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ')
 export const updateTitle = ({ kind, name }: UpdateDetails): string => joinParts(t.kinds[kind], name)
-export const describeDetails = ({ on, birthday, id_number, phone, note }: UpdateDetails): string =>
+export const describeNeeds = (needs: UpdateDetails['needs'] = []): string =>
+  needs.map(need => facts.needs[need]).join(facts.separator)
+export const describeDetails = ({ on, needs, birthday, id_number, phone, note }: UpdateDetails): string =>
   joinParts(
     formatFullDate(on),
     birthday && birthday !== on && `${t.birthday} ${formatFullDate(birthday)}`,
+    describeNeeds(needs),
     id_number,
     phone,
     note,

@@ -4,7 +4,7 @@ import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { defaultColumns, headingOf, sourceLabels, type Column, type Source } from './columns'
-import { parseHeadings } from './headings'
+import { parseHeadings, suggestSource } from './headings'
 import { t } from './words'
 
 /** Chooses and orders a list's columns, by hand or from a pasted heading row. */
@@ -17,6 +17,7 @@ watch(pasted, text => {
 watch(isOpen, () => (pasted.value = ''))
 
 const labelOf = (column: Column) => headingOf(column) || t.leaveEmpty
+const suggestionFor = ({ source, heading }: Column) => (source ? '' : suggestSource(heading ?? ''))
 const isChosen = (source: Source) => columns.value.some(each => each.source === source)
 const moveUp = (index: number) => columns.value.splice(index - 1, 0, ...columns.value.splice(index, 1))
 </script>
@@ -48,6 +49,14 @@ const moveUp = (index: number) => columns.value.splice(index - 1, 0, ...columns.
             @click="columns.splice(index, 1)"
           >
             ×
+          </button>
+          <button
+            v-if="suggestionFor(column)"
+            type="button"
+            class="button plain"
+            @click="column.source = suggestionFor(column)"
+          >
+            {{ t.fillWith(labelOf({ source: suggestionFor(column) })) }}
           </button>
         </li>
       </ol>

@@ -6,7 +6,7 @@ import { canDownload } from '../../lib/capabilities'
 import { wideScreen } from '../../router/router'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import ColumnChooser from './ColumnChooser.vue'
-import { headingOf, toCells } from './columns'
+import { countMissing, toTable } from './columns'
 import CountsTable from './CountsTable.vue'
 import { emptyFilter, type FilterValues } from './filter'
 import NumberTiles from './NumberTiles.vue'
@@ -26,6 +26,13 @@ const { data: matches, error: countError } = counts
 const shownCount = ref(PAGE_SIZE)
 watch(listing, () => (shownCount.value = PAGE_SIZE))
 const unmatched = computed(() => values.columns.flatMap(({ source, heading }) => (!source && heading) || []))
+const reported = computed(() => {
+  const { rows = [], columns = [] } = listing.value ?? {}
+  const nameAt = columns.findIndex(each => each === 'name')
+  return rows.flatMap((row, at) =>
+    row.reported ? t.reportedRow(at + 1, row.cells[nameAt] ?? '', t.reported[row.reported]) : [],
+  )
+})
 const applyFilter = (filter: Partial<FilterValues>) =>
   (values.filter = { ...emptyFilter(), ...filter, needs: [...(filter.needs ?? [])] })
 
@@ -78,11 +85,17 @@ onActivated(() => wasHidden && refresh())
     </AppForm>
     <p v-if="notice" role="status">{{ notice }}</p>
     <div v-if="listing?.rows.length" ref="result">
+      <div v-if="reported.length" class="card" role="alert">
+        <strong>{{ t.verifyFirst }}</strong>
+        <p v-for="line in reported" :key="line">{{ line }}</p>
+      </div>
+      <p v-for="{ heading, count } in countMissing(listing, values.columns)" :key="heading">
+        {{ t.missing(heading, count) }}
+      </p>
       <ScrollingTable
         v-slot="{ cell, row, column }"
         :label="t.title"
-        :headings="values.columns.map(headingOf)"
-        :rows="toCells(listing, values.columns, shownCount)"
+        v-bind="toTable(listing, values.columns, shownCount)"
       >
         <button
           v-if="onChoose && values.columns[column]?.source === 'name'"

@@ -49,3 +49,21 @@ export function toCells(listing: ResidentListing, columns: Column[], limit?: num
     })
   })
 }
+
+/** Return a list as it is shown and exported. If anybody is reported gone, a last column says so. */
+export function toTable(listing: ResidentListing, columns: Column[], limit?: number) {
+  const table = { headings: columns.map(headingOf), rows: toCells(listing, columns, limit) }
+  const marks = listing.rows.map(({ reported }) => (reported ? t.reported[reported] : ''))
+  if (!marks.some(Boolean)) return table
+  return { headings: [...table.headings, t.toVerify], rows: table.rows.map((row, at) => [...row, marks[at]!]) }
+}
+
+/** Count the empty cells of the columns that a bureau expects to be full. */
+export function countMissing(listing: ResidentListing, columns: Column[]): { heading: string; count: number }[] {
+  return columns.flatMap(column => {
+    const { source } = column
+    if (source !== 'id_number' && source !== 'phone' && source !== 'street') return []
+    const count = listing.rows.filter(({ cells }) => !cells[listing.columns.indexOf(source)]).length
+    return count ? [{ heading: headingOf(column), count }] : []
+  })
+}

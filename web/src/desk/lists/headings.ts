@@ -57,6 +57,12 @@ function findSource(heading: string): Source | '' {
   return (Object.keys(labels) as Source[]).find(matches) ?? ''
 }
 
+/** Return what comes close to a heading without meaning the same. The user decides. */
+export function suggestSource(heading: string): Source | '' {
+  const found = Object.entries(patterns.suggestions).find(([, pattern]) => new RegExp(pattern).test(simplify(heading)))
+  return found ? (found[0] as Source) : ''
+}
+
 /** Return a column for each pasted heading. */
 export function parseHeadings(text: string): Column[] {
   const columns: Column[] = []

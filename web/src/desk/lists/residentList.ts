@@ -3,7 +3,7 @@ import { api } from '../../api/client'
 import { useSearch } from '../../api/search'
 import type { ResidentListing, ResidentNumbers } from '../../api/types'
 import { useForm } from '../../forms/form'
-import { defaultColumns, headingOf, requiredColumns, toCells } from './columns'
+import { defaultColumns, requiredColumns, toTable } from './columns'
 import { exportTable } from './exporting'
 import { emptyFilter, toPeopleFilter } from './filter'
 import { t } from './words'
@@ -64,8 +64,8 @@ export function useResidentList() {
 
   async function exportList(): Promise<void> {
     const columns = values.columns.map(each => ({ ...each }))
-    const rows = toCells(listing.value && Date.now() < freshUntil ? listing.value : await load(), columns)
-    await exportTable(t.title, columns.map(headingOf), rows)
+    const { headings, rows } = toTable(listing.value && Date.now() < freshUntil ? listing.value : await load(), columns)
+    await exportTable(t.title, headings, rows)
     notice.value = t.exported(rows.length)
   }
 

@@ -182,6 +182,7 @@ useKeys([
     <template #list>
       <div class="tools">
         <UpdatesLink v-if="hasRole('clerk')" />
+        <a v-if="hasRole('clerk')" class="button" href="/desk/canvasses">{{ canvass.title }}</a>
         <AppForm
           v-if="canEdit"
           :form="form"
@@ -207,7 +208,6 @@ useKeys([
           <option v-for="each in communityOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
-        <a v-if="hasRole('clerk')" href="/desk/canvasses">{{ canvass.title }}</a>
         <button type="button" class="button" @click="choose(OVERVIEW)">{{ t.overview }}</button>
       </div>
       <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>

@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { RegisterUpdateReceipt, RegisterUpdateView } from '../../api/types'
 import { t as facts } from '../../care/facts/words'
-import { describeDetails, isArrival, joinParts, updateTitle, useDoor } from '../../care/updates/updates'
+import { describeDetails, describeNeeds, isArrival, joinParts, updateTitle, useDoor } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { t as care } from '../../care/words'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -55,6 +55,7 @@ const rows = computed((): [string, string | null | undefined][] => {
     [t.phone, details.phone],
     [t.relation, care.relations[details.relation ?? '']],
     [facts.fields.tenure, details.tenure && facts.options.tenure[details.tenure]],
+    [facts.careNeeds, describeNeeds(details.needs)],
     [t.note, details.note],
     [t.movesFrom, update.needs_choice ? null : matches.value[0]?.label],
     [t.onRecord, residents && (residents.join(facts.separator) || t.nobody)],
@@ -71,7 +72,8 @@ const obstacle = computed(() => {
   const { kind, birthday, person_id } = update.details
   if (update.needs_choice && !choice.value) return t.needsChoice
   if (isArrival(kind)) return birthday ? '' : t.needsBirthday
-  return kind === 'vacancy' || person_id ? '' : t.needsPerson
+  if (kind === 'vacancy') return door.value?.items.length ? t.needsMoves : ''
+  return person_id ? '' : t.needsPerson
 })
 
 function onDone({ state }: RegisterUpdateReceipt) {

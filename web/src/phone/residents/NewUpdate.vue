@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { UpdateDetails } from '../../api/types'
 import UpdateFields from '../../care/updates/UpdateFields.vue'
-import { joinParts, toDetails, toValues } from '../../care/updates/updates'
+import { checkValues, joinParts, toDetails, toValues } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -30,6 +30,7 @@ const form = useForm({
 })
 
 async function send() {
+  checkValues(form.values)
   const details = toDetails(form.values, household)
   const title = joinParts(t.kinds[details.kind], address.value)
   await form.enqueue({ kind: 'update', path: '/register-updates', title, body: { details } })

@@ -3,14 +3,18 @@ import { computed, ref } from 'vue'
 import { api } from '../../api/client'
 import { isOffline } from '../../api/network'
 import { useSearch } from '../../api/search'
+import type { UpdateDetails } from '../../api/types'
+import { isArrival, updateTitle, useUpdates } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { t as care } from '../../care/words'
+import { entries } from '../../outbox/outbox'
 import { matchesAddress } from '../../place/address'
 import { readHomes } from '../../place/offlineLedger'
 import LinkCard from '../../ui/LinkCard.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf, words } from '../../words/words'
 import Frame from '../Frame.vue'
+import BuildingList from './BuildingList.vue'
 import UpdateList from './UpdateList.vue'
 
 // Finds a grid's residents by name, and its doors by address. The latter works offline.
@@ -28,11 +32,21 @@ const { data: people, error } = useSearch(
   name => api.post('/round/residents/search', { name }),
   DEBOUNCE_MS,
 )
+const updates = useUpdates().data
+/** Newcomers who were handed in, and are not in the register yet. */
+const newcomers = computed(() =>
+  [
+    ...entries.value.flatMap(({ kind, state, body }) =>
+      kind === 'update' && state !== 'arrived' ? [body.details as UpdateDetails] : [],
+    ),
+    ...(updates.value?.items ?? []).flatMap(({ state, details }) => (state === 'waiting' ? [details] : [])),
+  ].filter(({ kind, name }) => isArrival(kind) && name?.includes(text.value.trim())),
+)
 const status = computed(() => {
   if (error.value) return isOffline.value ? t.needsNetwork : error.value
   if (nameToFind() && !people.value) return words.loading
   if (people.value?.more || doors.value.length > MAX_DOORS) return t.narrowDown
-  return doors.value.length || people.value?.items.length ? '' : t.nothingFound
+  return doors.value.length || newcomers.value.length || people.value?.items.length ? '' : t.nothingFound
 })
 </script>
 
@@ -43,6 +57,14 @@ const status = computed(() => {
       <SearchField v-model="text" :label="t.find" is-local />
       <template v-if="text">
         <ul class="card-list">
+          <LinkCard
+            v-for="(details, index) in newcomers"
+            :key="index"
+            :href="`/residents/${details.household}`"
+            :title="updateTitle(details)"
+            :note="nameOf(homes.find(({ code }) => code === details.household))"
+            :state="t.states.waiting"
+          />
           <LinkCard
             v-for="person in people?.items"
             :key="person.person_id"
@@ -62,7 +84,10 @@ const status = computed(() => {
         </ul>
         <p class="soft" role="status">{{ status }}</p>
       </template>
-      <UpdateList v-else />
+      <template v-else>
+        <BuildingList :homes="homes" />
+        <UpdateList />
+      </template>
     </div>
   </Frame>
 </template>

@@ -109,9 +109,12 @@ function cardTitle({ kind, address, confidential, about }: CommitmentView): stri
   return confidential ? t.confidentialPromise : about
 }
 
-function cardNote({ kind, about, seen_on: seenOn, household, address, confidential }: CommitmentView): string {
+function cardNote({ kind, death, about, seen_on: seenOn, household, address, confidential }: CommitmentView): string {
   const lastVisit = seenOn ? t.seen(formatFullDate(seenOn)) : t.neverSeen
-  const parts = kind === 'visit' ? [about, lastVisit] : [t.promised, household && !confidential && localized(address)]
+  const parts =
+    kind === 'visit'
+      ? [death && t.deaths[death], about, lastVisit]
+      : [t.promised, household && !confidential && localized(address)]
   return parts.filter(Boolean).join(' · ')
 }
 </script>

@@ -1,0 +1,39 @@
+import { expect, test, vi } from 'vitest'
+import { checkValues, toValues } from '../src/care/updates/updates'
+import { findDeskName } from '../src/desk/desks'
+import Residents from '../src/phone/residents/Residents.vue'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+
+vi.mock('../src/phone/Frame.vue', () => ({
+  default: (_: unknown, { slots }: { slots: { default: () => unknown } }) => slots.default(),
+}))
+
+test('a number with a digit missing is refused before the form closes', () => {
+  const check = (phone: string) => () => checkValues(toValues({ kind: 'move_in', phone }))
+  for (const phone of ['', '+86 199 0000 0077', '(0353)2021234']) expect(check(phone)).not.toThrow()
+  expect(check('1990000007')).toThrow(/11/)
+})
+
+test('a page without a tab belongs to its parent’s', () => {
+  expect(findDeskName('/desk/updates')).toBe('people')
+})
+
+test('a worker browses her buildings, and finds a newcomer who awaits confirmation', async () => {
+  const details = { kind: 'move_in', name: '马强', household: 'h1', on: '2024-05-01' }
+  const items: Record<string, object[]> = {
+    '/round/homes': [
+      { code: 'h1', building: 'b1', name_zh: '11号楼2单元102', name_en: 'Building 11, doorway 2, flat 102' },
+    ],
+    '/register-updates': [{ update_id: 'u', state: 'waiting', details, due_at: '2024-05-03T00:00:00Z' }],
+  }
+  fakeServer(({ path }) => json({ items: items[path.split('?')[0]!] ?? [], next_cursor: null }))
+  const page = document.createElement('div')
+  mount(page, Residents)
+  await vi.waitFor(() => expect(page.querySelector('summary')?.textContent).toMatch(/^(11号楼|Building 11)$/))
+  const input = page.querySelector('input')!
+  input.value = '马强'
+  input.dispatchEvent(new Event('input'))
+  await vi.waitFor(() => expect(page.querySelector('summary')).toBeNull())
+  await vi.waitFor(() => expect(page.querySelector('a[href="/residents/h1"]')?.textContent).toContain('马强'))
+})
