@@ -160,6 +160,26 @@ REASONS = {
         "is not just one complete number (a landline needs its area code); the row counts without it",
         "不是单独一个完整的号码（固定电话要加区号）；不登记这一格，其余内容不受影响",
     ),
+    "remark_left_out": Text(
+        "has words that the register does not keep; pass on to the grid worker what matters",
+        "有不属于登记范围的内容，这部分不保存；要紧的请转告网格员",
+    ),
+    "care_left_out": Text(
+        "mentions a care need that was not taken from it; if it is this person's, enter it on their page",
+        "提到的关怀需求没有据此登记；如果确是本人现在的情况，请在导入后到其页面补上",
+    ),
+    "home_occupied": Text(
+        "has other residents on record, whom this person joins; check the address and whether they have left",
+        "已登记有别的居民，此人会与他们登记在同一户；请核对门牌，以及原住户是否已迁出",
+    ),
+    "number_left_out": Text(
+        "lost its last digits in the spreadsheet; the row counts without it, so add it on the person's page",
+        "末几位已在表格中丢失；先不登记号码，请以后到其页面补上",
+    ),
+    "day_assumed": Text(
+        "has no day, so the last of the month is registered; correct it on the person's page",
+        "只有年月，暂按当月最后一天登记；问清后请到其页面更正",
+    ),
     "date_left_out": Text(
         "is not a complete date; a new resident counts as moving in today",
         "不是完整的日期；新登记的人按今天入住，其余内容不受影响",

@@ -152,6 +152,7 @@ SENTENCES = {
         "这条规则适用于居民代表，请召开居民代表会议表决"
     ),
     "for {}": "这条规则与所选的投票人范围不符",
+    "give each misspelt estate with its right name": "请为每个写错的小区给出正确的名称",
     "write one to ten questions": "请填写1到10个排查项目",
     "tick the questions that failed, or choose another result": "请勾选不符合的项目，或选择其他结果",
     "nothing in your register matches; widen the place or the conditions": (

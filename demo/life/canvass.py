@@ -36,6 +36,5 @@ def start(actors: Actors, days: Days) -> None:
         "places": [HOME_GRID],
         "questions": ["灭火器完好有效", "疏散通道畅通", "电线敷设规范", "店内无人留宿"],
         "due_on": days.on(6),
-        "category": "0401",
     }
     actors.post(CLERK, "/canvasses", canvass)

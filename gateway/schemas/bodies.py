@@ -293,6 +293,10 @@ class LongImportForm(ImportForm, SheetForm):
         validate=_length_validator(1, 80),
         metadata={"description": "The grid of the addresses that name none."},
     )
+    estates = Text(
+        validate=_length_validator(1, 20_000),
+        metadata={"description": "A JSON object with the right name for each misspelt estate."},
+    )
     language = OneOf(Language, load_default=Language.ZH)
 
 

@@ -44,7 +44,7 @@ def visit(page: Page, *results: str) -> None:
 def note_the_exceptions(page: Page, photo) -> None:
     open_next(page)
     has_no_barriers(page)
-    page.get_by_role("group", name="疏散通道畅通").get_by_text("否").click()
+    page.get_by_role("group", name="疏散通道畅通").get_by_text("不符合").click()
     page.get_by_label("备注").fill("后门堆满纸箱")
     add_photos(page, photo)
     finish(page, "记下问题并上报")
@@ -78,7 +78,6 @@ def test_forty_shops_are_checked_half_offline_and_add_up(district, phone, sit_do
     path = page.url.removeprefix(district.base)
     eventually(lambda: clerk.get(path).json()["remaining"], lambda remaining: remaining == 1)
     (case,) = worker.get("/cases", q="疏散通道畅通").json()["items"]
-    assert case["category"] == "0401"
     assert len(worker.get(f"/cases/{case['case_id']}/evidence").json()["items"]) == 1
 
     desk = sit_down(CLERK, "/people")
@@ -89,7 +88,7 @@ def test_forty_shops_are_checked_half_offline_and_add_up(district, phone, sit_do
     assert list(exported_rows(totals.value)[0].values()) == ["合计", 41, 38, 1, 1, 0, 1, 0, 0, 1, 0, 0]
     with desk.expect_download() as shops:
         desk.get_by_role("button", name="导出场所明细").click()
-    assert [each["疏散通道畅通"] for each in exported_rows(shops.value)].count("是") == 38
+    assert [each["疏散通道畅通"] for each in exported_rows(shops.value)].count("符合") == 38
     check(desk)
     for name in ("加入台账", "从台账中去掉"):
         desk.get_by_role("button", name=name).click()
@@ -119,5 +118,6 @@ def test_a_persons_failed_answer_is_one_confidential_case(district, sit_down) ->
         posted(person, f"{path}/answers", failure | {"answer_id": str(uuid4())})
     dispatcher = district.person("dispatcher")
     (case,) = dispatcher.get("/cases", q="屋里够暖和").json()["items"]
+    assert case["category"] == "0202"
     assert dispatcher.get(f"/cases/{case['case_id']}").json()["confidential"]
     posted(clerk, f"{path}/ending", {})

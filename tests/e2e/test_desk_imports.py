@@ -23,7 +23,7 @@ ROWS = (
     "三号楼儿童登记表",
     "户编码,与户主关系,姓名,出生日期,电话,民族",
     f"{HOME},其他,{RIGHT},{BORN},12087650002,汉族",
-    f"{HOME},其他,{WRONG},2019年5月,12087650002,汉族",
+    f"{HOME},其他,{WRONG},2019年春,12087650002,汉族",
 )
 LONG = 5_000
 
@@ -60,7 +60,7 @@ def test_the_right_row_is_imported_and_the_wrong_one_comes_back(district: Distri
     in_both_languages(desk)
     check_file(desk, ROWS)
     desk.get_by_role("heading", name="已检查，1行有错误").wait_for()
-    expect(desk.get_by_role("row", name="4 出生日期")).to_be_visible()
+    expect(desk.get_by_role("row", name=f"第4行 {WRONG}：“2019年春”")).to_be_visible()
     expect(desk.get_by_label("民族")).to_have_value("")
     assert names_at_home(district) == []
 
@@ -100,7 +100,7 @@ def test_an_operator_sees_which_buildings_a_roster_would_add(district: District,
         check_file(page, roster)
         page.get_by_role("heading", name="将新建2栋楼、2套住房").wait_for()
         expect(page.get_by_role("row", name="示例花圆4号楼")).to_contain_text("与“示例花园”相似")
-        expect(page.get_by_role("row", name="4 住址")).to_contain_text("缺少单元")
+        expect(page.get_by_role("row", name="第4行 诸葛立春")).to_contain_text("缺少单元")
         check(page)
 
 

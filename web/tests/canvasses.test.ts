@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CanvassView } from '../src/api/types'
+import { formatProgress } from '../src/care/canvass/labels'
+import { t } from '../src/care/canvass/words'
 import { groupOf, withOutbox } from '../src/phone/canvass/canvasses'
 import { redactCanvasses } from '../src/phone/canvass/offlineCopy'
 import type { Entry } from '../src/storage/store'
@@ -38,4 +40,10 @@ test('whoever was not in comes round again', () => {
 test('the offline copy has no notes about a household', async () => {
   const copy = await redactCanvasses({ items: [withOutbox(CANVASS, [answer('passed')])] })
   expect(JSON.stringify(copy)).not.toContain('bedridden')
+})
+
+test('a refusal is not done', () => {
+  const canvass = withOutbox(CANVASS, [answer('refused')])
+  expect(groupOf(canvass.targets[0]!)).toBe('refused')
+  expect(formatProgress(canvass)).toContain(t.progress(0, 1))
 })

@@ -17,7 +17,8 @@ const JOB = {
   passed_over: [],
   mentions: [3, 4].map(row => ({ row, name: '王小花', words: '配偶已故' })),
   warned: 1,
-  warnings: [{ row: 2, text: 'left out' }],
+  quotes: [{ row: 2, column: 'phone', name: '马强', words: '停机' }],
+  warnings: [{ row: 2, column: 'phone', text: 'left out' }],
 }
 
 test('a new answer is checked with the earlier ones before the file can be imported', async () => {
@@ -33,13 +34,35 @@ test('a new answer is checked with the earlier ones before the file can be impor
   })
   app.mount(page)
   expect(page.textContent).toContain(t.mention(4, '王小花', '配偶已故'))
-  expect(page.textContent).toContain(t.inRows('left out', '2'))
+  expect(page.textContent).toContain(t.mention(2, '马强', '停机'))
   expect(page.textContent).toContain(t.takeRight(2))
 
   page.querySelectorAll('input')[1]!.click()
   await nextTick()
   expect(page.textContent).not.toContain(t.takeRight(2))
   page.querySelector('button')!.click()
-  expect(onAnswer).toHaveBeenCalledWith([3, 4])
+  expect(onAnswer).toHaveBeenCalledWith({ presentRows: [3, 4], estates: {} })
+  app.unmount()
+})
+
+test('a doubtful estate is settled before the file can be imported', async () => {
+  const onAnswer = vi.fn()
+  const page = document.body.appendChild(document.createElement('div'))
+  const items = [{ community: '', grid: '', estate: '四旷小区', resembles: '四矿小区', homes: 1 }]
+  const job = { ...JOB, mentions: [], new_places: { buildings: 1, homes: 1, items } }
+  const app = createApp(ImportResult, {
+    job,
+    hasFile: true,
+    presentRows: [],
+    busy: false,
+    isUnanswered: false,
+    onAnswer,
+  })
+  app.mount(page)
+  expect(page.textContent).not.toContain(t.takeRight(2))
+  page.querySelector('input')!.click()
+  await nextTick()
+  page.querySelector('button')!.click()
+  expect(onAnswer).toHaveBeenCalledWith({ presentRows: [], estates: { 四旷小区: '四矿小区' } })
   app.unmount()
 })

@@ -59,6 +59,7 @@ class AnswerCanvass(RegistryCommand[CanvassReceipt]):
         described("The questions answered with no, counted from 0."),
     ] = ()
     note: Annotated[str, words(0, LONGEST_NOTE)] = ""
+    confidential: bool = False
     corrects: Annotated[bool, described("It replaces an earlier result; `note` says why.")] = False
     replaces: Annotated[
         tuple[UUID, ...],

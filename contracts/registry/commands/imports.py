@@ -34,3 +34,4 @@ class StartImport(RegistryCommand[ImportReceipt]):
     present_rows: tuple[int, ...] | UnsetType = UNSET
     choice: TableChoice | UnsetType = UNSET
     grid: str | UnsetType = UNSET
+    estates: dict[str, str] | UnsetType = UNSET

@@ -104,6 +104,7 @@ class CanvassSummary(msgspec.Struct, frozen=True, kw_only=True):
     remaining: int
     is_ended: bool
     is_overdue: bool
+    refused: int = 0
 
 
 class CanvassView(CanvassSummary, frozen=True, kw_only=True):

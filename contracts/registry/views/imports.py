@@ -39,6 +39,12 @@ class RowMention(msgspec.Struct, frozen=True, kw_only=True):
     words: str
 
 
+class RowQuote(RowMention, frozen=True, kw_only=True):
+    """The name in a row, and a cell with a fault or a warning. Only an import with `ask` has them."""
+
+    column: str
+
+
 class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     """An import's progress and results.
 
@@ -64,13 +70,14 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     other_phones: Annotated[tuple[int, ...], described("Rows whose phone differs from the record.")] = ()
     new_places: NewPlaces | None = None
     warnings: Annotated[
-        tuple[RowFault, ...], described("Cells that are left out; their rows still count.")
+        tuple[RowFault, ...], described("Cells that are left out or need a look; their rows still count.")
     ] = ()
     warned: Annotated[int, described("How many rows have warnings.")] = 0
     completed: Annotated[int, described("How many of the known persons get facts that they lacked.")] = 0
     vacant: Annotated[int, described("How many flats are newly marked as empty.")] = 0
     questions: Annotated[tuple[int, ...], described("Faulty rows that `present_rows` can confirm.")] = ()
     mentions: tuple[RowMention, ...] = ()
+    quotes: tuple[RowQuote, ...] = ()
     match: TableMatch | None = None
 
 

@@ -95,6 +95,7 @@ class GrownBuilding(msgspec.Struct, frozen=True, kw_only=True):
     is_new: bool
     homes: Annotated[int, described("How many homes are new.")]
     resembles: Annotated[str | None, described("An estate nearby that a new name may be a misspelling of.")]
+    estate: Annotated[str, described("Its estate, as `estates` of an import names it.")] = ""
 
 
 class NewPlaces(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,13 +1,13 @@
 """Background imports of large files of persons and units."""
 
-from typing import Any
+from typing import Annotated, Any
 from uuid import UUID
 
 import msgspec
 from flask import Response, request
 
 from chassis.crypto.transit import Recipient, seal_for
-from chassis.refusal import NotFound
+from chassis.refusal import Invalid, NotFound
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
 from contracts.registry.views.imports import ImportReceipt, ImportView
@@ -30,6 +30,7 @@ routes = Routes("imports", "Long files of persons and units, imported in the bac
 
 _IMPORT = "/people/import-jobs/<uuid:import_id>"
 _EDITORS = only(Role.COMMITTEE, Role.CLERK, Role.OPERATOR)
+_EstateName = Annotated[str, msgspec.Meta(pattern=r"^[^\x00-\x1f]{1,200}$")]
 _CSV = "text/csv"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # Registry reads the file before it answers.
@@ -75,11 +76,20 @@ def start_import(form: dict[str, Any]) -> Response:
         raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
     if (choice := pop_choice(form)) != NO_CHOICE:
         form["choice"] = choice
+    if estates := form.pop("estates", None):
+        form["estates"] = _parse_estates(estates)
     message = StartImport(
         command_id=command, import_id=derived_id(command, "import"), content=content, **form
     )
     receipt = send_command(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/people/import-jobs/{receipt.import_id}")
+
+
+def _parse_estates(text: str) -> dict[str, str]:
+    try:
+        return msgspec.json.decode(text, type=dict[_EstateName, _EstateName])
+    except msgspec.DecodeError as error:
+        raise Invalid("give each misspelt estate with its right name", field="estates") from error
 
 
 @routes.view("GET", _IMPORT, _EDITORS, answer=ImportView, problems=("not_found",))

@@ -45,12 +45,14 @@ def test_a_long_file_is_encrypted_for_registry_and_followed_by_its_address(cell:
     assert registry.open(first.content, largest=100) == FILE
 
 
-def test_confirmed_rows_reach_registry_as_numbers(cell: Cell, clerk: str) -> None:
+def test_confirmed_rows_and_estates_reach_registry(cell: Cell, clerk: str) -> None:
     cell.rpc.tell("registry", "import_key", ImportKey(public=Recipient().public))
     receipt = ImportReceipt(import_id=IMPORT_ID, state=ImportState.QUEUED, rows=1)
     cell.rpc.tell("registry", "start_import", receipt)
-    hand_in(cell, clerk, FILE, present_rows="3,17", path="/people/import-jobs")
+    hand_in(cell, clerk, FILE, present_rows="3,17", estates='{"四旷":"四矿"}', path="/people/import-jobs")
     assert cell.rpc.last().command.present_rows == (3, 17)
+    assert cell.rpc.last().command.estates == {"四旷": "四矿"}
+    assert hand_in(cell, clerk, FILE, estates="[]", path="/people/import-jobs").status_code == 422
     assert hand_in(cell, clerk, FILE, present_rows="3,", path="/people/import-jobs").status_code == 422
 
 

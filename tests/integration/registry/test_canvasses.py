@@ -125,7 +125,7 @@ class TestRunningCanvass:
         assert (first.confidential, first.case_id) == (True, draft(estate, 0, by=COVER).case_id)
         give(estate, Result.FAILED, failed=(0,), case_id=first.case_id)
         assert draft(estate, 0).case_id is None
-        assert draft(estate, 0, 1).text.splitlines()[1:] == ["药品够用：否"]
+        assert draft(estate, 0, 1).text.splitlines() == ["不符合“药品够用”", TITLE]
         assert refused(lambda: draft(estate, 2)) == "invalid"
 
     def test_a_failure_after_a_mistaken_one_gets_its_own_case(self, estate: Database) -> None:
@@ -144,6 +144,27 @@ class TestRunningCanvass:
         )
         view = give(estate, Result.PASSED, corrects=True, note="点错了", replaces=(first.answer_id,))
         assert (view.counts.failed_by_question, view.targets[0].answers[1].note) == ((0, 1), NOTE)
+
+    def test_a_refusal_is_counted_apart(self, estate: Database) -> None:
+        assert give(estate, Result.REFUSED).refused == 1
+        assert give(estate, Result.PASSED, corrects=True, note="让进了").refused == 0
+
+    def test_the_centre_reads_a_finding_unless_the_worker_marks_it(self, estate: Database) -> None:
+        def notes() -> list[str]:
+            return [each.note for each in running(estate, CLERK)[0].targets[0].answers]
+
+        give(estate, Result.FAILED, failed=(0,), note=NOTE)
+        give(estate, Result.FAILED, failed=(0,), note="十度", corrects=True)
+        assert notes() == [NOTE, "十度"]
+        ((entry_id,),) = rows(estate, "SELECT entry_id FROM diary_entry")
+        do(
+            estate,
+            CorrectEntry(command_id=uuid4(), entry_id=entry_id, heard="儿子不给交费", confidential=True),
+            by=WORKER,
+        )
+        give(estate, Result.FAILED, failed=(0,), note=NOTE, corrects=True)
+        give(estate, Result.FAILED, failed=(1,), note=NOTE, confidential=True)
+        assert notes() == [""] * 4
 
     def test_a_note_follows_its_diary_entry(self, estate: Database) -> None:
         give(estate, Result.PASSED, note=NOTE)

@@ -137,7 +137,11 @@ def test_a_ledgers_columns_are_asked_for_once_and_its_words_are_stored_encrypted
     stored = rows(founded, "SELECT import_job::text, excerpts FROM import_job")
     assert not any("司马".encode() in text.encode() + excerpts for text, excerpts in stored)
     done = imported(founded, content, CLERK, present_rows=(5,), **terms)
-    assert (done.new, done.vacant, [each.code for each in done.warnings]) == (2, 1, ["date_left_out"])
+    assert (done.new, done.vacant, [each.code for each in done.warnings]) == (
+        2,
+        1,
+        ["date_left_out", "remark_left_out"],
+    )
     again = imported(founded, content, CLERK, choice=ask).match
     assert again is not None
     assert (again.sheet, again.missing) == (None, ())
@@ -244,3 +248,55 @@ def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
     finally:
         monkeypatch.undo()
         person_settings.cache_clear()
+
+
+class TestOnThePage:
+    def test_a_misspelt_estate_is_read_as_the_chosen_one(self, estate: Database) -> None:
+        content = a_csv(("网格", "住址", "姓名", "身份证号"), (1, "四旷小区1-1-101", "王小花", WIFE))
+        places = imported(estate, content, CLERK, dry_run=True).new_places
+        assert places is not None
+        assert [(each.estate, each.resembles) for each in places.items] == [("四旷小区", "四矿小区")]
+        assert imported(estate, content, CLERK, estates={"四旷小区": "四矿小区"}).new_places is None
+        assert rows(estate, "SELECT household FROM residence") == [(HOME,)]
+
+    def test_a_remark_gives_only_the_persons_own_care_needs(self, estate: Database) -> None:
+        imported(estate, her_row("残疾", ""), CLERK)
+        for heading, remark, completed, codes in (
+            ("备注", "独居 钥匙在对门", 1, ["remark_left_out"]),
+            ("备注", "配偶残疾", 0, ["care_left_out"]),
+            ("备注", "残疾（儿子）", 0, ["care_left_out"]),
+            ("配偶健康状况", "残疾", 0, ["care_left_out"]),
+            ("备注", "低保 已取消", 0, ["care_left_out"]),
+            ("备注", "低保", 1, []),
+        ):
+            found = imported(estate, her_row(heading, remark), CLERK, choice=ASK)
+            assert (found.completed, [each.code for each in found.warnings]) == (completed, codes), remark
+
+    def test_joining_people_whom_the_file_omits_is_pointed_out(self, estate: Database) -> None:
+        imported(estate, her_row("备注", ""), CLERK)
+        his = ("住址", "姓名", "身份证号"), (AT_HOME, "李建国", HUSBAND)
+        for content, codes in (
+            (a_csv(*his), ["home_occupied"]),
+            (a_csv(*his, (AT_HOME, "王小花", WIFE)), []),
+        ):
+            found = imported(estate, content, CLERK, choice=ASK, dry_run=True)
+            assert [each.code for each in found.warnings] == codes
+
+    def test_a_birth_month_or_a_damaged_number_keeps_nobody_out(self, estate: Database) -> None:
+        people = (AT_HOME, "白秀英", "1941.10", ""), (AT_HOME, "马强", "1990/1/2", "1.40303E+17")
+        content = a_csv(("住址", "姓名", "出生年月", "身份证号"), *people, (AT_HOME, "牛德旺", "1940.1", ""))
+        found = imported(estate, content, CLERK, choice=ASK, skip_faulty=True)
+        assert (found.new, [each.code for each in found.warnings]) == (2, ["day_assumed", "number_left_out"])
+        assert imported(estate, content, CLERK, choice=ASK, correct=True).faulty == 2
+
+    def test_a_fault_is_quoted_until_its_person_is_deleted(self, estate: Database) -> None:
+        imported(estate, her_row("备注", ""), CLERK)
+        ((person_id,),) = rows(estate, "SELECT person_id FROM residence")
+        receipt = started(estate, her_row("死亡日期", "前年"), CLERK, choice=ASK)
+        background.run_next(estate)
+        assert [(each.name, each.words) for each in seen(estate, receipt, CLERK).quotes] == [
+            ("王小花", "前年")
+        ]
+        with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
+            delete_person(uow, person_id, at=uow.now)
+        assert seen(estate, receipt, CLERK).quotes == ()

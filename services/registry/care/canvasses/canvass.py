@@ -22,11 +22,12 @@ from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.facts import BuildingPremises
 from services.offline import LONGEST_AGO, counted_at
 from services.registry.care.rounds.commitment import validate_due_date
+from services.registry.care.rounds.entry import Entry
 from services.wording import fit_text
 
 _RESULTS = {
     Result.PASSED: "全部正常",
-    Result.FAILED: "以下各项不符合",
+    Result.FAILED: "不符合",
     Result.NOT_HOME: "没人在",
     Result.REFUSED: "不愿接受排查",
     Result.GONE: "已关停、空置或迁走",
@@ -48,7 +49,10 @@ class Canvass(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
-    """A visit or a correction, with the diary entry and the case that it led to."""
+    """A visit or a correction, with the diary entry and the case that it led to.
+
+    `shared_at` is when it arrived, unless the worker keeps its note from the service centre.
+    """
 
     answer_id: UUID
     at: datetime
@@ -60,6 +64,7 @@ class Answer(msgspec.Struct, frozen=True, kw_only=True):
     entry_id: UUID
     case_id: UUID | None = None
     replaces: tuple[UUID, ...] = ()
+    shared_at: datetime | None = None
 
 
 class Target(msgspec.Struct, frozen=True, kw_only=True):
@@ -98,6 +103,19 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
         """Whether it needs no further visit."""
         return self.current is not None and self.current.result is not Result.NOT_HOME
 
+    @property
+    def is_refused(self) -> bool:
+        """Whether the worker was turned away, so that nothing was checked."""
+        return self.current is not None and self.current.result is Result.REFUSED
+
+    def is_marked(self, entry: Entry) -> bool:
+        """Return whether an entry is confidential by the worker's choice, and not just as a finding.
+
+        Correcting it in the diary and saving it as confidential is such a choice.
+        """
+        shared_at = next(each.shared_at for each in reversed(self.answers) if each.entry_id == entry.entry_id)
+        return entry.confidential and (shared_at is None or (entry.corrected_at or shared_at) > shared_at)
+
 
 def _weight(answer: Answer) -> tuple[bool, bool, datetime]:
     return answer.result is Result.FAILED, answer.result is not Result.NOT_HOME, answer.at
@@ -135,6 +153,7 @@ def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datet
         corrects=command.corrects,
         entry_id=uuid5(command.target_id, str(command.answer_id)),
         case_id=command.case_id or None,
+        shared_at=None if command.confidential else now,
     )
 
 
@@ -159,10 +178,11 @@ def case_id_of(target: Target, questions: tuple[int, ...]) -> UUID:
 
 def describe(canvass: Canvass, target: Target, answer: Answer) -> str:
     """Return an answer in words, for the diary and for a case. It does not name the person."""
-    premises = f"{target.premises.name} {target.premises.location}".strip() if target.premises else ""
-    heading = " · ".join(filter(None, (canvass.title, premises, _RESULTS[answer.result])))
-    questions = (f"{canvass.questions[each]}：否" for each in answer.failed)
-    return "\n".join(filter(None, (heading, *questions, answer.note)))
+    name, location = (target.premises.name, target.premises.location) if target.premises else ("", "")
+    failed = "".join(f"“{canvass.questions[each]}”" for each in answer.failed)
+    finding = _RESULTS[answer.result] + failed
+    lines = (f"{name} {finding}".strip(), f"{location} {canvass.title}".strip(), answer.note)
+    return "\n".join(filter(None, lines))
 
 
 def count(targets: Sequence[CanvassTargetView], *, questions: int) -> CanvassCounts:

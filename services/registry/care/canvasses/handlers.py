@@ -61,10 +61,18 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
     if all(each.answer_id != answer.answer_id for each in target.answers):
         (target,) = repository.follow_moves(uow.connection, [target])
         answer = replace(answer, replaces=tuple(each.answer_id for each in replaced_by(target, message)))
+        if _corrects_marked_entry(target, answer, uow):
+            answer = replace(answer, shared_at=None)
         entry_id = _write_diary(target, answer, uow, grid=grid, heard=describe(canvass, target, answer))
         answers = (*target.answers, replace(answer, entry_id=entry_id))
         uow.store(Targets).put(target.target_id, replace(target, answers=answers))
     return CanvassReceipt(canvass_id=canvass.canvass_id)
+
+
+def _corrects_marked_entry(target: Target, answer: Answer, uow: UnitOfWork) -> bool:
+    replaced = (each for each in target.answers if each.answer_id in answer.replaces)
+    entries = (uow.store(Entries).get(each.entry_id) for each in replaced)
+    return any(each and target.is_marked(each) for each in entries)
 
 
 def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, heard: str) -> UUID:
@@ -99,7 +107,9 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
         canvass_id=target.canvass_id,
         person_id=target.person_id or entry.person_id,
         case_id=answer.case_id or entry.case_id,
-        confidential=entry.confidential or (bool(answer.failed) and target.premises is None),
+        confidential=entry.confidential
+        or answer.shared_at is None
+        or (bool(answer.failed) and target.premises is None),
     )
     entries.put(entry_id, tied)
     return entry_id

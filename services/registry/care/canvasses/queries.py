@@ -32,6 +32,7 @@ from contracts.registry.views.canvasses import (
     CanvassView,
     RunningCanvasses,
 )
+from contracts.vocabulary import Role
 from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.canvass import (
     Answer,
@@ -147,6 +148,7 @@ def _summary(canvass: Canvass, found: Progress, today: date) -> CanvassSummary:
         due_on=canvass.due_on,
         total=found.total,
         remaining=found.remaining,
+        refused=found.refused,
         is_ended=found.is_ended,
         is_overdue=not found.is_ended and found.remaining > 0 and canvass.due_on < today,
     )
@@ -182,13 +184,13 @@ def _read_on_record(database: Database, principal: Principal, found: Progress) -
 def _with_diary_notes(
     connection: Connection, principal: Principal, canvass: Canvass, targets: Sequence[Target]
 ) -> list[Target]:
-    """Return the targets with their notes as the diary shows them to the caller today."""
+    """Return the targets with their notes as the diary has them today. The centre reads findings too."""
     entries = rounds.Entries.find(connection, [given.entry_id for each in targets for given in each.answers])
 
     def note_of(target: Target, given: Answer) -> str:
         entry = entries.get(given.entry_id)
         if entry is None or (
-            entry.confidential
+            (target.is_marked(entry) if principal.has(Role.CLERK) else entry.confidential)
             and not may_read_confidential(principal, grid=entry.grid, author=entry.written_by)
         ):
             return ""

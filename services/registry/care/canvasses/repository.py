@@ -58,6 +58,7 @@ targets = sa.Table(
     sa.Column("premises", BYTEA),
     sa.Column("answers", BYTEA, nullable=False),
     sa.Column("is_done", sa.Boolean, nullable=False),
+    sa.Column("is_refused", sa.Boolean, nullable=False),
 )
 
 _BUILDINGS = sa.text("""
@@ -91,7 +92,8 @@ WHERE canvass_id = :canvass_id AND building = ANY(:buildings) AND NOT is_done AN
 """)  # noqa: S608 - a constant
 _PROGRESS = sa.text(f"""
 SELECT canvass_id, array_agg(DISTINCT building ORDER BY building), bool_and(ended_at IS NOT NULL),
-    count(target_id), count(*) FILTER (WHERE NOT is_done AND NOT ({_HAS_LEFT}))
+    count(target_id), count(*) FILTER (WHERE NOT is_done AND NOT ({_HAS_LEFT})),
+    count(*) FILTER (WHERE is_refused)
 FROM canvass_part JOIN place ON code = building LEFT JOIN canvass_target t USING (canvass_id, building)
 WHERE parent = ANY(:grids) AND (CAST(:only AS uuid) IS NULL OR canvass_id = :only)
 AND (NOT :running OR ended_at IS NULL) GROUP BY canvass_id
@@ -124,6 +126,7 @@ class Progress(NamedTuple):
     is_ended: bool
     total: int
     remaining: int
+    refused: int
 
 
 class Canvasses(SealedStore[UUID, Canvass], table=canvasses, upsert=True):

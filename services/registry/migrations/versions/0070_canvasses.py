@@ -20,7 +20,7 @@ TABLES = {
     "canvass_target": """
         target_id uuid PRIMARY KEY, canvass_id uuid NOT NULL REFERENCES canvass ON DELETE CASCADE,
         building text NOT NULL, household text, person_id uuid, premises bytea, answers bytea NOT NULL,
-        is_done boolean NOT NULL
+        is_done boolean NOT NULL, is_refused boolean NOT NULL
     """,
 }
 INDEXES = (

@@ -20,6 +20,7 @@ CHOICES = """
 ALTER TABLE import_job
     ADD COLUMN IF NOT EXISTS choice jsonb NOT NULL DEFAULT '{}',
     ADD COLUMN IF NOT EXISTS grid text,
+    ADD COLUMN IF NOT EXISTS estates jsonb NOT NULL DEFAULT '{}',
     ADD COLUMN IF NOT EXISTS excerpts bytea
 """
 
@@ -30,5 +31,5 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    op.execute("ALTER TABLE import_job DROP COLUMN choice, DROP COLUMN grid, DROP COLUMN excerpts")
+    op.execute("ALTER TABLE import_job DROP choice, DROP grid, DROP estates, DROP excerpts")
     op.execute("DROP TABLE column_mapping")

@@ -32,13 +32,14 @@ from contracts.registry.views.imports import (
     ImportState,
     ImportView,
     RowMention,
+    RowQuote,
 )
 from contracts.registry.views.people import ImportKind
 from contracts.tables import NO_CHOICE, TableChoice
 from services.registry.residents.imports import job as imports
 from services.registry.residents.imports import jobs, mappings, repository
 from services.registry.residents.imports.errors import NotFinished
-from services.registry.residents.imports.excerpts import open_excerpts, seal_excerpts
+from services.registry.residents.imports.excerpts import open_excerpts, quotes_in, seal_excerpts
 from services.registry.residents.imports.handlers import write
 from services.registry.residents.imports.job import LARGEST_BYTES, MOST_ROWS, MOST_TRIES, Excerpts, Job
 from services.registry.residents.imports.jobs import Jobs
@@ -140,7 +141,8 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
         community,
         local_day(uow.now),
         frozenset(job.present_rows),
-        completes=job.choice.ask,
+        is_previewed=job.choice.ask,
+        estates=job.estates,
     )
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
@@ -151,13 +153,16 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
     result = seal_for(_registry_recipient().public, result_file(table, lines, plan.report, job))
     asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
     mentions = mentions_in(table, job.kind, asked) if job.dry_run else ()
-    return imports.finish(_with_excerpts(job, match, mentions), plan.report, result, now=uow.now)
+    ended = imports.finish(job, plan.report, result, now=uow.now)
+    return _with_excerpts(ended, match, mentions, quotes_in(table, lines, ended.report or plan.report))
 
 
-def _with_excerpts(job: Job, match: Match, mentions: tuple[RowMention, ...] = ()) -> Job:
+def _with_excerpts(
+    job: Job, match: Match, mentions: tuple[RowMention, ...] = (), quotes: tuple[RowQuote, ...] = ()
+) -> Job:
     if not job.choice.ask:
         return job
-    excerpts = Excerpts(match=match.view(read_as), mentions=mentions)
+    excerpts = Excerpts(match=match.view(read_as), mentions=mentions, quotes=quotes)
     return msgspec.structs.replace(job, excerpts=seal_excerpts(excerpts))
 
 

@@ -48,12 +48,13 @@ class Faults:
             self._cells.add((row, column))
 
     def warn(self, row: int, column: str, code: str) -> None:
-        """Record that a row is imported without one of its cells."""
+        """Record that a row is imported although one of its cells is left out or needs a look."""
         self._warnings.append(RowFault(row=row, column=column, code=code))
 
     def warnings(self) -> tuple[RowFault, ...]:
-        """Return the warnings about rows without a fault."""
-        return tuple(each for each in self._warnings if not self.of(each.row))
+        """Return the warnings about rows without a fault; the many about plain remarks come last."""
+        found = (each for each in self._warnings if not self.of(each.row))
+        return tuple(sorted(found, key=lambda each: each.code == "remark_left_out"))
 
     def of(self, row: int, *columns: str) -> bool:
         """Return whether a row has a fault; if `columns` are given, only faults in those columns count."""

@@ -61,6 +61,7 @@ _ANSWERS = dict.fromkeys(["是", "有", "√", "✓", "✔", "☑", "1", "y", "y
 _SEPARATORS = re.compile(r"[\s,，、;；/|+()（）。]+")
 _ORDINARY = re.compile("(普通|一般|常住)(居民|人员|人口)?")
 _ENDED = re.compile("取消|停[发保止]|退[出保]|注销|申请|待|^(否|不是)$")
+_DOUBTED = re.compile("[?？否非曾原]|疑似|以前|已停|康复|(?<!\\w)无(?!\\w)|[夫妻父母兄弟姐妹]")
 _PHONE = re.compile(r"\+?\d[\d -]{6,}\d")
 
 
@@ -78,6 +79,21 @@ def parse_facts(line: Line, *, demo: bool) -> tuple[PersonFacts, list[str]]:
             if value or column not in _FIELD_OF_COLUMN:
                 facts[field] = facts.get(field) or value
     return PersonFacts(**facts), unread
+
+
+def split_remark(text: str) -> tuple[dict[str, str], str]:
+    """Return the words that open a remark and plainly state a fact, by field, and the rest of it."""
+    words = [word for word in _SEPARATORS.split(text) if word]
+    stated: dict[str, str] = {}
+    if not _DOUBTED.search(text) and not any(map(_ENDED.search, words)):
+        while words and (fact := _parse_word("remark", words[0])) and fact[0] != "sex":
+            stated[fact[0]] = words.pop(0)
+    return stated, " ".join(words)
+
+
+def mentions_care(text: str) -> bool:
+    """Return whether a text mentions anybody's care need."""
+    return any(pattern.search(text) for field, _, pattern in _WORDS if field in CARE_NEEDS)
 
 
 def _parse_cell(field: str, text: str) -> list[tuple[str, Any] | None]:

@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.intake.commands.exports import Language
 from contracts.registry.commands.imports import StartImport
-from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView, RowMention
+from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView, RowMention, RowQuote
 from contracts.registry.views.people import ImportKind, ImportReport
 from contracts.retention import period_of
 from contracts.tables import NO_CHOICE, TableChoice, TableMatch
@@ -35,6 +35,7 @@ class Excerpts(msgspec.Struct, frozen=True, kw_only=True):
 
     match: TableMatch | None = None
     mentions: tuple[RowMention, ...] = ()
+    quotes: tuple[RowQuote, ...] = ()
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
@@ -59,6 +60,7 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
     present_rows: tuple[int, ...] = ()
     choice: TableChoice = NO_CHOICE
     grid: str | None = None
+    estates: dict[str, str] = {}
     excerpts: bytes | None = None
     report: ImportReport | None = None
     content: bytes | None = None
@@ -96,6 +98,7 @@ def new_job(command: StartImport, principal: Principal, *, rows: int, under_way:
         present_rows=command.present_rows or (),
         choice=command.choice or NO_CHOICE,
         grid=command.grid or None,
+        estates=command.estates or {},
         content=command.content,
     )
 
@@ -150,6 +153,7 @@ def view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
         vacant=report.vacant,
         match=excerpts.match,
         mentions=excerpts.mentions,
+        quotes=excerpts.quotes,
         columns=report.columns,
         passed_over=report.passed_over,
         other_phones=report.other_phones,

@@ -93,6 +93,19 @@ def check(
     return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()])
 
 
+def warn_of_occupied_homes(rows: Sequence[Newcomer], register: Register, faults: Faults) -> None:
+    """Warn about each row whose home has residents on record, none of whom the file names."""
+    occupied = register.households() - {
+        each.household
+        for each in rows
+        for known in register.at_home(each.household, each.person.name)
+        if known.household == each.household
+    }
+    for each in rows:
+        if each.household in occupied:
+            faults.warn(each.row, "home", "home_occupied")
+
+
 def _match_fault(
     each: Newcomer, found: RegisteredPerson | None, done: set[UUID], doubts: AmbiguityResolver
 ) -> tuple[str, str] | None:

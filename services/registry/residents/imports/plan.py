@@ -25,6 +25,7 @@ from services.registry.residents.imports.merged import fill_households
 from services.registry.residents.imports.newcomer import Newcomer, parse_newcomer
 from services.registry.residents.imports.persons import ExistingRecords
 from services.registry.residents.imports.presence import read_as
+from services.registry.residents.imports.salvage import salvage
 from services.registry.residents.imports.screening import screen_owners, screen_residents
 from services.registry.residents.imports.units import Deed
 from services.registry.residents.imports.vacancies import flats_to_mark
@@ -43,8 +44,9 @@ class ImportOptions(NamedTuple):
     """The options of a comparison: the kind of file, whether to correct, the community and the date.
 
     Without a community, the file may be about the whole district. `present_rows` are the rows whose
-    people are confirmed to be present, whatever a remark mentions. With `completes`, people on
-    record get the facts that they lack.
+    people are confirmed to be present, whatever a remark mentions. If somebody reads the warnings first
+    (`is_previewed`), remarks and incomplete cells are used, and people on record get the facts that they
+    lack. `estates` gives the right name for each misspelt one.
     """
 
     kind: ImportKind
@@ -52,7 +54,8 @@ class ImportOptions(NamedTuple):
     community: str | None
     today: date
     present_rows: frozenset[int] = frozenset()
-    completes: bool = False
+    is_previewed: bool = False
+    estates: Mapping[str, str] = {}
 
 
 class Plan(NamedTuple):
@@ -88,7 +91,13 @@ def compare_rows(
     """Compare rows with the data on record and return the plan."""
     faults = Faults()
     placed = place_rows(
-        connection, lines, faults, kind=terms.kind, community=terms.community, today=terms.today
+        connection,
+        lines,
+        faults,
+        kind=terms.kind,
+        community=terms.community,
+        today=terms.today,
+        estates=terms.estates,
     )
     compare = _compare_units if terms.kind is ImportKind.UNITS else _compare_persons
     found = compare(connection, table, placed, terms, faults, pace=pace)
@@ -127,15 +136,19 @@ def _compare_persons(
     lines = screen_residents(
         pace(placed.lines), table.columns, faults, present_rows=terms.present_rows, demo=demo
     )
+    if terms.is_previewed:
+        lines = salvage(lines, table.columns, faults, correct=terms.correct)
     parsed = (parse_newcomer(line, faults, demo=demo, today=today) for line in lines)
     newcomers = YieldingList(
         each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
     )
     known = _load_existing(connection, newcomers, placed.new_households())
+    if terms.is_previewed:
+        persons.warn_of_occupied_homes(newcomers, known.register, faults)
     new, changes, other_phones, completions = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
-    completions = completions if terms.completes else []
+    completions = completions if terms.is_previewed else []
     vacant = flats_to_mark(connection, placed, faults)
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
     passed_over = tuple(sorted((*report.passed_over, *(line.number for line in placed.vacant))))

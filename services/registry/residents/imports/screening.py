@@ -21,7 +21,7 @@ _OTHERS = (
     "儿子|女儿|子女|[长次其][子女]|儿媳|女婿|[孙侄][子女]"
     "|老伴|配偶|丈夫|妻子|[父母]亲|家属|亲属|邻居|监护人|房东"
 )
-_SOMEBODY_ELSE = re.compile(_OTHERS)
+SOMEBODY_ELSE = re.compile(_OTHERS)
 _BORROWED = re.compile(rf"({_OTHERS}|非本人)的?(电话|手机|号码)|(电话|手机号?|号码)[是为系]其?({_OTHERS})")
 _NUMBER = re.compile(r"\d{7,}")
 
@@ -48,7 +48,7 @@ def screen_residents(
     """Yield the rows of a roster without unusable phones and relations; record faults and warnings."""
     reader = PresenceReader(columns, RESIDENTS)
     of_others = [
-        each.position for each in columns if _SOMEBODY_ELSE.search(each.heading) and each.name == "phone"
+        each.position for each in columns if SOMEBODY_ELSE.search(each.heading) and each.name == "phone"
     ]
     for line, absence in map(reader.read, lines):
         # A row with a date of death never makes a resident, and may record the death of one.
@@ -110,7 +110,7 @@ def _is_borrowed(line: Line, phone: str | None, reader: PresenceReader, of_other
     Its holder could sign in and vote as this person. `of_others` are the columns with such a heading.
     """
     cell = line.cells["phone"]
-    if _SOMEBODY_ELSE.search(cell.text) or any(cell in line.row[at : at + 1] for at in of_others):
+    if SOMEBODY_ELSE.search(cell.text) or any(cell in line.row[at : at + 1] for at in of_others):
         return True
     remarks = (compact(text).replace("-", "") for _, text in reader.notes(line))
     # A remark with another number is about that number.

@@ -13,7 +13,10 @@ export const targetPlace = ({ premises, person, address }: CanvassTargetView): s
 export const resultName = (result: keyof typeof t.results | null, { subject }: CanvassSummary): string =>
   result === 'gone' ? t.gone[subject] : t.results[result ?? 'unvisited']
 
-export const formatProgress = ({ total, remaining }: CanvassSummary): string => t.progress(total - remaining, total)
+export const formatProgress = ({ total, remaining, refused = 0 }: CanvassSummary): string =>
+  [t.progress(total - remaining - refused, total), refused && `${t.results.refused} ${refused}`]
+    .filter(Boolean)
+    .join(' · ')
 
 export const formatTerms = (canvass: CanvassSummary): string =>
   [canvass.office, t.due(formatFullDate(canvass.due_on)), canvass.is_overdue && t.overdue].filter(Boolean).join(' · ')

@@ -17,7 +17,7 @@ const zh = {
   overdue: '已超期',
   unlisted: '台账里没有',
   correction: '更正',
-  failedQuestion: (question: string): string => `${question}：否`,
+  failedQuestion: (question: string): string => `不符合“${question}”`,
   openCase: '查看案件',
   building: '楼栋',
 }
@@ -39,7 +39,7 @@ const en: typeof zh = {
   overdue: 'Overdue',
   unlisted: 'Not in the register',
   correction: 'Correction',
-  failedQuestion: question => `${question}: no`,
+  failedQuestion: question => `Not met: ${question}`,
   openCase: 'Open the case',
   building: 'Building',
 }

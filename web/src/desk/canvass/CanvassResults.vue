@@ -39,7 +39,8 @@ const exportLatest = (write: typeof exportTotals) =>
 
 const toggleEnded = (shown: CanvassView) =>
   action.run(async () => {
-    if (!shown.is_ended && shown.remaining && !confirm(t.confirmEnd(shown.remaining))) return
+    const unchecked = shown.remaining + shown.counts.refused
+    if (!shown.is_ended && unchecked && !confirm(t.confirmEnd(unchecked))) return
     await api.post(url('/canvasses/{canvass_id}/ending', shown), { reopens: shown.is_ended })
     await query.refresh()
     emit('changed')

@@ -33,8 +33,8 @@ const zh = {
   register: '加入台账',
   unregister: '从台账中去掉',
   columns: ['名称', '类型', '地址', '结果', '日期'],
-  yes: '是',
-  no: '否',
+  yes: '符合',
+  no: '不符合',
 }
 
 const en: typeof zh = {
@@ -71,8 +71,8 @@ const en: typeof zh = {
   register: 'Add to the register',
   unregister: 'Remove from the register',
   columns: ['Name', 'Kind', 'Address', 'Result', 'Date'],
-  yes: 'Yes',
-  no: 'No',
+  yes: 'Met',
+  no: 'Not met',
 }
 
 export const t = bilingual(zh, en)

@@ -22,6 +22,7 @@ import {
   job,
   clearImport,
   restoreImport,
+  type ImportAnswers,
 } from './job'
 import { gridWithCommunity } from './preview'
 import { t } from './words'
@@ -81,8 +82,8 @@ function onOptionChange() {
   if (source.value && job.value?.dry_run !== false) void importing.run(() => check(source.value!))
 }
 
-async function checkAgain(presentRows: number[]) {
-  await startImport({ ...checkedFile.value!, presentRows }, { dry_run: true, skip_faulty: true })
+async function checkAgain(answers: ImportAnswers) {
+  await startImport({ ...checkedFile.value!, ...answers }, { dry_run: true, skip_faulty: true })
   void pollImport(polling.signal)
 }
 
@@ -141,10 +142,11 @@ async function importCheckedFile() {
           :job="job"
           :has-file="!!checkedFile"
           :present-rows="checkedFile?.presentRows ?? []"
+          :estates="checkedFile?.estates"
           :busy="importing.busy"
           :is-unanswered="isUnanswered"
           @confirm="importing.run(importCheckedFile)"
-          @answer="rows => importing.run(() => checkAgain(rows))"
+          @answer="answers => importing.run(() => checkAgain(answers))"
         />
       </ImportFlow>
     </template>

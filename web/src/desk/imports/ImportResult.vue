@@ -2,9 +2,11 @@
 import { computed, ref } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
+import ChoiceField from '../../forms/ChoiceField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { inChinese } from '../../words/words'
 import { t as frameWords } from '../frame/words'
+import type { ImportAnswers } from './job'
 import NewPlaces from './NewPlaces.vue'
 import { groupRowsByError, missingColumns, rowErrors } from './preview'
 import RowQuestions from './RowQuestions.vue'
@@ -16,15 +18,27 @@ const props = defineProps<{
   hasFile: boolean
   /** The rows that had been confirmed when the file was checked. */
   presentRows: number[]
+  estates?: Record<string, string> | undefined
   busy: boolean
   /** The real import was sent but has had no response, so `job` is still the dry run. */
   isUnanswered: boolean
 }>()
-const emit = defineEmits<{ confirm: []; answer: [presentRows: number[]] }>()
+const emit = defineEmits<{ confirm: []; answer: [answers: ImportAnswers] }>()
 
 const tickedRows = ref([...props.presentRows])
+const chosenEstates = ref<Record<string, string>>({ ...props.estates })
+/** Each doubtful name with the one that it resembles. Corrected names stay, so that the answer can be changed. */
+const similarEstates = computed(() => {
+  const similar = new Map(Object.entries(props.estates ?? {}).filter(([written, meant]) => written !== meant))
+  for (const { estate, resembles } of props.job.new_places?.items ?? []) {
+    if (estate && resembles) similar.set(estate, resembles)
+  }
+  return similar
+})
+const hasOpenEstates = computed(() => [...similarEstates.value.keys()].some(each => !chosenEstates.value[each]))
 const hasNewAnswers = computed(
   () =>
+    Object.entries(chosenEstates.value).some(([written, meant]) => props.estates?.[written] !== meant) ||
     tickedRows.value.length !== props.presentRows.length ||
     tickedRows.value.some(row => !props.presentRows.includes(row)),
 )
@@ -60,6 +74,16 @@ const hasMoreErrors = computed(
     [...rowsByError.value.values()].some(rows => rows.length > MAX_ROWS_PER_ERROR),
 )
 const formatRows = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
+/** Name the first rows that have a message, each with its person and cell. */
+function quoteRows(text: string, rows: number[]): string[] {
+  const { faults, warnings = [], quotes = [] } = props.job
+  const column = [...faults, ...warnings].find(each => each.text === text)?.column
+  const labels = rows.slice(0, MAX_ROWS_PER_ERROR).map(row => {
+    const quote = quotes.find(each => each.row === row && each.column === column)
+    return t.mention(row, quote?.name ?? '', quote?.words ?? '')
+  })
+  return rows.length > labels.length ? [...labels, '…'] : labels
+}
 const skippedRowsText = computed(
   () =>
     formatRows(props.job.passed_over.slice(0, MAX_LISTED_ROWS)) +
@@ -76,7 +100,7 @@ const skippedRowsText = computed(
         {{ hasChanges ? t.nothingSaved : t.nothingNew }} {{ canImport && !hasFile ? t.chooseAgain : '' }}
       </p>
       <p v-for="each in missingColumnNames" :key="each" class="fault">{{ t.missing[each] }}</p>
-      <p v-if="canImport && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
+      <p v-if="canImport && hasFile && hasOpenEstates" class="fault">{{ t.mayBeMisspelt }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
@@ -92,11 +116,10 @@ const skippedRowsText = computed(
       <p>
         <strong>{{ t.warned(job.warned) }}</strong>
       </p>
-      <p v-for="[text, rows] in rowsByWarning" :key="text">
-        {{
-          t.inRows(text, formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) + (rows.length > MAX_ROWS_PER_ERROR ? '…' : ''))
-        }}
-      </p>
+      <template v-for="[text, rows] in rowsByWarning" :key="text">
+        <p>{{ text }}</p>
+        <p v-for="each in quoteRows(text, rows)" :key="each" class="soft">{{ each }}</p>
+      </template>
       <p v-if="canDownload">
         <a :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.downloadWarned }}</a>
       </p>
@@ -109,18 +132,28 @@ const skippedRowsText = computed(
       :questions="questions"
       :disabled="busy"
     />
+    <template v-if="job.dry_run && hasFile">
+      <ChoiceField
+        v-for="[written, similar] in similarEstates"
+        :key="written"
+        :model-value="chosenEstates[written] ?? ''"
+        :label="t.isSameEstate(written, similar)"
+        :options="{ [similar]: t.useEstate(similar), [written]: t.newEstate }"
+        @update:model-value="chosenEstates[written] = $event"
+      />
+    </template>
     <div class="actions">
       <button
         v-if="hasNewAnswers"
         type="button"
         class="button main"
         :disabled="busy"
-        @click="emit('answer', tickedRows)"
+        @click="emit('answer', { presentRows: tickedRows, estates: { ...chosenEstates } })"
       >
         {{ t.checkAgain }}
       </button>
       <button
-        v-else-if="canImport && hasFile"
+        v-else-if="canImport && hasFile && !hasOpenEstates"
         type="button"
         class="button main"
         :disabled="busy"
@@ -148,7 +181,7 @@ const skippedRowsText = computed(
         <tbody>
           <tr v-for="[text, rows] in rowsByError" :key="text">
             <td>
-              {{ formatRows(rows.slice(0, MAX_ROWS_PER_ERROR)) }}{{ rows.length > MAX_ROWS_PER_ERROR ? '…' : '' }}
+              <p v-for="each in quoteRows(text, rows)" :key="each">{{ each }}</p>
             </td>
             <td>{{ text }}</td>
           </tr>
@@ -202,6 +235,6 @@ caption {
   justify-items: start;
 }
 th:first-child {
-  width: 8rem;
+  width: 40%;
 }
 </style>

@@ -34,7 +34,7 @@ const unlistedHomeCount = computed(() =>
           <td>
             {{ building.name }}
             <span v-if="!building.is_new" class="soft">{{ t.knownBuilding }}</span>
-            <p v-if="building.resembles" class="fault">{{ t.resembles(building.resembles) }}</p>
+            <p v-if="building.resembles && !isSaved" class="fault">{{ t.resembles(building.resembles) }}</p>
           </td>
           <td>{{ gridWithCommunity(building) }}</td>
           <td>{{ building.homes }}</td>

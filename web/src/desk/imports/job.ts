@@ -18,7 +18,11 @@ export interface ImportFile {
   correct: boolean
   /** The rows whose people are confirmed to be present, whatever a remark mentions. */
   presentRows?: number[]
+  /** The right name of each doubtful estate; its own, if it is really new. */
+  estates?: Record<string, string>
 }
+
+export type ImportAnswers = Pick<ImportFile, 'presentRows' | 'estates'>
 
 const POLL_MS = 1000
 const UPLOAD_TIMEOUT_S = 180
@@ -66,11 +70,12 @@ export async function restoreImport(): Promise<void> {
 
 /** Upload a file and start its job. Throws: Problem, Unreachable. */
 export async function startImport(upload: ImportFile, mode: { dry_run: boolean; skip_faulty: boolean }): Promise<void> {
-  const { source, presentRows, ...options } = upload
+  const { source, presentRows, estates = {}, ...options } = upload
   const body = buildUpload(source, {
     ...options,
     ...mode,
     present_rows: presentRows,
+    estates: JSON.stringify(estates),
     language: inChinese() ? 'zh' : 'en',
   })
   const previousId = submittedDryRunId.value

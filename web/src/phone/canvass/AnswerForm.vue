@@ -7,6 +7,7 @@ import AnswerHistory from '../../care/canvass/AnswerHistory.vue'
 import { resultName, targetName, targetPlace } from '../../care/canvass/labels'
 import DangerWarning from '../../danger/DangerWarning.vue'
 import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -23,7 +24,7 @@ const OTHER_RESULTS = ['not_home', 'gone', 'refused'] as const
 
 const form = useForm({
   draft: `canvass ${props.target.target_id}`,
-  initial: { failed: [...props.target.failed], note: '' },
+  initial: { failed: [...props.target.failed], note: '', confidential: false },
   files: ['evidence'],
 })
 const { values, files } = form
@@ -81,6 +82,7 @@ async function save() {
       v-bind="AnswerCanvassLimits.note"
       :required="corrects"
     />
+    <CheckboxField v-if="makesCase && !target.premises" v-model="values.confidential" :label="t.hideNote" />
     <DangerWarning :text="values.note" />
     <template v-if="makesCase">
       <Photos v-model="files.evidence" :label="t.photo" compact />

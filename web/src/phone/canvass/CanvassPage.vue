@@ -31,7 +31,7 @@ const matches = (each: CanvassTargetView) =>
   ['', each.building].includes(building.value) &&
   `${targetName(each)} ${targetPlace(each)}`.toLowerCase().includes(searchText.value.toLowerCase())
 const groups = computed(() =>
-  (['toVisit', 'again', 'done'] as const)
+  (['toVisit', 'again', 'refused', 'done'] as const)
     .map(name => ({
       name,
       targets: canvass.value?.targets.filter(each => groupOf(each) === name && matches(each)) ?? [],

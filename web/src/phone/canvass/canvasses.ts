@@ -11,7 +11,8 @@ import { redactCanvasses } from './offlineCopy'
 export const isDone = ({ result }: CanvassTargetView): boolean => !!result && result !== 'not_home'
 
 /** Whoever was not in goes to the end of today's list, and back into place tomorrow. */
-export function groupOf(target: CanvassTargetView): 'toVisit' | 'again' | 'done' {
+export function groupOf(target: CanvassTargetView): 'toVisit' | 'again' | 'refused' | 'done' {
+  if (target.result === 'refused') return 'refused'
   if (isDone(target)) return 'done'
   return target.answers.some(({ day }) => day === localDay()) ? 'again' : 'toVisit'
 }
@@ -67,6 +68,7 @@ export function withOutbox(canvass: CanvassView, outbox: Entry[]): CanvassView {
     targets,
     total: targets.length,
     remaining,
+    refused: targets.filter(each => each.result === 'refused').length,
     is_overdue: remaining > 0 && canvass.due_on < localDay(),
   }
 }

@@ -54,17 +54,23 @@ class _Unplaced(Unreadable):
 
 
 def place(
-    rows: Mapping[int, Written], directory: Directory, faults: Faults, *, community: str | None
+    rows: Mapping[int, Written],
+    directory: Directory,
+    faults: Faults,
+    *,
+    community: str | None,
+    estates: Mapping[str, str] | None = None,
 ) -> dict[int, str]:
     """Return the code of each row's home, adding missing places to the directory; faults are recorded.
 
     `community` is the only one that the rows may name, or None for the whole district.
+    `estates` gives the right name for each misspelt one.
     """
     wanted: dict[Written, _Wanted] = {}
     refused: dict[Written, Unreadable] = {}
     for written in iter_yielding(dict.fromkeys(rows.values())):
         try:
-            wanted[written] = _read(written, directory.areas, community)
+            wanted[written] = _read(written, directory.areas, community, estates or {})
         except Unreadable as error:
             refused[written] = error
     finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
@@ -84,8 +90,10 @@ def _gaps(wanted: _Wanted) -> tuple[bool, ...]:
     return not wanted.address.estate, wanted.grid is None, not wanted.address.doorway
 
 
-def _read(written: Written, areas: Areas, own: str | None) -> _Wanted:
+def _read(written: Written, areas: Areas, own: str | None, estates: Mapping[str, str]) -> _Wanted:
     named, address = _address(written, areas)
+    if meant := estates.get(address.estate):
+        address = address._replace(estate=_printable(meant))
     if written.community:
         named = [each.code for each in areas.names.communities(written.community[:LONGEST])]
         if not named:

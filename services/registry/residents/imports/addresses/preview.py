@@ -43,6 +43,7 @@ def preview(directory: Directory) -> NewPlaces | None:
                 is_new=each.code in new,
                 homes=homes[each],
                 resembles=similar.get(each.code),
+                estate=directory.estates.get(each.code, ""),
             )
             for each in listed[:MOST_LISTED]
         ),

@@ -60,6 +60,7 @@ def place_rows(
     kind: ImportKind,
     community: str | None,
     today: date,
+    estates: Mapping[str, str] | None = None,
 ) -> Placed:
     """Find the home of each row that has an address and no code of a place; faults are recorded."""
     lines, columns = YieldingList(lines), _CODES[kind]
@@ -70,7 +71,7 @@ def place_rows(
     if not written:
         return Placed(lines)
     directory = repository.directory_of(connection, today)
-    homes = place(written, directory, faults, community=community)
+    homes = place(written, directory, faults, community=community, estates=estates)
     vacant = set[int]()
     if kind is ImportKind.PERSONS:
         vacant = {line.number for line in lines if line.number in homes and _is_vacant(line)}

@@ -12,7 +12,7 @@ const zh = {
   unused: '（不用）',
   missing: (fields: string[]): string => `请在下面选出哪一列是“${fields.join('”和“')}”。`,
   working: '正在处理…',
-  notes: { remark: '备注（只检查，不保存）', status: '人员状态（只检查，不保存）' } as Record<string, string>,
+  notes: { remark: '备注（不保存原文）', status: '人员状态（只检查，不保存）' } as Record<string, string>,
 }
 
 const en: typeof zh = {
@@ -27,7 +27,7 @@ const en: typeof zh = {
   unused: '(not used)',
   missing: fields => `Choose the column for “${fields.join('” and “')}” below.`,
   working: 'Working…',
-  notes: { remark: 'remark (checked, not stored)', status: 'status (checked, not stored)' },
+  notes: { remark: 'remark (its text is not stored)', status: 'status (checked, not stored)' },
 }
 
 /** The texts of the steps that all imports share. */
