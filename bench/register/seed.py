@@ -44,7 +44,6 @@ def seed(connection: psycopg.Connection, *, persons: int, in_community: int) -> 
         for person_id, home in zip(ids, homes, strict=True)
     )
     _copy(connection, "residence", residences)
-    connection.execute("ANALYZE place, person, residence")
 
 
 def _add_home(number: int, grids: Sequence[str], places: dict[str, Row]) -> str:
@@ -99,3 +98,7 @@ if __name__ == "__main__":
     with psycopg.connect(Settings.from_env().database_url.replace("+psycopg", "")) as registry:
         registry.execute("SET statement_timeout = 0; SET idle_in_transaction_session_timeout = 0")
         seed(registry, persons=int(sys.argv[1]), in_community=int(sys.argv[2]))
+        registry.commit()
+        # Otherwise autovacuum would do this during the measurement.
+        registry.autocommit = True
+        registry.execute("VACUUM ANALYZE place, person, residence")
