@@ -40,7 +40,7 @@ _COVER = {"grid": "c02-g01", "account_id": "0195a1b2-7c3d-7e4f-8a5b-6c7d8e9f0a1b
     body=body_of(FindGridResidents),
     answer=GridResidents,
     keyed=False,
-    problems=("unknown_household",),
+    problems=("not_found",),
     example={"name": "张"},
 )
 def find_grid_residents(body: dict[str, Any]) -> Response:

@@ -111,10 +111,7 @@ def test_a_worker_finds_and_rings_only_her_own_residents_and_they_see_it(estate)
     other = replace(AS_WORKER, principal=NEIGHBOUR)
     assert find_residents(estate, other, search).items == ()
     assert refused(lambda: reveal_phone(estate, other, call)) == "not_found"
-    assert (
-        refused(lambda: find_residents(estate, other, FindGridResidents(household=HOME)))
-        == "unknown_household"
-    )
+    assert refused(lambda: find_residents(estate, other, FindGridResidents(household=HOME))) == "not_found"
 
 
 @pytest.mark.parametrize(

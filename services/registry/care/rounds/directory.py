@@ -18,6 +18,7 @@ from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.authority import require_carer, worked_grids
 from services.registry.care.rounds.handlers import load_home_for_carer, load_place_for_carer
 from services.registry.residents.people import masking
+from services.registry.residents.people.errors import UnknownHousehold
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.repository import PersonStore, log_reveal
 from services.registry.residents.property.buildings import is_vacant
@@ -26,7 +27,7 @@ _MOST_FOUND = 30
 
 
 def find_residents(database: Database, context: Context, query: FindGridResidents) -> GridResidents:
-    """Return a household's residents, or search by name. Raises: Forbidden, UnknownHousehold."""
+    """Return a household's residents, or search by name. Raises: Forbidden, NotFound."""
     require_carer(context.required())
     with database.writing(context) as uow:
         if query.household is None:
@@ -36,7 +37,10 @@ def find_residents(database: Database, context: Context, query: FindGridResident
             found = tuple(each for each in everybody if part in name_of(each.name).casefold())
             result = GridResidents(items=found[:_MOST_FOUND], more=len(found) > _MOST_FOUND, is_vacant=False)
         else:
-            load_place_for_carer(query.household, uow)
+            try:
+                load_place_for_carer(query.household, uow)
+            except UnknownHousehold as error:
+                raise NotFound from error
             result = GridResidents(
                 items=_residents_of([query.household], uow, with_facts=query.with_facts),
                 more=False,
