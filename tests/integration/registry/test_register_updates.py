@@ -203,6 +203,14 @@ def test_a_resident_sees_a_care_need_and_who_has_read_it(estate):
     assert "facts" in own_data(estate, person).seen_by[0].fields
 
 
+def test_the_stored_size_does_not_tell_one_care_need_from_another(estate):
+    flower(estate)
+    submit(estate, "care_need", name=NAME, needs=("lives_alone",))
+    submit(estate, "care_need", name=NAME, needs=("has_disability", "on_allowance"))
+    one, other = rows(estate, "SELECT length(content) FROM register_update")
+    assert one == other
+
+
 def test_a_late_clerk_is_reminded_once(estate):
     flower(estate)
     submit(estate, "death", name=NAME)

@@ -17,11 +17,13 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
     """A store that encrypts the columns listed in `sealed`.
 
     It must be declared with `upsert`, unless an update only ever empties these columns.
-    Encrypted columns that are not text must also be listed in `as_json`.
+    Encrypted columns that are not text must also be listed in `as_json`. These are padded to a multiple
+    of `block_bytes`, where their size would give their content away.
     """
 
     sealed: ClassVar[tuple[str, ...]]
     as_json: ClassVar[tuple[str, ...]] = ()
+    block_bytes: ClassVar[int] = 1
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
@@ -41,9 +43,14 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
         vault = person_settings().vault
         for column in cls.sealed:
             if row[column] is not None:
-                text = msgspec.json.encode(row[column]).decode() if column in cls.as_json else row[column]
+                text = cls._padded_json(row[column]) if column in cls.as_json else row[column]
                 row[column] = vault.seal(text, cls._column_ref(row, column))
         return row
+
+    @classmethod
+    def _padded_json(cls, value: Any) -> str:
+        encoded = msgspec.json.encode(value)
+        return encoded.decode() + " " * (-len(encoded) % cls.block_bytes)
 
     @classmethod
     def _column_ref(cls, row: Mapping[str, Any], column: str) -> ColumnRef:

@@ -62,6 +62,7 @@ class RegisterUpdates(SealedStore[UUID, RegisterUpdate], table=updates, lock="UP
     """Updates by id, locked."""
 
     sealed = as_json = ("content",)
+    block_bytes = 1024
 
 
 def updates_naming(
