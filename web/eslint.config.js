@@ -23,6 +23,8 @@ const MAY_MAKE_KEYS = [
   'src/desk/tickets/importer.ts',
   'src/signin/wechat.ts',
   'src/phone/decide/ballots.ts',
+  // Offline, a later request refers to a shop or an answer that the server has not seen yet.
+  'src/phone/canvass/{AnswerForm,UnlistedForm}.vue',
   'src/case/centre/triageDecisions.ts',
   'src/desk/decisions/papers/slipEntry.ts',
 ]

@@ -18,7 +18,7 @@ const PERSONAL: readonly string[] = [
   'address',
 ]
 /** A spreadsheet quotes a cell that contains a line break. */
-const CELL = new RegExp('(?:"((?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)', 'g')
+const CELL = new RegExp(String.raw`(?:"((?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)`, 'g')
 
 function splitRows(text: string): string[][] {
   const rows: string[][] = [[]]
