@@ -58,11 +58,7 @@ test('floors go from the top down, and no door is left out', () => {
   ])
 })
 
-test('showing always reads the list again, and an export does after a minute', async () => {
-  vi.useFakeTimers({ toFake: ['Date'] })
-  onTestFinished(() => void vi.useRealTimers())
-  const server = fakeServer(({ body }) => json({ ...(body as object), rows: [], total: {}, grids: [] }))
-  const countReads = () => server.received.filter(({ path }) => path === '/residents/list').length
+function mountList() {
   let list!: ReturnType<typeof useResidentList>
   mount(document.createElement('div'), {
     setup() {
@@ -70,6 +66,15 @@ test('showing always reads the list again, and an export does after a minute', a
       return () => null
     },
   })
+  return list
+}
+
+test('showing always reads the list again, and an export does after a minute', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const server = fakeServer(({ body }) => json({ ...(body as object), rows: [], total: {}, grids: [] }))
+  const countReads = () => server.received.filter(({ path }) => path === '/residents/list').length
+  const list = mountList()
   await list.load()
   await list.load()
   await list.exportList()
@@ -77,4 +82,20 @@ test('showing always reads the list again, and an export does after a minute', a
   vi.setSystemTime(Date.now() + 61_000)
   await list.exportList()
   expect(countReads()).toBe(3)
+})
+
+test('the gaps of every chosen column are counted', () => {
+  const form = parseHeadings('序号 姓名 户籍所在地 银行卡号')
+  const listing = { columns: requiredColumns(form), rows: [{ person_id: 'a', cells: ['张三', ''] }] }
+  expect(countMissing(listing, form)).toEqual([{ heading: '户籍所在地', count: 1 }])
+})
+
+test('the counts catch up with a list that has grown', async () => {
+  const rows: object[] = []
+  fakeServer(() => json({ columns: [], rows, total: { people: rows.length }, grids: [] }))
+  const list = mountList()
+  await vi.waitFor(() => expect(list.counts.data.value?.total.people).toBe(0))
+  rows.push({ person_id: 'a', cells: [] })
+  await list.load()
+  await vi.waitFor(() => expect(list.counts.data.value?.total.people).toBe(1))
 })

@@ -58,12 +58,11 @@ export function toTable(listing: ResidentListing, columns: Column[], limit?: num
   return { headings: [...table.headings, t.toVerify], rows: table.rows.map((row, at) => [...row, marks[at]!]) }
 }
 
-/** Count the empty cells of the columns that a bureau expects to be full. */
+/** Count the empty cells of each column that has a source. */
 export function countMissing(listing: ResidentListing, columns: Column[]): { heading: string; count: number }[] {
-  return columns.flatMap(column => {
-    const { source } = column
-    if (source !== 'id_number' && source !== 'phone' && source !== 'street') return []
-    const count = listing.rows.filter(({ cells }) => !cells[listing.columns.indexOf(source)]).length
+  const rows = toCells(listing, columns)
+  return columns.flatMap((column, at) => {
+    const count = column.source ? rows.filter(row => row[at] === '').length : 0
     return count ? [{ heading: headingOf(column), count }] : []
   })
 }

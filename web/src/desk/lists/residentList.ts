@@ -58,6 +58,7 @@ export function useResidentList() {
     const key = requestKey.value
     const body = { filter: toPeopleFilter(values.filter), columns, purpose: values.purpose as keyof typeof t.purposes }
     loaded.value = { key, listing: await api.post('/residents/list', body, { timeoutS: LIST_TIMEOUT_S }) }
+    if (counts.data.value?.total.people !== loaded.value.listing.rows.length) refresh()
     freshUntil = Date.now() + FRESH_MS
     return loaded.value.listing
   }
