@@ -46,17 +46,20 @@ export const exportTotals = (canvass: CanvassView): Promise<void> =>
 export const exportPremises = (canvass: CanvassView): Promise<void> =>
   saveSheet(
     canvass.title,
-    [...t.columns, ...canvass.questions],
+    [...t.columns, ...canvass.questions, t.note],
     canvass.targets.map(target => {
       const { premises, result, failed, answers } = target
-      const asked = result === 'passed' || result === 'failed' ? canvass.questions : []
+      const wasAsked = result === 'passed' || result === 'failed'
+      const answer = answers.filter(each => each.result === result).pop()
+      const verdicts = canvass.questions.map((_, index) => (failed.includes(index) ? t.no : t.yes))
       return [
         targetName(target),
         premises && facts.premisesUses[premises.use],
         targetPlace(target),
         resultName(result, canvass),
-        answers.filter(each => each.result === result).pop()?.day,
-        ...asked.map((_, index) => (failed.includes(index) ? t.no : t.yes)),
+        answer?.day,
+        ...verdicts.map(verdict => (wasAsked ? verdict : undefined)),
+        answer?.note,
       ]
     }),
   )
