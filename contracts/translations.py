@@ -417,9 +417,6 @@ SENTENCES = {
     "this person has signed in or is in other records by now; record a move out instead": (
         "此人已登录过或已有其他记录，请改为登记迁出"
     ),
-    "people are on record here; record their moves first, or decline the update": (
-        "这一户还登记着居民，请先办理迁出或搬家，或退回"
-    ),
     "choose at least one care need": "请至少选一项关怀需求",
     "this person is not on record here; correct the update or decline it": (
         "这一户的登记中没有此人，请更正或退回"

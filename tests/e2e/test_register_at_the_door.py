@@ -45,7 +45,7 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
         page.context.set_offline(True)
         page.get_by_role("button", name="住户和电话").click()
         page.get_by_text("姓名和电话要联网").wait_for()
-        hand_in(page, "去世", 姓名=elder)
+        hand_in(page, "去世", 姓名=elder, 哪一天="2024-05-01")
         hand_in(page, "房屋空置")
         page.get_by_text("房屋空置 · ").wait_for()
         check(page)

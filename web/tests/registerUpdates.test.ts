@@ -1,4 +1,6 @@
 import { expect, test, vi } from 'vitest'
+import { h, nextTick, reactive } from 'vue'
+import UpdateFields from '../src/care/updates/UpdateFields.vue'
 import { checkValues, toValues } from '../src/care/updates/updates'
 import { findDeskName } from '../src/desk/desks'
 import Residents from '../src/phone/residents/Residents.vue'
@@ -36,4 +38,20 @@ test('a worker browses her buildings, and finds a newcomer who awaits confirmati
   input.dispatchEvent(new Event('input'))
   await vi.waitFor(() => expect(page.querySelector('summary')).toBeNull())
   await vi.waitFor(() => expect(page.querySelector('a[href="/residents/h1"]')?.textContent).toContain('马强'))
+})
+
+test('the day of a death has no default, unlike that of other updates', async () => {
+  fakeServer(() => json({ items: [] }))
+  const values = reactive(toValues())
+  const page = document.createElement('div')
+  mount(page, { render: () => h(UpdateFields, { modelValue: values, household: 'h1' }) })
+  async function dayAfterChoosing(kind: string) {
+    page.querySelector(`input[value=${kind}]`)!.dispatchEvent(new Event('change'))
+    await nextTick()
+    return values.on
+  }
+  expect(await dayAfterChoosing('death')).toBe('')
+  expect(await dayAfterChoosing('phone')).toBe(toValues().on)
+  values.on = '2024-05-01'
+  expect(await dayAfterChoosing('death')).toBe('2024-05-01')
 })

@@ -31,8 +31,6 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
     `known` is a newcomer's record. Raises: Invalid, Conflict and others.
     """
     if details.kind is Kind.VACANCY:
-        if any(each.died_on is None for each in moves.members_of(uow.connection, details.household)):
-            raise Conflict("people are on record here; record their moves first, or decline the update")
         was_vacant = is_vacant(uow.connection, details.household)
         set_vacancy(SetVacancy(command_id=uuid7(), household=details.household, is_vacant=True), uow)
         return None, Replaced(was_vacant=was_vacant)

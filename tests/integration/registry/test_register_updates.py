@@ -186,12 +186,11 @@ def test_a_visit_to_the_bereaved_mentions_the_death(estate):
     assert not the_round(estate).items[0].death
 
 
-def test_a_flat_is_empty_only_once_its_residents_are_gone(estate):
+def test_a_flat_is_marked_as_empty_and_its_residents_stay_on_record(estate):
     flower(estate)
     update = submit(estate, "vacancy")
-    assert confirm(estate, update) == "conflict"
-    confirm(estate, submit(estate, "move_out", name=NAME))
     assert (confirm(estate, update), door(estate).is_vacant) == ("confirmed", True)
+    assert [each.name for each in door(estate).items] == [NAME]
     assert (undo(estate, update), door(estate).is_vacant) == ("undone", False)
 
 

@@ -26,9 +26,11 @@ function chooseResident(id: string | null) {
   values.value.name = residents.value.find(each => each.person_id === id)?.name ?? ''
 }
 
-/** A resident who was chosen for another kind is not the newcomer. */
+/** A resident who was chosen for another kind is not the newcomer, and the day of a death has no default. */
 function onKindChanged(kind: string | null) {
   if (isArrival(kind) && values.value.person_id) chooseResident(null)
+  if (kind !== 'death') values.value.on ||= localDay()
+  else if (values.value.on === localDay()) values.value.on = ''
 }
 </script>
 

@@ -35,6 +35,7 @@ const parentBuilding = computed(() => (home.value?.tier === 'building' ? undefin
 const summary = computed(() => {
   const households = homes.value.filter(({ tier }) => tier === 'household')
   const residents = households.reduce((sum, household) => sum + (household.residents ?? 0), 0)
+  if (isVacant.value) return residents ? t.vacantWith(residents) : t.vacant
   return isHousehold.value ? t.count(residents) : t.homes(households.length, residents)
 })
 
@@ -73,7 +74,7 @@ function onResidentAdded() {
         ‹ {{ nameOf(parentBuilding) }}
       </button>
       <h2>{{ nameOf(home) }}</h2>
-      <p class="soft">{{ isVacant ? [summary, t.vacant].join(' · ') : summary }}</p>
+      <p class="soft">{{ summary }}</p>
     </header>
     <template v-if="isHousehold">
       <section>
@@ -87,7 +88,13 @@ function onResidentAdded() {
         <ResidentList v-if="people.length" :people="people" @choose="emit('choose', $event)" />
         <p v-else class="soft">{{ t.empty }}</p>
       </section>
-      <VacancyForm v-if="facts && !isAdding" :household="code" :is-vacant="isVacant" @changed="load" />
+      <VacancyForm
+        v-if="facts && !isAdding"
+        :household="code"
+        :is-vacant="isVacant"
+        :residents="home.residents ?? 0"
+        @changed="load"
+      />
     </template>
     <Building v-else :homes="homes" :vacant="facts?.vacant" @choose="emit('choose', $event)" />
     <section v-if="facts && home.tier === 'building'">

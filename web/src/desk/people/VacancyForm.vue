@@ -1,10 +1,11 @@
 <script setup lang="ts">
+import { t as updates } from '../../care/updates/words'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import { t } from './words'
 
 /** Marks a flat as empty, or removes the mark. */
-const props = defineProps<{ household: string; isVacant: boolean }>()
+const props = defineProps<{ household: string; isVacant: boolean; residents: number }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const form = useForm({ draft: false, initial: {} })
@@ -16,5 +17,7 @@ async function toggle() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="toggle" :submit-label="isVacant ? t.unmarkVacant : t.markVacant" secondary />
+  <AppForm :form="form" :action="toggle" :submit-label="isVacant ? t.unmarkVacant : t.markVacant" secondary>
+    <p v-if="residents" class="soft">{{ updates.stayOnRecord(residents) }}</p>
+  </AppForm>
 </template>

@@ -72,8 +72,7 @@ const obstacle = computed(() => {
   const { kind, birthday, person_id } = update.details
   if (update.needs_choice && !choice.value) return t.needsChoice
   if (isArrival(kind)) return birthday ? '' : t.needsBirthday
-  if (kind === 'vacancy') return door.value?.items.length ? t.needsMoves : ''
-  return person_id ? '' : t.needsPerson
+  return person_id || kind === 'vacancy' ? '' : t.needsPerson
 })
 
 function onDone({ state }: RegisterUpdateReceipt) {
@@ -125,6 +124,9 @@ if (update.state === 'waiting')
         list
         required
       />
+      <p v-if="update.details.kind === 'vacancy' && door?.items.length" class="card">
+        {{ t.stayOnRecord(door.items.length) }}
+      </p>
       <p>{{ obstacle || t.effects[update.details.kind] }}</p>
       <ErrorMessage :error="confirming.error" />
       <div class="wrap">

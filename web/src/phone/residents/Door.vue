@@ -38,7 +38,7 @@ const knownFacts = ({ facts }: GridResident) => describeFacts(facts ?? {}).filte
         <a class="button" :href="visit ?? `/diary/${household}`">{{ t.visit }}</a>
       </div>
       <UpdateList :household="household" />
-      <p v-if="door?.is_vacant" class="card">{{ t.vacant }}</p>
+      <p v-if="door?.is_vacant" class="card">{{ door.items.length ? t.vacantWithPeople : t.vacant }}</p>
       <p class="soft" role="status">{{ status }}</p>
       <article v-for="resident in door?.items" :key="resident.person_id" class="card">
         <strong>
