@@ -64,6 +64,11 @@ COLUMNS = {
     "categories": Text("categories", "人员类别"),
 }
 REASONS = {
+    "another_head": Text(
+        "would make this person a relative of another family's head; put their own head's row right first, "
+        "or write “other” if the families share the home",
+        "这一户的户主另有其人，照此导入会登记成别人的亲属；请先改正自家户主的那一行，确是两家同住的，请改写为“其他”",
+    ),
     "another_name": Text(
         "differs from the name of somebody at home with the same birthday, whom the file does not name; "
         "if it is the same person, correct the name on their page first, and if not, add a row for the other",
@@ -101,8 +106,11 @@ REASONS = {
         "被隐藏或筛选掉了；需要导入的请取消隐藏和筛选，不需要的请删除",
     ),
     "household_has_head": Text(
-        "this household has a head already; a home has one, so give another relation",
-        "这一户已经有户主；一套住房只登记一名户主，其余的人请改写关系，如“其他”",
+        "this household has a head already, on record or in a row above; look up the address to see who. "
+        "If they have left, enter that first; if two families share the home, write “other” for "
+        "all of this one",
+        "这一户已经有户主；请按住址查找，或看前面的行，核对是谁。原户主已搬走的，请先登记迁出；"
+        "两家同住的，请把这一家每个人的关系都改为“其他”",
     ),
     "length": Text("is too long or has signs that cannot be printed", "太长，或含有无法显示的字符"),
     "no_such_birthday": Text("contains a date that does not exist", "其中的出生日期不存在"),
@@ -155,6 +163,10 @@ REASONS = {
     "phone_of_another": Text(
         "seems to belong to somebody else, who could sign in and vote with it; the row counts without it",
         "像是别人的号码；电话可用来登录和投票，所以不登记这个号码，其余内容不受影响",
+    ),
+    "phone_as_contact": Text(
+        "seems to be somebody else's; it becomes the emergency number, unless a contact was entered before",
+        "像是别人的号码，不作为本人电话；没有登记过紧急联系人的，记为紧急联系电话",
     ),
     "phone_left_out": Text(
         "is not just one complete number (a landline needs its area code); the row counts without it",
@@ -228,7 +240,10 @@ REASONS = {
         "有几种意思，请写明，如“妻”或“儿媳”",
     ),
     "short_year": Text("has a year of two digits; write it as 1965-03-02", "年份只有两位，请写成 1965-03-02"),
-    "twice_in_the_file": Text("stands in this file twice", "在文件中出现了两次"),
+    "twice_in_the_file": Text(
+        "stands in this file twice; search the rows above for it, and merge the two or correct the wrong one",
+        "在文件中出现了两次；请在前面的行中查找，是同一人的合成一行，不是的改正写错的一行",
+    ),
     "unknown_household": Text(
         "is not a household of your community on that day", "不是本社区的户编码，或那时还没有这一户"
     ),

@@ -96,6 +96,7 @@ class GrownBuilding(msgspec.Struct, frozen=True, kw_only=True):
     homes: Annotated[int, described("How many homes are new.")]
     resembles: Annotated[str | None, described("An estate nearby that a new name may be a misspelling of.")]
     estate: Annotated[str, described("Its estate, as `estates` of an import names it.")] = ""
+    flats: Annotated[tuple[str, ...], described("The first 30 new homes of a building on record.")] = ()
 
 
 class NewPlaces(msgspec.Struct, frozen=True, kw_only=True):
@@ -159,6 +160,7 @@ class PersonView(msgspec.Struct, frozen=True, kw_only=True):
     """A person's masked data: `张*`, `110101********1234`, `138****0001`.
 
     Household and relation are the current ones. `born_in` is 1 for an owner whose birthday is not known.
+    `since_assumed` says that `since` is the home's first day on record, as after an import without a date.
     """
 
     person_id: UUID
@@ -172,6 +174,7 @@ class PersonView(msgspec.Struct, frozen=True, kw_only=True):
     since: date | None
     died_on: date | None = None
     id_kind: IdKind | msgspec.UnsetType = msgspec.UNSET
+    since_assumed: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class PersonPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -250,6 +250,48 @@ def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
         person_settings.cache_clear()
 
 
+class TestAPredecessorsLedger:
+    HEADING = ("住址", "姓名", "出生日期", "与户主关系")
+
+    @pytest.mark.parametrize(
+        ("head", "his", "hers", "codes"),
+        [
+            ("赵玉梅", ("1940-03-05", "户主"), "老伴", ["household_has_head", "another_head"]),
+            ("赵玉梅", ("属龙", "户主"), "老伴", ["not_a_date", "another_head"]),
+            ("赵玉梅", ("1940-03-05", "其他"), "老伴", ["another_head"]),
+            ("赵玉梅", ("1940-03-05", "其他"), "其他", []),
+            ("郝守田", ("属龙", "户主"), "老伴", ["not_a_date"]),
+        ],
+    )
+    def test_a_wife_keeps_her_address_and_is_no_strangers_spouse(
+        self, estate: Database, head: str, his: tuple[str, str], hers: str, codes: list[str]
+    ) -> None:
+        imported(estate, a_csv(self.HEADING, (AT_HOME, head, "1950-01-01", "户主")), CLERK)
+        others = [(f"四矿小区1-1-90{n}", f"李{x}", "1970-01-01", "其他") for n, x in enumerate("甲乙丙丁")]
+        content = a_csv(self.HEADING, (AT_HOME, "郝守田", *his), ("", "乔改兰", "1942-06-01", hers), *others)
+        found = imported(estate, content, CLERK, choice=ASK, skip_faulty=True)
+        assert ([each.code for each in found.faults], found.new) == (codes, 6 - len(codes))
+
+    def test_new_flats_in_a_known_building_are_named(self, estate: Database) -> None:
+        content = a_csv(self.HEADING, ("四矿小区1-1-3011", "蔚来福", "1941-02-03", "户主"))
+        places = imported(estate, content, CLERK, dry_run=True).new_places
+        assert places is not None
+        assert [each.flats for each in places.items] == [("1单元3011",)]
+
+    def test_a_relatives_phone_becomes_the_emergency_contact(self, estate: Database) -> None:
+        imported(estate, her_row("备注", ""), CLERK)
+        found = imported(estate, her_row("电话", "19912345678（女儿）"), CLERK, choice=ASK)
+        assert (found.completed, [each.code for each in found.warnings]) == (1, ["phone_as_contact"])
+        (person,) = list_persons(estate, CLERK, ListPersons(place=HOME, cursor=None, limit=20)).items
+        assert person.phone is None
+
+    @pytest.mark.parametrize("since", ["", "2021-05-06"])
+    def test_a_missing_moving_in_date_is_marked_as_assumed(self, estate: Database, since: str) -> None:
+        imported(estate, her_row("入住日期", since), CLERK)
+        (person,) = list_persons(estate, CLERK, ListPersons(place=HOME, cursor=None, limit=20)).items
+        assert person.since_assumed is (not since)
+
+
 class TestOnThePage:
     def test_a_misspelt_estate_is_read_as_the_chosen_one(self, estate: Database) -> None:
         content = a_csv(("网格", "住址", "姓名", "身份证号"), (1, "四旷小区1-1-101", "王小花", WIFE))

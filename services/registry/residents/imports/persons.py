@@ -1,12 +1,14 @@
 """Compares persons in a file with those on record. Pure, except for new ids."""
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Container, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID, uuid4
 
 import msgspec
 
+from chassis.yielding import iter_yielding
 from contracts.registry.views.people import Relation
 from services.registry.residents.imports.changes import Change, change_of, completion_of
 from services.registry.residents.imports.columns import Faults
@@ -46,6 +48,7 @@ def check(
     community: str | None,
     today: date,
     correct: bool = False,
+    is_previewed: bool = False,
 ) -> Outcome:
     """Compare the rows with the register; return the persons to add and the persons to correct.
 
@@ -90,6 +93,9 @@ def check(
             done.add(arrival.person.person_id)
             known.register.add(arrival)
     _check_heads(fresh, changes, set(known.heads), faults)
+    related = fresh.keys() | {row for row, each in changes.items() if each.residence != each.before}
+    for rows in iter_yielding(_by_home(newcomers)):
+        _check_relatives(rows, related, known, faults, is_previewed=is_previewed)
     return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()])
 
 
@@ -143,6 +149,47 @@ def _check_heads(
         if residence.household in heads:
             faults.add(row, "relation", "household_has_head")
         heads.add(residence.household)
+
+
+def _by_home(newcomers: Sequence[Newcomer]) -> list[list[Newcomer]]:
+    homes = defaultdict[str, list[Newcomer]](list)
+    for each in newcomers:
+        homes[each.household].append(each)
+    return [*homes.values()]
+
+
+def _check_relatives(
+    rows: Sequence[Newcomer],
+    related: Container[int],
+    known: ExistingRecords,
+    faults: Faults,
+    *,
+    is_previewed: bool,
+) -> None:
+    """Record a fault for each row of one home that would become the relative of a stranger.
+
+    A row's own head is the nearest above it. `related` are the rows whose relation would be saved.
+    """
+    home, heads = rows[0].household, [each for each in rows if each.relation is Relation.HEAD]
+    accepted = {each.person.name for each in heads if not faults.of(each.row)}
+    if not accepted and home not in known.heads:
+        return
+    names = accepted or {
+        each.person.name
+        for each in rows
+        for found in known.register.at_home(home, each.person.name)
+        if found.person.person_id == known.heads[home]
+    }
+    own = heads[0] if heads else rows[0]
+    # A refused head is often rewritten as "other", and the family below is left as it was.
+    is_rewritten = is_previewed and not names and own.has_relation and own.relation is Relation.OTHER
+    if not heads and not is_rewritten:
+        return
+    for each in rows:
+        if each.relation is Relation.HEAD:
+            own = each
+        elif each.relation is not Relation.OTHER and each.row in related and own.person.name not in names:
+            faults.add(each.row, "relation", "another_head")
 
 
 def _find_match(

@@ -134,7 +134,12 @@ def _compare_persons(
 ) -> Plan:
     today, demo = terms.today, person_settings().demo
     lines = screen_residents(
-        pace(placed.lines), table.columns, faults, present_rows=terms.present_rows, demo=demo
+        pace(placed.lines),
+        table.columns,
+        faults,
+        present_rows=terms.present_rows,
+        demo=demo,
+        takes_contacts=terms.is_previewed and not terms.correct,
     )
     if terms.is_previewed:
         lines = salvage(lines, table.columns, faults, correct=terms.correct)
@@ -146,7 +151,13 @@ def _compare_persons(
     if terms.is_previewed:
         persons.warn_of_occupied_homes(newcomers, known.register, faults)
     new, changes, other_phones, completions = persons.check(
-        newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
+        newcomers,
+        known,
+        faults,
+        community=terms.community,
+        today=today,
+        correct=terms.correct,
+        is_previewed=terms.is_previewed,
     )
     completions = completions if terms.is_previewed else []
     vacant = flats_to_mark(connection, placed, faults)

@@ -23,6 +23,7 @@ _OTHERS = (
 )
 SOMEBODY_ELSE = re.compile(_OTHERS)
 _BORROWED = re.compile(rf"({_OTHERS}|非本人)的?(电话|手机|号码)|(电话|手机号?|号码)[是为系]其?({_OTHERS})")
+_HOLDER = re.compile(rf"\(?([大二三小外]?(?:{_OTHERS}))的?(?:电话|手机|号码)?[:)]?")
 _NUMBER = re.compile(r"\d{7,}")
 
 
@@ -44,8 +45,12 @@ def screen_residents(
     *,
     present_rows: Container[int],
     demo: bool,
+    takes_contacts: bool = False,
 ) -> Iterator[Line]:
-    """Yield the rows of a roster without unusable phones and relations; record faults and warnings."""
+    """Yield the rows of a roster without unusable phones and relations; record faults and warnings.
+
+    With `takes_contacts`, a phone marked as a relative's is the emergency contact of a row that has none.
+    """
     reader = PresenceReader(columns, RESIDENTS)
     of_others = [
         each.position for each in columns if SOMEBODY_ELSE.search(each.heading) and each.name == "phone"
@@ -64,7 +69,11 @@ def screen_residents(
             if phone is not None and not is_borrowed:
                 cells["phone"] = Cell(phone)
             elif "id_number" in cells or "birthday" in cells:
-                faults.warn(line.number, "phone", "phone_of_another" if is_borrowed else "phone_left_out")
+                code = "phone_of_another" if is_borrowed else "phone_left_out"
+                contact = _contact_in(cell.text, demo=demo) if takes_contacts and is_borrowed else {}
+                if contact and cells.keys().isdisjoint({"emergency_name", "emergency_phone"}):
+                    cells, code = cells | contact, "phone_as_contact"
+                faults.warn(line.number, "phone", code)
             elif is_borrowed:
                 faults.add(line.number, "phone", "own_phone_needed")
             else:
@@ -102,6 +111,16 @@ def _usable_phone(text: str, *, demo: bool) -> str | None:
     except Unreadable:
         return None
     return phone if is_phone(phone, demo=demo) else None
+
+
+def _contact_in(text: str, *, demo: bool) -> dict[str, Cell]:
+    """Return the cells of an emergency contact, if a text is one number and at most whose it is."""
+    text = compact(text)
+    phone = _usable_phone(_HOLDER.sub("", text, count=1), demo=demo)
+    if phone is None:
+        return {}
+    holder = _HOLDER.search(text)
+    return {"emergency_phone": Cell(phone)} | ({"emergency_name": Cell(holder[1])} if holder else {})
 
 
 def _is_borrowed(line: Line, phone: str | None, reader: PresenceReader, of_others: Sequence[int]) -> bool:

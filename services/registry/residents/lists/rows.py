@@ -19,7 +19,9 @@ from services.registry.residents.updates.repository import RegisterUpdates
 
 _PERSONS = sa.text("""
 SELECT person_id, name, birthday, id_number, CASE WHEN id_number IS NOT NULL THEN id_kind END AS id_kind,
-       phone, address, relation, valid_from AS since
+       phone, address, relation,
+       -- The first day of the home stands in for a date that nobody gave.
+       nullif(valid_from, (SELECT home.valid_from FROM place home WHERE home.code = household)) AS since
 FROM person JOIN residence USING (person_id) WHERE person_id = ANY(:ids) AND valid_to IS NULL
 """)
 _PLACES = sa.text("""

@@ -237,6 +237,7 @@ def view_of(row: Any) -> PersonView:
         household=row["household"],
         relation=row["relation"],
         since=row["since"],
+        since_assumed=row["since"] is not None and row["since"] == row["home_since"],
         died_on=found.died_on,
         id_kind=found.id_kind,
     )

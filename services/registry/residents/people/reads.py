@@ -14,7 +14,8 @@ from contracts.registry.views.people import RevealView
 
 _PERSON = """
 SELECT p.person_id, p.name, p.birthday, p.id_number, p.id_kind, p.phone, p.address, p.died_on, p.facts,
-       r.household, r.relation, r.valid_from AS since
+       r.household, r.relation, r.valid_from AS since,
+       (SELECT home.valid_from FROM place home WHERE home.code = r.household) AS home_since
 FROM person p LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
 """
 _BELOW = """

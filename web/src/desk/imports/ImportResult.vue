@@ -142,6 +142,7 @@ const skippedRowsText = computed(
         @update:model-value="chosenEstates[written] = $event"
       />
     </template>
+    <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
     <div class="actions">
       <button
         v-if="hasNewAnswers"
@@ -189,7 +190,6 @@ const skippedRowsText = computed(
       </table>
       <p v-if="hasMoreErrors">{{ t.more }}</p>
     </template>
-    <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
     <p v-if="skippedRowsText" class="soft">{{ t.passedOver(skippedRowsText) }}</p>
   </section>
 </template>

@@ -34,6 +34,9 @@ const unlistedHomeCount = computed(() =>
           <td>
             {{ building.name }}
             <span v-if="!building.is_new" class="soft">{{ t.knownBuilding }}</span>
+            <p v-if="building.flats?.length && !isSaved" class="fault">
+              {{ t.newFlats(building.flats, building.homes > building.flats.length) }}
+            </p>
             <p v-if="building.resembles && !isSaved" class="fault">{{ t.resembles(building.resembles) }}</p>
           </td>
           <td>{{ gridWithCommunity(building) }}</td>

@@ -61,6 +61,8 @@ const zh = {
     `${isSaved ? '已' : '将'}新建${buildings ? `${buildings}栋楼、` : ''}${homes}套住房`,
   newPlacesHow: '请核对名称：同一个小区写法不同，会被当作两个小区。',
   newHomes: '新建住房',
+  newFlats: (flats: readonly string[], hasMore: boolean): string =>
+    `这栋楼原来没有${flats.join('、')}${hasMore ? '等' : ''}，请核对门牌是否写错。`,
   knownBuilding: '（原有楼栋）',
   mayBeMisspelt: '有的小区名称可能写错了。请先在下面确认，再导入。',
   isSameEstate: (written: string, similar: string): string => `“${written}”就是“${similar}”吗？`,
@@ -190,6 +192,7 @@ const en: typeof zh = {
     `${isSaved ? 'Added' : 'To be added'}: ${buildings ? `${buildings} ${buildings === 1 ? 'building' : 'buildings'} and ` : ''}${homes} ${homes === 1 ? 'home' : 'homes'}`,
   newPlacesHow: 'Check the names: an estate that is spelt in two ways becomes two estates.',
   newHomes: 'New homes',
+  newFlats: (flats, hasMore) => `Not on record: ${flats.join(', ')}${hasMore ? ' and more' : ''}. Check for typos.`,
   knownBuilding: '(on record)',
   mayBeMisspelt: 'The name of an estate may be misspelt. Answer below before you import.',
   isSameEstate: (written, similar) => `Does “${written}” mean “${similar}”?`,

@@ -16,7 +16,9 @@ const emit = defineEmits<{ choose: [key: string] }>()
         <span>{{ t.relations[person.relation ?? ''] }}</span>
         <span>{{ t.born(person.born_in) }}</span>
         <span class="number">{{ person.phone ?? t.noPhone }}</span>
-        <span class="soft">{{ person.since && t.livesSince(formatFullDate(person.since)) }}</span>
+        <span v-if="person.since && !person.since_assumed" class="soft">
+          {{ t.livesSince(formatFullDate(person.since)) }}
+        </span>
       </button>
     </li>
   </ul>

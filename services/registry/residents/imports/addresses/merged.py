@@ -66,4 +66,4 @@ def _shares_homes(lines: Sequence[Line], merged: set[str]) -> bool:
     if merged.isdisjoint(_LOWEST):
         return False
     without = sum(not _names_home(line) for line in lines)
-    return without * _ONE_IN >= len(lines) or any(is_head(line) for line in lines)
+    return without * _ONE_IN >= len(lines) or any("relation" in line.cells for line in lines)

@@ -10,6 +10,7 @@ from contracts.registry.views.people import GrownBuilding, NewPlaces
 from services.registry.residents.imports.addresses.directory import Directory
 
 MOST_LISTED = 500
+_MOST_FLATS = 30
 # Neighbouring estates differ in these on purpose: 东区 and 西区, 1期 and 2期.
 _TELLING = frozenset("0123456789ABCDEFGH东西南北中前后上下新老")
 _SHORTEST = 2
@@ -29,6 +30,11 @@ def preview(directory: Directory) -> NewPlaces | None:
     )
     new = {each.code for each in directory.added if each.tier == Tier.BUILDING}
     similar = _similar_estates(directory, new, Counter({each.code: n for each, n in homes.items()}))
+    flats = defaultdict[str, list[str]](list)
+    for site in iter_yielding(directory.added):
+        building = directory.above(site, Tier.BUILDING)
+        if site.tier == Tier.HOUSEHOLD and building.code not in new:
+            flats[building.code].append(site.name_zh.removeprefix(building.name_zh))
     # What deserves a second look comes first.
     listed = sorted(homes, key=lambda each: (each.code not in similar, each.code in new, each.code))
     return NewPlaces(
@@ -44,6 +50,7 @@ def preview(directory: Directory) -> NewPlaces | None:
                 homes=homes[each],
                 resembles=similar.get(each.code),
                 estate=directory.estates.get(each.code, ""),
+                flats=tuple(flats[each.code][:_MOST_FLATS]),
             )
             for each in listed[:MOST_LISTED]
         ),
