@@ -7,6 +7,7 @@ from contracts.registry.queries import staffing as asked
 from contracts.registry.queries.reference import ListDepartmentUses
 from contracts.registry.views import staffing
 from contracts.registry.views.reference import DepartmentUse, DepartmentUses, DepartmentView
+from contracts.tables import TableChoice
 from contracts.vocabulary import Role
 from tests.contract.samples.common import AT, COMMAND, WORKER
 
@@ -33,6 +34,8 @@ QUERIES = (
         content="姓名,岗位\n张三,调度员\n".encode(),
         site=_SITE,
         dry_run=True,
+        separate_rows=(3,),
+        choice=TableChoice(ask=True),
         ending=("0f" * 8,),
         present_rows=(2,),
     ),

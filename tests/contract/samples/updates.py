@@ -41,9 +41,9 @@ COMMANDS = (
     cover.EndCover(command_id=_ID, grid=_GRID, account_id=_ID, last_day=_DAY),
 )
 QUERIES = (
-    queries.FindGridResidents(name="张"),
-    queries.RevealResidentPhone(person_id=_ID),
-    queries.ListRegisterUpdates(),
+    queries.FindGridResidents(name="张", household="c02-g01-s01-d1-h101", with_facts=True),
+    queries.RevealResidentPhone(person_id=_ID, emergency=True),
+    queries.ListRegisterUpdates(cursor="MjA", limit=50),
     queries.CountRegisterUpdates(),
 )
 ANSWERS = (
