@@ -33,7 +33,7 @@ from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import own_record
 from services.registry.residents.people.settings import person_settings
-from tests.integration.registry.test_imports import NEXT_DOOR, a_csv, taken
+from tests.integration.registry.test_imports import NEXT_DOOR
 from tests.integration.registry.test_people import CLERK, FOREIGNER, do, everything, flower, refused
 from tests.integration.registry.test_rounds import GRID, NEIGHBOUR, WORKER, a_worker, planned
 from tests.support.messages import rows
@@ -198,11 +198,11 @@ class TestRunningCanvass:
         assert rows(estate, "SELECT household FROM diary_entry") == [(NEXT_DOOR,)]
 
     def test_after_a_move_to_another_grid_the_worker_can_still_report(self, estate: Database) -> None:
-        taken(estate, a_csv(("网格", "住址", "姓名"), (2, "示例里1-101", "空户")))
-        execute(estate, "UPDATE residence SET household = code FROM place WHERE name_zh = '示例里1号楼101'")
+        execute(estate, "UPDATE residence SET household = 'c02-g02-s11-d1-h101'")
+        [(address,)] = rows(estate, "SELECT name_zh FROM place WHERE code = 'c02-g02-s11-d1-h101'")
         report = draft(estate, 0)
         assert (report.grid, report.household) == (GRID, None)
-        assert report.text.startswith("现住示例里1号楼101")
+        assert report.text.startswith(f"现住{address}")
         assert give(estate, Result.FAILED, failed=(0,)).counts.failed == 1
 
     def test_only_a_correction_with_a_reason_removes_a_failure(self, estate: Database) -> None:
