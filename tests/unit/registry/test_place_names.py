@@ -34,6 +34,12 @@ NAMES = PlaceNames(
         "c02": "东风二社区",
         "c02-g01": "第1网格",
         "c03": "东风村",
+        "c04": "南湾社区（筹）",
+        "c04-g01": "南湾第二网格",
+        "c04-g02": "南湾社区（筹）第三网格",
+        "c05": "北岭社区(东区)",
+        "c06": "北岭社区(西区)",
+        "c07": "东风社区(筹)",
     }.items()
 )
 
@@ -81,3 +87,24 @@ def test_a_grid_is_found_in_its_community_in_any_spelling(typed):
 )
 def test_without_its_community_a_grid_may_be_ambiguous(typed, found):
     assert codes(NAMES.find(typed)) == found
+
+
+@pytest.mark.parametrize(
+    ("typed", "found"),
+    [
+        ("南湾社区", ["c04"]),
+        ("南湾2网格", ["c04-g01"]),
+        ("南湾社区(筹)第二网格", ["c04-g01"]),
+        ("南湾社区3网格", ["c04-g02"]),
+        ("北岭社区", ["c05", "c06"]),
+        ("北岭社区（西区）", ["c06"]),
+        ("北岭社区(南区)", []),
+    ],
+)
+def test_a_remark_in_brackets_may_be_left_out(typed, found):
+    assert codes(NAMES.find(typed)) == found
+
+
+def test_a_number_names_a_grid_of_a_community_with_a_remark():
+    assert codes(NAMES.grids("2", community="c04")) == ["c04-g01"]
+    assert codes(NAMES.grids("3", community="c04")) == ["c04-g02"]

@@ -15,6 +15,7 @@ _COMMITTEE = re.compile(r"(?<=.)(居民委员会|居委会)$")
 _OFFICE = re.compile(r"(?<=.)(街道)?(办事处|(?<=街道)办)$|(?<=.)街道$")
 _STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=..)")
 _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
+_REMARK = re.compile(r"(?<=.)[(（].*")
 _SIGNS = "-_/·,、"
 _LONGEST = 120
 _DIGITS = dict(zip("一二三四五六七八九", range(1, 10), strict=True))
@@ -31,6 +32,11 @@ def community_key(name: str) -> str:
     return _OF_COMMUNITY.sub("", _OF_VILLAGE.sub("村", compact(name).lower()), count=1)
 
 
+def short_community_key(name: str) -> str:
+    """Return a community's key without a remark in brackets: `东风` for `东风社区(筹)`."""
+    return community_key(_REMARK.sub("", name))
+
+
 def grid_key(name: str, community: str = "") -> str:
     """Return what all spellings of a grid's name share, within the community of this name.
 
@@ -39,7 +45,8 @@ def grid_key(name: str, community: str = "") -> str:
     text, own = compact(name).lower(), community_key(community)
     # 三 is a community's key too, and 三网格 is its third grid.
     if own and _number_in(text) is None:
-        rest = re.sub(rf"^{re.escape(own)}(社区)?", "", text).lstrip(_SIGNS)
+        spellings = f"{re.escape(own)}|{re.escape(short_community_key(community))}"
+        rest = re.sub(rf"^({spellings})(社区)?", "", text).lstrip(_SIGNS)
         text = text if rest in ("", "网格") else rest
     number = _number_in(text)
     return _OF_GRID.sub("", text) if number is None else str(number)
@@ -66,7 +73,7 @@ def grid_name(typed: str, community: str) -> str:
         return f"{community}第{_numeral(number)}网格"
     name = name_of(typed)
     name = name if "网格" in name else f"{name}网格"
-    return name if compact(name).lower().startswith(community_key(community)) else community + name
+    return name if compact(name).lower().startswith(short_community_key(community)) else community + name
 
 
 def _numeral(number: int) -> str:
@@ -97,14 +104,18 @@ class PlaceNames:
     def __init__(self, places: Iterable[Place]) -> None:
         self._by_code = {each.code: each for each in places if each.tier in (Tier.COMMUNITY, Tier.GRID)}
         self._communities = defaultdict[str, list[Place]](list)
+        without_remark = defaultdict[str, list[Place]](list)
         self._grids = defaultdict[tuple[str | None, str], list[Place]](list)
         for each in self._by_code.values():
             if each.tier is Tier.COMMUNITY:
                 self._communities[community_key(each.name_zh)].append(each)
+                without_remark[short_community_key(each.name_zh)].append(each)
             else:
                 key = grid_key(each.name_zh, self._name_of(each.parent))
                 self._grids[each.parent, key].append(each)
                 self._grids[None, key].append(each)
+        for key, alike in without_remark.items():
+            self._communities.setdefault(key, alike)
 
     def communities(self, typed: str) -> list[Place]:
         """Return the communities called so; the name of a street office may stand before theirs."""

@@ -6,11 +6,10 @@ from collections.abc import Sequence
 
 from chassis.tables.addresses import plain
 from contracts.registry.events import Tier
-from services.registry.places.organisation.names import PlaceNames, community_key
+from services.registry.places.organisation.names import PlaceNames, short_community_key
 from services.registry.places.organisation.place import Place
 
 _STREET = re.compile("^-?.{2,8}?街道(办事处)?")
-_REMARK = re.compile(r"[(（].*")
 
 
 class Areas:
@@ -19,7 +18,7 @@ class Areas:
     def __init__(self, places: Sequence[Place]) -> None:
         self.names = PlaceNames(each for each in places if not each.street_office)
         self.communities = {
-            each.code: plain(community_key(_REMARK.sub("", each.name_zh))) + "社区"
+            each.code: plain(short_community_key(each.name_zh)) + "社区"
             for each in places
             if each.tier is Tier.COMMUNITY and not each.street_office
         }
