@@ -21,6 +21,8 @@ SIZE = {"width": 360, "height": 780}
 TABLET = {"width": 768, "height": 1024}
 PLACE = {"longitude": 113.57, "latitude": 37.87}
 WAIT_MS = 60_000
+# The client tells a phone from a computer, whose desk locks, by the browser's name.
+_ANDROID = "Mozilla/5.0 (Linux; Android 13) Chrome/116.0.0.0 Mobile Safari/537.36"
 _OPTIONS: dict[str, Any] = {
     "viewport": SIZE,
     "locale": "zh-CN",
@@ -128,6 +130,7 @@ class KillablePhone(Handset):
             executable_path=_WHOLE,
             args=_ARGUMENTS,
             offline=offline,
+            user_agent=_ANDROID,
             **_OPTIONS,
         )
         super().__init__(context, self.base)
@@ -150,6 +153,8 @@ def launch(playwright: Playwright) -> Browser:
 
 def handset(browser: Browser, base: str, *, script: str = "", **options: Any) -> Handset:
     """Return a phone of its own in a running browser; `script` runs before each page's own."""
+    if options.get("viewport", SIZE) == SIZE:
+        options.setdefault("user_agent", _ANDROID)
     context = browser.new_context(**{**_OPTIONS, **options})
     if script:
         context.add_init_script(script)
