@@ -42,6 +42,20 @@ _IDS = """
 SELECT c.case_id, {counts} FROM {tables} {needed_waits} WHERE ({visible}) AND {condition}
 ORDER BY {order} LIMIT %(limit)s OFFSET %(offset)s
 """
+# Each of the three kinds has an index of its own.
+_UNARCHIVED = f"{OPEN} OR (c.closed_at IS NOT NULL AND c.archived_at IS NULL) OR c.aside_at IS NOT NULL"
+# No index has the state or the due time. But archived cases are all alike in both, so only the newest of them
+# can be on the page.
+_IDS_BY_PROGRESS = f"""
+SELECT c.case_id, {{counts}} FROM {{tables}} {{waits}} WHERE ({{visible}}) AND {{condition}}
+AND c.case_id IN (
+    SELECT c.case_id FROM cases AS c WHERE {_UNARCHIVED} UNION ALL (
+        SELECT c.case_id FROM {{tables}} {{waits}}
+        WHERE ({{visible}}) AND {{condition}} AND NOT ({_UNARCHIVED})
+        ORDER BY c.reported_at DESC, c.case_id DESC LIMIT %(limit)s::bigint + %(offset)s
+    )
+) ORDER BY {{order}} LIMIT %(limit)s OFFSET %(offset)s
+"""  # noqa: S608 - our own words
 # Counted apart: the open cases have an index of their own, and only they need their time limits.
 _TOTALS = f"""
 SELECT (SELECT count(*) FROM ({{branches}}) AS found), count(*), count(*) FILTER (WHERE {LATE})
@@ -63,7 +77,8 @@ def table_page(database: Database, principal: Principal, query: GetTablePage) ->
         raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     with database.snapshot() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
-        counts = dict(_read(connection, _IDS, selection, limit=query.limit, offset=query.offset))
+        statement = _IDS_BY_PROGRESS if query.sort in ("due", "step") else _IDS
+        counts = dict(_read(connection, statement, selection, limit=query.limit, offset=query.offset))
         ((total, still_open, late),) = _read(connection, _TOTALS, selection)
         meaning = read_meaning(connection, selection.listing) if query.related and query.q else None
         related: list[UUID] = []

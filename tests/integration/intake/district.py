@@ -204,6 +204,12 @@ def closed(intake: Intake) -> CaseReceipt:
     return receipt(outcomes[1])
 
 
+def archived(intake: Intake) -> None:
+    case = closed(intake)
+    (last,) = intake.ask((asks.ArchiveCase(command_id=uuid4(), case_id=case.case_id), ARCHIVIST))
+    assert receipt(last).state == "archived"
+
+
 def kinds(intake: Intake, case: CaseReceipt) -> list[str]:
     return [event.type.split(".")[2] for event in intake.emitted(case.case_id)]
 

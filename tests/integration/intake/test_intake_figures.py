@@ -17,7 +17,6 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderSigned
-from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities, ReviewPeriod
 from contracts.intake.views.figures import Figures
 from ops.servers.postgres import PostgresServer
@@ -29,7 +28,6 @@ from services.intake.figures.reads import Period
 from services.intake.figures.review import review_period
 from services.intake.publication.writing import NotReadyError, publish
 from tests.integration.intake.district import (
-    ARCHIVIST,
     CLERK,
     DISPATCHER,
     RESIDENT,
@@ -43,8 +41,8 @@ from tests.integration.intake.district import (
     a_report,
     an_order,
     answered,
+    archived,
     closed,
-    receipt,
     reported,
     somebody,
 )
@@ -58,12 +56,6 @@ PERIOD = Period(TODAY - timedelta(days=30), TODAY + timedelta(days=2))
 
 def asking(principal: Principal | None) -> Context:
     return Context(principal=principal, correlation_id="t")
-
-
-def archived(intake: Intake) -> None:
-    case = closed(intake)
-    (last,) = intake.ask((ArchiveCase(command_id=uuid4(), case_id=case.case_id), ARCHIVIST))
-    assert receipt(last).state == "archived"
 
 
 def found(intake: Intake, scope: str = "district") -> dict[tuple[str, str], tuple[int, int]]:

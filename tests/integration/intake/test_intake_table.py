@@ -28,6 +28,7 @@ from tests.integration.intake.district import (
     a_good_answer,
     an_order,
     answered,
+    archived,
     closed,
     move_clock,
     reported,
@@ -163,6 +164,23 @@ def test_a_department_finds_the_cases_that_it_co_handles(intake: Intake) -> None
     intake.ask((classify, DISPATCHER))
     for view in ({}, {"q": "路灯"}, {"q": "桥头街"}):
         assert [row.case_id for row in page(intake, FOREIGN_OFFICER, **view).items] == [case.case_id]
+
+
+@pytest.mark.parametrize("descending", [False, True])
+@pytest.mark.parametrize("sort", ["due", "step"])
+def test_pages_sorted_by_progress_join_up_to_the_whole_view(
+    intake: Intake, sort: str, *, descending: bool
+) -> None:
+    """A page looks at the newest archived cases only, and an export at all."""
+    offered(intake, hours=1)
+    for _ in range(3):
+        archived(intake)
+    closed(intake)
+    reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
+    whole = ids(intake, sort=sort, descending=descending)
+    pages = (page(intake, sort=sort, descending=descending, offset=each, limit=1) for each in range(6))
+    assert [row.case_id for each in pages for row in each.items] == whole
+    assert len(whole) == 6
 
 
 @pytest.mark.parametrize("sort", ["department", "place", "category"])
