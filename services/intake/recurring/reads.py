@@ -20,7 +20,8 @@ from services.intake.case.time_limits import conference_due
 from services.intake.recurring.problem import FEWEST_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, eligibility
 
-# The place is shown only if it stands in a text that the caller may read.
+# The place is shown only if it stands in a text that the caller may read. The lateral join looks each case
+# up by its key: PostgreSQL cannot tell how few members there are, and would read all cases twice.
 _SUMMARIES = f"""
 SELECT page.*, (
     SELECT CASE WHEN {PROCEDURE} = '{Procedure.REPAIR}' OR :centre THEN left(text, :excerpt) ELSE '' END
@@ -40,7 +41,8 @@ SELECT * FROM (
         count(*) FILTER (WHERE reported_at > :previous AND reported_at <= :recent) AS previous
     FROM (SELECT problem_id, status, place, decisions <> '[]' AS is_decided,
         CAST(jsonb_array_elements_text(case_ids) AS uuid) AS case_id FROM recurring_problem) AS members
-    JOIN {ELIGIBLE} USING (case_id) WHERE :district OR community = ANY(:communities)
+    JOIN LATERAL (SELECT * FROM {ELIGIBLE} WHERE case_id = members.case_id LIMIT 1) AS found USING (case_id)
+    WHERE :district OR community = ANY(:communities)
     GROUP BY problem_id, status, members.place HAVING count(*) >= :fewest OR bool_or(is_decided)
 ) AS counted WHERE {{where}} ORDER BY {{order}} DESC, problem_id LIMIT :limit OFFSET :offset
 ) AS page ORDER BY {{order}} DESC, problem_id
