@@ -2,29 +2,41 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from itertools import groupby, takewhile
-from operator import attrgetter
+from itertools import takewhile
 from typing import NamedTuple
 from uuid import UUID
 
+import msgspec
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from services.intake.case.case import Entry
 from services.intake.case.lifecycle import STILL_OPEN, State, Step
-from services.intake.case.repository import Timeline
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 # Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.
 _CONCERNED = """
-SELECT case_id, number, community, category, reported_at FROM cases WHERE case_id IN (
+SELECT case_id, number, community, category, reported_at, (
+    SELECT CAST(json_agg(json_build_array(at, step, state, detail) ORDER BY position) AS text)
+    FROM case_timeline AS entry WHERE entry.case_id = cases.case_id AND NOT late
+) FROM cases WHERE case_id IN (
     SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < %(until)s
     UNION SELECT case_id FROM cases WHERE closed_at >= %(since)s AND reported_at < %(until)s
     UNION SELECT case_id FROM cases WHERE aside_at >= %(since)s AND reported_at < %(until)s
 )
 """
-_ENTRIES = "WHERE case_id = ANY(%(ids)s) AND NOT late ORDER BY case_id, position"
 _ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
+
+
+class Change(NamedTuple):
+    """What a timeline's entry says of where its case stands."""
+
+    at: datetime
+    step: Step
+    state: State
+    detail: dict[str, str]
+
+
+_CHANGES = msgspec.json.Decoder(list[Change])
 
 
 class Standing(NamedTuple):
@@ -35,7 +47,7 @@ class Standing(NamedTuple):
     due_at: datetime | None = None
     closed_at: datetime | None = None
 
-    def after(self, entry: Entry) -> "Standing":
+    def after(self, entry: Change) -> "Standing":
         """Return the standing after the next entry of the timeline."""
         named = "department" if entry.step is Step.ORDER_OFFERED else "lead"
         closed_at = None if entry.state in STILL_OPEN else self.closed_at
@@ -50,7 +62,7 @@ class Standing(NamedTuple):
         """Return whether the case is open and past its due time."""
         return self.state in STILL_OPEN and self.due_at is not None and self.due_at < at
 
-    def _due_after(self, entry: Entry) -> datetime | None:
+    def _due_after(self, entry: Change) -> datetime | None:
         # While a case counts for a department, only the department's own due time makes it late.
         is_foreign = entry.step is Step.REMIND and entry.state in (*DUE_BY_DEPARTMENT, State.SUSPENDED)
         if "due_at" in entry.detail and not is_foreign:
@@ -70,7 +82,7 @@ class PastCase(NamedTuple):
     standing: Standing
 
 
-def standing_at(life: Iterable[Entry], at: datetime) -> Standing:
+def standing_at(life: Iterable[Change], at: datetime) -> Standing:
     """Return where a case stood just before `at`. Pure.
 
     The due time of a waiting state is known from its reminders, which may have been sent later.
@@ -84,6 +96,6 @@ def standing_at(life: Iterable[Entry], at: datetime) -> Standing:
 def cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
     """Return the cases that were open at some time of a period, as they stood at its end."""
     rows = direct.rows(connection, _CONCERNED, {"since": since, "until": until}, prepare=False)
-    entries = Timeline.read(connection, _ENTRIES, {"ids": [row[0] for row in rows]})
-    stood = {case_id: standing_at(life, until) for case_id, life in groupby(entries, attrgetter("case_id"))}
-    return [PastCase._make((*row, stood[row[0]])) for row in rows if row[0] in stood]
+    return [
+        PastCase._make((*case, standing_at(_CHANGES.decode(life), until))) for *case, life in rows if life
+    ]
