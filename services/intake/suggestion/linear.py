@@ -9,6 +9,7 @@ from array import array
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Mapping
+from functools import lru_cache
 from itertools import chain
 from operator import mul
 from typing import NamedTuple
@@ -50,27 +51,30 @@ class LinearModel(msgspec.Struct, frozen=True, kw_only=True):
 
     def guesses(self, text: str) -> list[Guess]:
         """Return every label, the likeliest first."""
-        scores = self._scores(text)
+        scores = _scores(self, array("I", features_of(text)).tobytes())
         highest = max(scores, default=0.0)
         odds = [math.exp(self.sharpness * (score - highest)) for score in scores]
         whole = sum(odds)
         found = map(Guess, self.labels, scores, (each / whole for each in odds))
         return sorted(found, key=lambda each: -each.score)
 
-    def _scores(self, text: str) -> list[float]:
-        known, rarities = memoryview(self.features).cast("I"), memoryview(self.rarities).cast("f")
-        weights, width = memoryview(self.weights).cast("h"), len(self.labels)
-        values, rows = [], []
-        for feature, times in Counter(features_of(text)).items():
-            at = bisect_left(known, feature)
-            if at < len(known) and known[at] == feature:
-                values.append((1 + math.log(times)) * rarities[at])
-                rows.append(weights[at * width : (at + 1) * width].tolist())
-        if not rows:
-            return list(self.intercepts)
-        scale = math.hypot(*values) * WEIGHT_STEPS
-        columns = zip(self.intercepts, zip(*rows, strict=True), strict=True)
-        return [intercept + sum(map(mul, values, column)) / scale for intercept, column in columns]
+
+# The triage desk is read again after every change, with nearly the same reports.
+@lru_cache(maxsize=512)
+def _scores(model: LinearModel, packed_features: bytes) -> tuple[float, ...]:
+    known, rarities = memoryview(model.features).cast("I"), memoryview(model.rarities).cast("f")
+    weights, width = memoryview(model.weights).cast("h"), len(model.labels)
+    values, rows = [], []
+    for feature, times in Counter(memoryview(packed_features).cast("I")).items():
+        at = bisect_left(known, feature)
+        if at < len(known) and known[at] == feature:
+            values.append((1 + math.log(times)) * rarities[at])
+            rows.append(weights[at * width : (at + 1) * width].tolist())
+    if not rows:
+        return model.intercepts
+    scale = math.hypot(*values) * WEIGHT_STEPS
+    columns = zip(model.intercepts, zip(*rows, strict=True), strict=True)
+    return tuple(intercept + sum(map(mul, values, column)) / scale for intercept, column in columns)
 
 
 def features_of(text: str) -> list[int]:
