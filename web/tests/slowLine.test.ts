@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
+import { effectScope } from 'vue'
+import { requestEarly, useQuery } from '../src/api/query'
+import { url } from '../src/api/routes'
 import HouseholdPicker from '../src/care/round/HouseholdPicker.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { openOutbox } from '../src/outbox/outbox'
 import { show } from './committeeDesk'
-import { fakeServer, json, refusal } from './server'
+import { fakeServer, json, offline, refusal } from './server'
 
 test('the choice of a household has its place before the households have come', () => {
   const { page } = show(HouseholdPicker, { modelValue: 'h', label: '哪一户' }, {})
@@ -40,4 +43,23 @@ test('an import whose first answer is lost says that rows may have gone in', asy
   server.handler = () => refusal(504, 'timeout')
   page.querySelector<HTMLButtonElement>('.button.main')!.click()
   await says('可能已经导入了一部分')
+})
+
+test('a query takes the answer to an early request, and asks again when it is refreshed', async () => {
+  const address = url('/cards/{code}', { code: 'a1' })
+  const server = fakeServer(() => json({ code: `answer ${server.received.length}` }))
+  requestEarly(address)
+  const query = effectScope().run(() => useQuery(() => address))!
+  await expect.poll(() => query.data.value?.code).toBe('answer 1')
+  expect(server.received).toHaveLength(1)
+  await query.refresh()
+  expect(query.data.value?.code).toBe('answer 2')
+})
+
+test('a query asks again if its early request has failed', async () => {
+  const address = url('/cards/{code}', { code: 'b2' })
+  const server = fakeServer(() => (server.received.length > 1 ? json({ code: 'b2' }) : offline()))
+  requestEarly(address)
+  const query = effectScope().run(() => useQuery(() => address))!
+  await expect.poll(() => query.data.value?.code).toBe('b2')
 })

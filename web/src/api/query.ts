@@ -55,6 +55,22 @@ function trackAsBlocking<Value>(request: Promise<Value>): Promise<Value> {
   return request.finally(() => blockingRequests.delete(request))
 }
 
+const earlyRequests = new Map<string, Promise<unknown>>()
+
+/** Ask for public data before the page that shows it has loaded. The page's query takes the answer. */
+export function requestEarly(address: Target<'get'>): void {
+  const request = call(address)
+  request.catch(() => {})
+  earlyRequests.set(address, request)
+}
+
+/** Return the answer to an early request, once, or else ask now. */
+function load<Value>(address: string): Promise<Value> {
+  const early = earlyRequests.get(address) as Promise<Value> | undefined
+  earlyRequests.delete(address)
+  return early?.catch(() => call<Value>(address)) ?? call(address)
+}
+
 /** Reload all data of the current page. */
 export const refreshAll = (): void => refreshers.forEach(refresh => void refresh())
 
@@ -67,7 +83,7 @@ export const useQuery: <T extends Target<'get'>>(
 /** Like `useQuery`, for any cache key; `ask` loads the value. */
 export function useCustomQuery<Address extends string, Value>(
   address: () => Address,
-  { ask = call, skipRefreshAll, isPrivate, stored, canWait }: QueryOptions<Address, Value> = {},
+  { ask = load, skipRefreshAll, isPrivate, stored, canWait }: QueryOptions<Address, Value> = {},
 ): Query<Value> {
   const data = shallowRef<Value | null>(null)
   const at = shallowRef(0)

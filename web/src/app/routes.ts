@@ -1,5 +1,7 @@
 import { computed, type Component } from 'vue'
-import { hasDesk, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
+import { requestEarly } from '../api/query'
+import { url } from '../api/routes'
+import { hasDesk, id, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
 import { loadLocal } from '../storage/store'
 import type * as OccasionalPages from './occasionalPages'
 
@@ -117,6 +119,7 @@ export async function preloadReporting(): Promise<void> {
   const route = currentRoute()
   const mayBeDesk = wideScreen.matches && route in WIDE_SCREEN_PAGES
   if (!ROUTES_TO_REPORT.includes(route) || mayBeDesk) return
+  if (route === '/card/:id') requestEarly(url('/cards/{code}', { code: id.value }))
   // Without a stored account, the server is asked for it. That request must not queue behind the form's files.
   await Promise.allSettled([PAGES[route]!(), loadLocal('account').then(PAGES['/report'])])
 }

@@ -1,4 +1,5 @@
 import { defineAsyncComponent, shallowRef, type Component, type ShallowRef } from 'vue'
+import { afterPageLoads } from '../api/query'
 
 /** Load a component in the background. Once loaded it renders synchronously, so that a dialog can focus it. */
 export function preloadComponent<T extends Component>(load: () => Promise<{ default: T }>): ShallowRef<T> {
@@ -9,3 +10,7 @@ export function preloadComponent<T extends Component>(load: () => Promise<{ defa
   )
   return component
 }
+
+/** Load a lesser part of a page only after the page's main data, so that it does not delay them on a slow line. */
+export const deferredComponent = <T extends Component>(load: () => Promise<{ default: T }>): T =>
+  defineAsyncComponent(() => afterPageLoads().then(load))

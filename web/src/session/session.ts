@@ -178,8 +178,9 @@ const REFERENCE_MAX_AGE_MS = HOUR_MS
 export const reloadReferenceData = (): Promise<void> => saveLocal('learntAt', undefined).then(refreshReferenceData)
 
 async function restoreReferenceData(): Promise<void> {
-  categories.value = (await loadLocal('categories')) ?? []
-  places.value = (await loadLocal('places')) ?? []
+  const stored = await Promise.all([loadLocal<CategoryView[]>('categories'), loadLocal<PlaceView[]>('places')])
+  categories.value = stored[0] ?? []
+  places.value = stored[1] ?? []
 }
 
 /** Load the account's roles, the categories and the places, unless the cache is fresh. */

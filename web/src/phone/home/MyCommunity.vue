@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
+import { deferredComponent } from '../../lib/preload'
 import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, categories, isOffered, places } from '../../session/session'
@@ -13,11 +14,11 @@ import PendingReplies from './PendingReplies.vue'
 
 // The home page of residents and guests.
 
-const PendingVotes = defineAsyncComponent(() => import('../decide/PendingVotes.vue'))
-const OwnOffices = defineAsyncComponent(() => import('./OwnOffices.vue'))
-const OwnElections = defineAsyncComponent(() => import('../decide/OwnElections.vue'))
+const PendingVotes = deferredComponent(() => import('../decide/PendingVotes.vue'))
+const OwnOffices = deferredComponent(() => import('./OwnOffices.vue'))
+const OwnElections = deferredComponent(() => import('../decide/OwnElections.vue'))
 const ActiveIncidents = defineAsyncComponent(() => import('../../incident/ActiveIncidents.vue'))
-const Watches = defineAsyncComponent(() => import('../../care/Watches.vue'))
+const Watches = deferredComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
 const isRegistered = computed(() => !!account.value?.community)

@@ -1,2 +1,0 @@
-import{$a as e,Vo as t,Wo as n,bo as r,co as i,lr as a,no as o,pr as s,ro as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=s(i({__name:`NumberWarning`,props:{texts:{}},setup(i){let s=i,l=e(()=>u(s.texts.join(`
-`)));return(e,i)=>l.value.length?(r(),c(`p`,d,n(t(a).hasNumber(l.value)),1)):o(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

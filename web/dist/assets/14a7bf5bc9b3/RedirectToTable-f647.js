@@ -1,1 +1,0 @@
-import{Hi as e,Vi as t,bo as n,co as r,ro as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=r({__name:`RedirectToTable`,setup(r){return t(a(e.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,t)=>(n(),i(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Vi as e,bo as t,co as n,ro as r}from"./common-5302.js";var i=n({__name:`ReportRedirect`,setup(n){return e(`/cockpit/review`,`replaceState`),(e,n)=>(t(),r(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Vo as e,Wo as t,bo as n,co as r,eo as i,oo as a,ro as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=r({__name:`Representatives`,setup(r){return(r,d)=>(n(),o(`article`,l,[i(`h2`,null,t(e(s).register),1),i(`p`,u,t(e(s).registerHow),1),a(c)]))}});export{d as default};

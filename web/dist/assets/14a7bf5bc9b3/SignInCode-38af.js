@@ -1,1 +1,0 @@
-import{Vo as e,Wo as t,bo as n,co as r,eo as i,ro as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(n(),a(`p`,s,[i(`strong`,null,t(r.code?e(o).code(r.code):e(o).noCodes),1)]))}});export{c as default};

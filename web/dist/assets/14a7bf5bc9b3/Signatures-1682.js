@@ -1,1 +1,0 @@
-import{So as e,Wo as t,Xa as n,bo as r,co as i,pr as a,ro as o}from"./common-5302.js";var s=a(i({__name:`Signatures`,props:{lines:{}},setup(i){return(a,s)=>(r(),o(`ul`,null,[(r(!0),o(n,null,e(i.lines,(e,n)=>(r(),o(`li`,{key:n},t(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

@@ -1,1 +1,0 @@
-import{Oa as e,Vo as t,Wo as n,bo as r,co as i,no as a,ro as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=i({__name:`VoteScope`,props:{vote:{}},setup(i){return(l,u)=>{var d;return(d=i.vote.concerned)!=null&&d.length?(r(),o(`p`,c,n(t(s).concerned(i.vote.concerned.map(t(e)))),1)):a(``,!0)}}});export{l as t};

@@ -1,1 +1,0 @@
-import{Sa as e,ba as t,ma as n,ya as r}from"./common-5302.js";async function i(i,a,o){let{isRunning:s,signal:c,everyMs:l=400}=o;for(;!(c!=null&&c.aborted)&&s(i);){await n(l);try{t.value||(i=await a(i))}catch(t){if(r(t)||e.value)throw t}}return i}export{i as t};
