@@ -46,7 +46,9 @@ _PREMISES = (
     ("桥头便利店(虚构)", BusinessKind.SHOP, "一层东侧"),
     ("四矿面馆(虚构)", BusinessKind.RESTAURANT, "一层西侧"),
 )
-_BORN = {Relation.HEAD: 1962, Relation.SPOUSE: 1964, Relation.PARENT: 1936, Relation.CHILD: 2004}
+_BORN = {Relation.HEAD: 1956, Relation.SPOUSE: 1958, Relation.PARENT: 1936, Relation.CHILD: 2004}
+# Couples are up to so many years younger, which leaves them adults in the half-year of 2012.
+_YOUNGER_BY = 26
 # One in five of those who live alone.
 _ELDER_BORN = 1941
 # Who else lives in a household, as (relation, n, m): in m of every n households.
@@ -102,7 +104,7 @@ def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Re
     relations = [Relation.HEAD, *(relation for relation, of, having in _OTHERS if order % of < having)]
     for number, relation in enumerate(relations, start=first):
         facts = _make_facts(relation, order, number, is_alone=len(relations) == 1)
-        born_in = _ELDER_BORN if facts.lives_alone and order % 5 == 1 else _BORN[relation]
+        born_in = _ELDER_BORN if facts.lives_alone and order % 5 == 1 else _year_of_birth(relation, order)
         person = replace(_make_person(place, relation, number, born_in=born_in), facts=facts)
         residence = Residence(
             person_id=person.person_id,
@@ -111,6 +113,11 @@ def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Re
             valid_from=place.valid_from,
         )
         yield Resident(person=person, residence=residence)
+
+
+def _year_of_birth(relation: Relation, order: int) -> int:
+    is_of_couple = relation in (Relation.HEAD, Relation.SPOUSE)
+    return _BORN[relation] + (order * 7 % (_YOUNGER_BY + 1) if is_of_couple else 0)
 
 
 def _make_person(place: Place, relation: Relation, number: int, *, born_in: int) -> Person:

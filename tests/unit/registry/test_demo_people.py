@@ -62,3 +62,8 @@ def test_a_flat_is_its_heads_alone_a_couples_a_neighbours_or_an_organisations(ho
     assert all(kinds.values())
     assert len(homes) - sum(kinds.values()) == 49
     assert all(home.unit.area_hundredths_m2 > 0 for home in homes)
+
+
+def test_most_residents_are_of_working_age(homes: list[Home]) -> None:
+    ages = [2027 - each.person.birthday.year for home in homes for each in home.residents]
+    assert sum(age < 60 for age in ages) > len(ages) / 2
