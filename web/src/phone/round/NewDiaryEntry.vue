@@ -168,7 +168,7 @@ usePageClass('has-sticky-buttons')
         v-if="values.household && !isOutboxCorrection && hasRole('grid_worker')"
         :household="values.household"
       />
-      <FormField v-if="values.household && !promiseId" :label="t.met" group>
+      <FormField v-if="values.household && !promiseId" :label="t.met" :hint="home?.visits ? t.metForVisit : ''" group>
         <ClearableChoice v-model="values.met" class="choice" :values="VISIT_OUTCOMES" :labels="t.metHow" />
       </FormField>
       <div class="field">
