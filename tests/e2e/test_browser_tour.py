@@ -42,7 +42,8 @@ def decline_restart(page: Page) -> None:
 def test_the_tour_takes_a_report_through_all_six_steps(district: District, browser: Browser) -> None:
     with handset(browser, district.base, script=AS_DEMO, permissions=[], service_workers="block") as device:
         page = device.open()
-        expect(page.locator(".demo button")).to_have_count(10, timeout=60_000)
+        roles = page.request.get(f"{district.base}/api/v1/sessions/demo").json()["items"]
+        expect(page.locator(".demo button")).to_have_count(len(roles), timeout=60_000)
         expect(page.get_by_text("桥头是社区治理平台")).to_be_in_viewport()
         switch(page, "开始导览")
         fill_example(page)

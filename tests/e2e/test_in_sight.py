@@ -138,6 +138,8 @@ def test_a_step_says_beforehand_that_it_needs_a_network(trail: Trail, phone: Han
     case_id = trail.report(evidence=[trail.person(RESIDENT).photo()])
     trail.heard(case_id, "work_order.offered")
     page = phone.sign_in(RESIDENT, f"/cases/{case_id}")
+    # This phone has no service worker, and a page reloads if one of its scripts was cut off.
+    page.wait_for_load_state("networkidle")
     page.get_by_role("button", name="删除上报时的第1张").click()
     form = page.locator("form.asked")
     form.wait_for()
