@@ -106,7 +106,7 @@ def paid(browsers, merger):
         "社区": "段南沟社区",
         "事项": "人民调解",
         "具体要求": "协助调解四矿小区的漏水纠纷",
-        "金额（元）": "1200.50",
+        "经费（元）": "1200.50",
     }
     submit(page, "委托社区办理", task | {"完成期限": str(merger.today + timedelta(days=30))})
     expect(page.get_by_text("1,200.50")).to_be_visible()
