@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, type AsyncComponentLoader } from 'vue'
+import { afterPageLoads } from '../../api/query'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
-import { deferredComponent } from '../../lib/preload'
 import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, categories, isOffered, places } from '../../session/session'
@@ -13,6 +13,9 @@ import { ERRAND_CATEGORY } from './errand'
 import PendingReplies from './PendingReplies.vue'
 
 // The home page of residents and guests.
+
+/** Load a lesser part only after the page's main data, so that it does not delay them on a slow line. */
+const deferredComponent = (load: AsyncComponentLoader) => defineAsyncComponent(() => afterPageLoads().then(load))
 
 const PendingVotes = deferredComponent(() => import('../decide/PendingVotes.vue'))
 const OwnOffices = deferredComponent(() => import('./OwnOffices.vue'))

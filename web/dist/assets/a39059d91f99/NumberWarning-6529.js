@@ -1,2 +1,0 @@
-import{Ko as e,So as t,Uo as n,ao as r,io as i,mr as a,to as o,uo as s,ur as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=a(s({__name:`NumberWarning`,props:{texts:{}},setup(a){let s=a,l=o(()=>u(s.texts.join(`
-`)));return(a,o)=>l.value.length?(t(),r(`p`,d,e(n(c).hasNumber(l.value)),1)):i(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

@@ -1,1 +1,0 @@
-import{Hi as e,So as t,Ui as n,ao as r,uo as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=i({__name:`RedirectToTable`,setup(i){return e(a(n.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,n)=>(t(),r(`div`))}});export{o as default};

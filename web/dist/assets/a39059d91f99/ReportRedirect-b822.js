@@ -1,1 +1,0 @@
-import{Hi as e,So as t,ao as n,uo as r}from"./common-5302.js";var i=r({__name:`ReportRedirect`,setup(r){return e(`/cockpit/review`,`replaceState`),(e,r)=>(t(),n(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Ko as e,So as t,Uo as n,ao as r,co as i,no as a,uo as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=o({__name:`Representatives`,setup(o){return(o,d)=>(t(),r(`article`,l,[a(`h2`,null,e(n(s).register),1),a(`p`,u,e(n(s).registerHow),1),i(c)]))}});export{d as default};

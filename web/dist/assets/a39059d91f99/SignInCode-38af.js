@@ -1,1 +1,0 @@
-import{Ko as e,So as t,Uo as n,ao as r,no as i,uo as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=a({__name:`SignInCode`,props:{code:{}},setup(a){return(c,l)=>(t(),r(`p`,s,[i(`strong`,null,e(a.code?n(o).code(a.code):n(o).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{Ko as e,Qa as t,So as n,ao as r,mr as i,uo as a,wo as o}from"./common-5302.js";var s=i(a({__name:`Signatures`,props:{lines:{}},setup(i){return(a,s)=>(n(),r(`ul`,null,[(n(!0),r(t,null,o(i.lines,(t,i)=>(n(),r(`li`,{key:i},e(t),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

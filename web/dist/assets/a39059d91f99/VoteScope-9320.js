@@ -1,1 +1,0 @@
-import{Aa as e,Ko as t,So as n,Uo as r,ao as i,io as a,uo as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=o({__name:`VoteScope`,props:{vote:{}},setup(o){return(l,u)=>{var d;return(d=o.vote.concerned)!=null&&d.length?(n(),i(`p`,c,t(r(s).concerned(o.vote.concerned.map(r(e)))),1)):a(``,!0)}}});export{l as t};

@@ -1,1 +1,0 @@
-import{n as e}from"./deadlines-8e9c.js";import{C as t,Tr as n,ja as r}from"./common-5302.js";function i(i,a=()=>``){return((i==null?void 0:i.items)??[]).map(o=>({key:o.case_id,title:t(o.excerpt,o.category),note:[r(i==null?void 0:i.names,o.grid),n(Date.parse(o.reported_at))].join(` · `),due:e(o.due_at),isDanger:o.danger,status:a(o)}))}export{i as t};

@@ -1,1 +1,0 @@
-import{Sa as e,ga as t,wa as n,xa as r}from"./common-5302.js";async function i(i,a,o){let{isRunning:s,signal:c,everyMs:l=400}=o;for(;!(c!=null&&c.aborted)&&s(i);){await t(l);try{e.value||(i=await a(i))}catch(e){if(r(e)||n.value)throw e}}return i}export{i as t};
