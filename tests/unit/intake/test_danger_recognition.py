@@ -249,7 +249,10 @@ def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
         default_recogniser().recognise((piece * length)[:length])
         return time.process_time() - began
 
-    assert min(took_s(LONGEST_TEXT) for _ in range(2)) < 30 * max(took_s(LONGEST_TEXT // 10), 0.002)
+    # A core's speed changes within milliseconds, so each turn compares equal amounts of text.
+    turns = [(took_s(LONGEST_TEXT), sum(took_s(LONGEST_TEXT // 10) for _ in range(10))) for _ in range(3)]
+    whole_s, tenths_s = (min(each) for each in zip(*turns, strict=True))
+    assert whole_s < 3 * max(tenths_s, 0.02)
 
 
 def test_every_built_in_rule_leads_to_an_urgent_category() -> None:
