@@ -47,7 +47,7 @@ _PREMISES = (
     ("四矿面馆(虚构)", BusinessKind.RESTAURANT, "一层西侧"),
 )
 _BORN = {Relation.HEAD: 1956, Relation.SPOUSE: 1958, Relation.PARENT: 1936, Relation.CHILD: 2004}
-# Couples are up to so many years younger, which leaves them adults in the half-year of 2012.
+# Couples are born up to this many years later, so all are adults in the half-year of 2012.
 _YOUNGER_BY = 26
 # One in five of those who live alone.
 _ELDER_BORN = 1941
