@@ -29,7 +29,7 @@ ORDER BY at DESC, note_id
 _CREWS = """
 SELECT DISTINCT party.crew FROM (
     SELECT o.parties FROM work_order_part p JOIN work_order o ON o.id = p.order_id
-    WHERE p.department = %(department)s AND o.community = coalesce(%(community)s::text, o.community)
+    WHERE p.department = %(department)s AND (%(community)s::text IS NULL OR o.community = %(community)s)
     ORDER BY p.offered_at DESC LIMIT 200
 ) latest, jsonb_to_recordset(latest.parties) AS party(department text, crew text)
 WHERE party.department = %(department)s AND party.crew IS NOT NULL ORDER BY 1

@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 import msgspec
 import pytest
 
+from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
@@ -20,7 +21,7 @@ from contracts.dispatch.views import OrderView
 from contracts.intake.events import CaseUrged
 from contracts.registry.events import DepartmentDefined
 from services.dispatch.steering import reminders
-from services.dispatch.steering.queries import duty_phones, order_notes
+from services.dispatch.steering.queries import _CREWS, duty_phones, order_notes
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
 from tests.integration.dispatch.district import (
@@ -163,6 +164,26 @@ def test_an_assignment_and_notes_stay_inside_the_department(database: Database) 
         order_notes(database, officer(STRANGER), notes)
     do(database, steering.AssignOrder, officer())
     assert listed(database, colleague, mine=True) == []
+
+
+_COPIES = """
+WITH copies AS (
+    INSERT INTO work_order
+    SELECT (jsonb_populate_record(o, jsonb_build_object('id', md5(n::text), 'case_id', md5(n::text)))).*
+    FROM work_order o, generate_series(1, 5000) n RETURNING id, lead, offered_at
+)
+INSERT INTO work_order_part (order_id, department, part, offered_at, open)
+SELECT id, lead, 'lead', offered_at, false FROM copies
+"""
+
+
+def test_recent_crews_are_found_without_reading_all_orders(database: Database) -> None:
+    with database.engine.begin() as connection:
+        connection.exec_driver_sql(_COPIES)
+        connection.exec_driver_sql("ANALYZE work_order, work_order_part")
+        plan = direct.rows(connection, f"EXPLAIN {_CREWS}", {"department": LEAD, "community": None})
+    assert "work_order_part_newest" in str(plan)
+    assert "Seq Scan" not in str(plan)
 
 
 def test_a_duty_number_is_set_by_its_department_or_a_dispatcher(database: Database) -> None:
