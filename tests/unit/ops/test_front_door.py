@@ -48,6 +48,16 @@ def test_a_python_that_cannot_make_environments_is_told_which_package_can(machin
     assert not (machine / "clone" / ".venv").exists()
 
 
+def test_debians_package_for_environments_is_installed(machine: Path) -> None:
+    log = machine / "steps"
+    _program(machine, "sudo", 'shift; exec "$@"')
+    _program(machine, "apt-get", f'case "$*" in *" install "*python3-venv) echo installed >{log};; esac')
+    answers = f'*interpreter.py) echo plain;; "-m venv /"*) [ -f {log} ] && echo made >>{log};; *) exit 1;;'
+    _program(machine, "python3", f'case "$*" in {answers} esac')
+    subprocess.run([machine / "clone" / "qiaotou"], check=False, env={"PATH": str(machine / "bin")})
+    assert log.read_text().split() == ["installed", "made"]
+
+
 def test_a_python_built_with_optimizations_is_preferred(machine: Path) -> None:
     log = machine / "asked"
     _program(machine, "python3.11", f'[ -f "$1" ] && echo plain || echo "plain $*" >>{log}; exit 1')
