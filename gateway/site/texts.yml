@@ -35,8 +35,8 @@ anyone: { zh: "这些数字，任何人都可以用公开数据重新计算。",
 
 headline: { zh: "半年里上报{reported}件事，办好了{closed}件。", en: "In half a year, {reported} matters were reported and {closed} of them settled." }
 headline_of: { zh: "{since}至{until}；矛盾纠纷、信访和当场解决的另计", en: "From {since} to {until}; disputes, petitions and matters settled on the spot are counted apart" }
-dot: { zh: "一个点是一件事，办好了", en: "One dot is one matter: settled" }
-dots: { zh: "一个点是{each}件事，办好了", en: "One dot is {each} matters: settled" }
+dot: { zh: "已办好（一个点是一件事）", en: "Settled (one dot is one matter)" }
+dots: { zh: "已办好（一个点是{each}件事）", en: "Settled (one dot is {each} matters)" }
 still_open: { zh: "还在办，{count}件", en: "Still being worked on: {count}" }
 of_many: { zh: "{all}件中的{part}件", en: "{part} of {all}" }
 not_accepted: { zh: "不予受理{count}件", en: "Not accepted: {count}" }
@@ -67,7 +67,7 @@ period: { zh: "{since}至{until}上报的案件", en: "Cases reported from {sinc
 figure: { zh: "指标", en: "Figure" }
 value: { zh: "数值", en: "Value" }
 formula: { zh: "怎样计算", en: "How it is computed" }
-no_value: { zh: "没有案件", en: "no cases" }
+no_value: { zh: "暂无数据", en: "no data yet" }
 half_year: { zh: "近半年", en: "The last half-year" }
 few: { zh: "案件少于{least}件的，比率说明不了什么。", en: "A rate of fewer than {least} cases says little." }
 provisional: { zh: "有一年的工作日历尚未公布，数字为暂定。", en: "The calendar of a year is not published yet, so the figures are provisional." }
