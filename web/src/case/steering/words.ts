@@ -66,7 +66,7 @@ const zh = {
   counted: {
     on_time: '已结案或已到期的案件中，按期办结的。',
     rework: '办结过的案件中，核查不通过或重新办理的。',
-    response: '派来的案件中，按期与上报人取得联系的；办结时才计入，签收不算。',
+    response: '派来的全部案件中，按期与上报人取得联系的。联系情况在办结时填报，所以在办的案件暂按未联系计。',
     resolution: '有效回访中，上报人说已解决的。',
     satisfaction: '有效回访中，打4分或5分的。',
   } as Record<string, string>,
@@ -140,7 +140,7 @@ const en: typeof zh = {
     on_time: 'Of the cases closed or overdue, those completed in time.',
     rework: 'Of the cases ever completed, those that failed a check or were reopened.',
     response:
-      'Of the cases sent to you, those whose reporter was reached in time. Counted on completion, not on signing.',
+      'Of all cases sent to you, those whose reporter was reached in time. You report this on completion, so open cases count as not reached until then.',
     resolution: 'Of the valid follow-ups, those where the reporter says it is resolved.',
     satisfaction: 'Of the valid follow-ups, those with a score of 4 or 5.',
   },

@@ -62,6 +62,7 @@ onUnmounted(() => delete document.documentElement.dataset.room)
         <p class="soft">
           {{ t.gridsHow }}
           <template v-if="isFictional">· {{ t.invented }}</template>
+          · {{ t.completionHow }}
         </p>
       </section>
     </template>

@@ -45,7 +45,7 @@ const zh = {
   ofDistrict: (now: string, [before, lastYear]: string[]): string => `全区${now}，上期${before}，去年同期${lastYear}。`,
   few: (n: number): string => `不足${n}件的比率说明不了什么。`,
   formulas: {
-    reported: '有效上报不含并案和撤销的；部门按主办计。',
+    reported: '有效上报不含并案和撤销的；部门按主办计。保密件不计入社区，对工作人员的投诉只计入全区。',
     on_time: '按期办结率＝按期答复的案件÷应当答复的案件（答复已被认可的和已经超期的）。',
     rework: '返工率＝核查不通过或重新办理的案件÷答复过的案件。',
     returns: '退回率＝该部门退回的案件÷派给该部门的案件。',
@@ -142,7 +142,8 @@ const en: typeof zh = {
   ofDistrict: (now, [before, lastYear]) => `The whole district: ${now}; before ${before}; last year ${lastYear}.`,
   few: n => `A rate of fewer than ${n} cases says little.`,
   formulas: {
-    reported: 'Valid reports leave out merged and cancelled ones. A department has those that it leads.',
+    reported:
+      'Valid reports leave out merged and cancelled ones. A department has those that it leads. Confidential reports count for no community, and complaints about staff only for the district.',
     on_time: 'Answered in time: of the cases that have an accepted answer or are overdue.',
     rework: 'Done again: cases that failed a check or were reopened, of those answered.',
     returns: 'Returned: cases that the department returned, of those that it was offered.',
