@@ -50,8 +50,9 @@ from tests.integration.intake.running import Intake
 from tests.support import released
 
 KEY = SigningKey("11" * 32, district="140303")
-TODAY = local_day(datetime.now(UTC))
-PERIOD = Period(TODAY - timedelta(days=30), TODAY + timedelta(days=2))
+_BEGAN = datetime.now(UTC)
+# Wide enough for a run that passes midnight.
+PERIOD = Period(*(local_day(_BEGAN + timedelta(days=days)) for days in (-28, 3)))
 
 
 def asking(principal: Principal | None) -> Context:
@@ -235,10 +236,13 @@ def test_merged_reports_count_as_households_of_their_own_community(intake: Intak
 
 
 def test_whole_months_count_what_their_days_do(intake: Intake) -> None:
-    month = TODAY.replace(day=1)
+    case = answered(intake, by=WORKER)
+    ((reported_at,),) = intake.rows("SELECT reported_at FROM cases")
+    day = local_day(reported_at)
+    month = day.replace(day=1)
     following = (month + timedelta(days=31)).replace(day=1)
     periods = {
-        "this day": Period(TODAY, TODAY + timedelta(days=1)),
+        "this day": Period(day, day + timedelta(days=1)),
         "this month": Period(month, following),
         "a year with days before and after it": Period(
             month - timedelta(days=200), following + timedelta(days=9)
@@ -264,7 +268,6 @@ def test_whole_months_count_what_their_days_do(intake: Intake) -> None:
         there = dict.fromkeys(periods, [(closed, 1)] * 3)
         return there | {"the month before": [(0, 0)] * 3}
 
-    case = answered(intake, by=WORKER)
     assert counted() == everywhere(closed=0)
     intake.ask((a_check(case), WORKER), (a_good_answer(case), CLERK))
     assert counted() == everywhere(closed=1)

@@ -1,7 +1,7 @@
 """Nothing public says where a private matter is."""
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from pathlib import Path
 from runpy import run_path
 from uuid import uuid4
@@ -31,7 +31,7 @@ from tests.integration.intake.district import (
     reported,
 )
 from tests.integration.intake.running import Intake
-from tests.integration.intake.test_intake_figures import TODAY, archived, assert_verified, found, published
+from tests.integration.intake.test_intake_figures import PERIOD, archived, assert_verified, found, published
 
 DISPUTE, ALLOWANCE = "0601", "0804"
 
@@ -69,7 +69,7 @@ def test_complaints_and_confidential_reports_count_for_no_place(intake: Intake) 
         assert [figures[group, each][1] for each in names] == [0, 3, 1]
         assert ("-", "petitions") not in figures
     assert ("ZJJ", "petitions") not in found(intake, "department")
-    rows = figure_rows(intake.database, ListFigureRows(since=TODAY, until=TODAY + timedelta(days=2))).rows
+    rows = figure_rows(intake.database, ListFigureRows(**PERIOD._asdict())).rows
     assert sorted(each[1] for each in rows) == [""] * 5 + ["c01"]
 
 

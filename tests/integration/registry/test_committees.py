@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.clock import set_offset
-from chassis.local_time import local_day
 from chassis.principal import SHARED_PHONE, UNCONFIRMED, WINDOW, Principal, the_system
 from contracts.appointments import Appointment
 from contracts.governance.events import CommitteeElected, ElectedMember
@@ -29,6 +28,7 @@ from services.registry.privacy.deletion import delete_person
 from services.registry.reorganisation.chart import chart
 from services.registry.reorganisation.queries import reorganised
 from services.registry.service import EVENTS
+from tests.integration.registry.staffing import today
 from tests.integration.registry.test_people import (
     CLERK,
     COMMITTEE,
@@ -75,7 +75,7 @@ class Community:
             members=tuple(members),
             presiding=tuple(presiding or self.people[-1:]),
             is_by_election=is_by_election,
-            first_day=local_day(NOW) + timedelta(days=self.days),
+            first_day=today(self.database),
             at=NOW,
         )
         self.deliver(sequence=1)
@@ -187,7 +187,7 @@ def test_winners_stand_on_the_chart_once_with_accounts_of_their_own(c02):
 
 def test_the_old_members_lose_only_their_seats_and_open_sessions_follow(c02):
     plain, clerk = c02.appoint(Role.COMMITTEE), c02.appoint(Role.COMMITTEE, Role.CLERK)
-    later = c02.appoint(Role.COMMITTEE, first_day=local_day(NOW) + timedelta(days=5))
+    later = c02.appoint(Role.COMMITTEE, first_day=today(c02.database) + timedelta(days=5))
     elsewhere = c02.appoint(Role.COMMITTEE, community="c01")
     before = reorganised(c02.database, GetReorganised()).count
     c02.elect(director=[0])
