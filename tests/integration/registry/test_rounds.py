@@ -189,7 +189,7 @@ def test_a_worker_has_every_household_of_their_grid_at_hand(estate: Database) ->
     planned(estate)
     homes = {each.code: each for each in queries.list_doorsteps(estate, WORKER, ListDoorsteps()).items}
     assert (homes[HOME].visits is None, homes[NEXT_DOOR].visits) == (False, None)
-    assert {code[:7] for code in homes} == {GRID}
+    assert {(code[:7], home.grid) for code, home in homes.items()} == {(GRID, GRID)}
 
 
 def test_papers_go_out_and_come_back(estate: Database) -> None:

@@ -140,18 +140,19 @@ AND NOT ({_PAUSED.format(visits="commitment")})
 AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
 """
 _GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
+# OFFSET 0 keeps the planner to the index: it would otherwise scan the whole district for each tier.
 _DOORSTEPS = sa.text(f"""
 WITH RECURSIVE below AS (
-    SELECT code, parent, tier, name_zh, name_en, valid_to FROM place WHERE code = ANY(:grids)
-    UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to
-    FROM place p JOIN below ON p.parent = below.code
+    SELECT code, parent, tier, name_zh, name_en, valid_to, code AS grid, parent AS grandparent
+    FROM place WHERE code = ANY(:grids)
+    UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to, below.grid, below.parent
+    FROM below, LATERAL (SELECT * FROM place WHERE parent = below.code OFFSET 0) p
+    WHERE below.tier <> 'household'
 )
-SELECT below.code, below.name_zh, below.name_en, place_above(below.code, 'grid') AS grid,
-    c.commitment_id AS visits, doorway.parent AS building,
-    c.every_days AS visits_every_days,
-    CASE WHEN NOT ({_PAUSED.format(visits="c")}) THEN c.due_on END AS visits_due_on
-FROM below JOIN place doorway ON doorway.code = below.parent
-LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
+SELECT below.code, below.name_zh, below.name_en, below.grid, below.grandparent AS building,
+    c.commitment_id AS visits, c.every_days AS visits_every_days,
+    CASE WHEN c.due_on IS NOT NULL AND NOT ({_PAUSED.format(visits="c")}) THEN c.due_on END AS visits_due_on
+FROM below LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
 WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
 """)  # noqa: S608 - a constant
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
