@@ -36,7 +36,7 @@ from services.intake.case.lists.related import read_meaning, related_cases, with
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
-from services.intake.table.selection import LATE, OPEN, WAITS, Selection, selection_of
+from services.intake.table.selection import GROUP_KEYS, LATE, OPEN, WAITS, Selection, selection_of
 
 _IDS = """
 SELECT c.case_id, {counts} FROM {tables} {needed_waits} WHERE ({visible}) AND {condition}
@@ -56,9 +56,14 @@ AND c.case_id IN (
     )
 ) ORDER BY {{order}} LIMIT %(limit)s OFFSET %(offset)s
 """  # noqa: S608 - our own words
+_GROUPS = """
+SELECT {key}, count(*) FROM {{tables}} {{needed_waits}} WHERE ({{visible}}) AND {{condition}}
+GROUP BY 1 ORDER BY 1 {way} NULLS LAST
+"""
+_TOTAL = "SELECT count(*) FROM ({branches}) AS found"
 # Counted apart: the open cases have an index of their own, and only they need their time limits.
-_TOTALS = f"""
-SELECT (SELECT count(*) FROM ({{branches}}) AS found), count(*), count(*) FILTER (WHERE {LATE})
+_OPEN_TOTALS = f"""
+SELECT count(*), count(*) FILTER (WHERE {LATE})
 FROM {{tables}} {{waits}} WHERE ({{visible}}) AND {{condition}} AND {OPEN}
 """  # noqa: S608 - our own words
 _BRANCH = "SELECT c.case_id FROM {tables} WHERE {whose} AND {condition}"
@@ -71,15 +76,21 @@ class _Shown(NamedTuple):
     due: CurrentDeadline
 
 
+class _Page(NamedTuple):
+    """The ids of a page, each with whether it is in a rate's numerator, and the size of the whole view."""
+
+    counts: dict[UUID, bool | None]
+    total: int
+
+
 def table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
     """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
     if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
         raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     with database.snapshot() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
-        statement = _IDS_BY_PROGRESS if query.sort in ("due", "step") else _IDS
-        counts = dict(_read(connection, statement, selection, limit=query.limit, offset=query.offset))
-        ((total, still_open, late),) = _read(connection, _TOTALS, selection)
+        counts, total = _page(connection, selection, query)
+        ((still_open, late),) = _read(connection, _OPEN_TOTALS, selection)
         meaning = read_meaning(connection, selection.listing) if query.related and query.q else None
         related: list[UUID] = []
         if meaning is not None and query.offset + query.limit >= total:
@@ -114,6 +125,38 @@ def exported_cases(database: Database, principal: Principal, query: ListExported
     with database.reading() as connection:
         shown = list(_shown_cases(connection, principal, query.case_ids))
     return ExportedCases(items=tuple(ExportedCase(**_fields(ExportedCase, each)) for each in shown))
+
+
+def _page(connection: Connection, selection: Selection, query: GetTablePage) -> _Page:
+    if query.sort in GROUP_KEYS:
+        return _page_of_groups(connection, selection, query, key=GROUP_KEYS[query.sort])
+    statement = _IDS_BY_PROGRESS if query.sort in ("due", "step") else _IDS
+    ((total,),) = _read(connection, _TOTAL, selection)
+    return _Page(dict(_read(connection, statement, selection, limit=query.limit, offset=query.offset)), total)
+
+
+def _page_of_groups(connection: Connection, selection: Selection, query: GetTablePage, *, key: str) -> _Page:
+    """Count the cases with each value of `key`, and sort only those whose value is on the page."""
+    groups = _GROUPS.format(key=key, way="DESC" if query.descending else "ASC")
+    values, before, total = [], 0, 0
+    for value, count in _read(connection, groups, selection):
+        if total + count <= query.offset:
+            before += count
+        elif total < query.offset + query.limit:
+            values.append(value)
+        total += count
+    if not values:
+        return _Page({}, total)
+    # With `=`, PostgreSQL knows that the key orders nothing, and reads the newest cases from their index.
+    is_one = len(values) == 1 and values[0] is not None
+    term = f"{key} = %(first)s" if is_one else f"({key} = ANY(%(values)s::text[]) OR {key} IS NULL)"
+    narrowed = selection._replace(
+        condition=f"{selection.condition} AND {term}",
+        parameters=selection.parameters | {"first": values[0], "values": values},
+    )
+    return _Page(
+        dict(_read(connection, _IDS, narrowed, limit=query.limit, offset=query.offset - before)), total
+    )
 
 
 def _read(connection: Connection, statement: str, selection: Selection, **page: int) -> list[Any]:

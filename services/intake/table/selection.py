@@ -42,6 +42,8 @@ _SORT_KEYS = {
     "category": ('c.category COLLATE "C"',),
     "step": (f"CASE c.state {' '.join(reversed(_RANKS))} END",),
 }
+# The columns with few values, and the key by which each is sorted first.
+GROUP_KEYS = {column: _SORT_KEYS[column][0] for column in ("department", "place", "category")}
 _AS_IN_LISTS = (
     *("q", "state", "category", "street", "community", "ever_in", "grid", "lead"),
     *("since", "until", "handed_over", "archivable"),

@@ -1,4 +1,6 @@
+import re
 from datetime import UTC, datetime, timedelta
+from itertools import product
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -183,6 +185,19 @@ def test_pages_sorted_by_progress_join_up_to_the_whole_view(
     assert len(whole) == 6
 
 
+def test_pages_sorted_by_a_column_with_few_values_join_up_to_the_whole_view(intake: Intake) -> None:
+    for department in ("ZJJ", "CGJ", "ZJJ", "CGJ", "CGJ"):
+        offered(intake, hours=1, department=department)
+    for _ in range(2):
+        reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
+    for sort, descending, limit in product(("department", "place", "category"), (False, True), (1, 2, 4)):
+        view = {"sort": sort, "descending": descending}
+        whole = ids(intake, **view)
+        for offset in range(8):
+            found = page(intake, offset=offset, limit=limit, **view)
+            assert ([row.case_id for row in found.items], found.total) == (whole[offset:][:limit], 7)
+
+
 @pytest.mark.parametrize("sort", ["department", "place", "category"])
 def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(
     intake: Intake, monkeypatch: pytest.MonkeyPatch, sort: str
@@ -201,6 +216,6 @@ def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(
 
     monkeypatch.setattr(direct, "rows", explained)
     page(intake, sort=sort)
-    sorting, counting, *_ = plans
-    assert "Index Only Scan using cases_listed" in sorting
+    counting, sorting, *_ = plans
     assert "Index Only Scan using cases_listed" in counting
+    assert re.search("Index Only Scan (Backward )?using cases_listed", sorting)
