@@ -1,5 +1,6 @@
 """Counts recurring problems when they are read, so a case that turns confidential leaves them at once."""
 
+from functools import partial
 from uuid import UUID
 
 import msgspec
@@ -40,9 +41,10 @@ SELECT * FROM (
         count(*) FILTER (WHERE reported_at > :recent) AS recent,
         count(*) FILTER (WHERE reported_at > :previous AND reported_at <= :recent) AS previous
     FROM (SELECT problem_id, status, place, decisions <> '[]' AS is_decided,
-        CAST(jsonb_array_elements_text(case_ids) AS uuid) AS case_id FROM recurring_problem) AS members
+        CAST(jsonb_array_elements_text(case_ids) AS uuid) AS case_id FROM recurring_problem
+        WHERE jsonb_array_length(case_ids) >= :shortest) AS members
     JOIN LATERAL (SELECT * FROM {ELIGIBLE} WHERE case_id = members.case_id LIMIT 1) AS found USING (case_id)
-    WHERE :district OR community = ANY(:communities)
+    WHERE :district OR members.case_id IN (SELECT case_id FROM cases WHERE community = ANY(:communities))
     GROUP BY problem_id, status, members.place HAVING count(*) >= :fewest OR bool_or(is_decided)
 ) AS counted WHERE {{where}} ORDER BY {{order}} DESC, problem_id LIMIT :limit OFFSET :offset
 ) AS page ORDER BY {{order}} DESC, problem_id
@@ -55,6 +57,10 @@ _VIEWS = {
     "taken_up": _SUMMARIES.format(where="status <> 'dismissed'", order="recent"),
     "dismissed": _SUMMARIES.format(where="status = 'dismissed'", order="recent"),
 }
+_NTH_LONGEST = sa.text(f"""
+SELECT jsonb_array_length(case_ids) AS length FROM recurring_problem WHERE {_SHOWN}
+ORDER BY length DESC LIMIT 1 OFFSET :offset
+""")  # noqa: S608 - a constant
 _ANY_REFERRED = sa.text("SELECT EXISTS (SELECT FROM recurring_problem WHERE status = 'referred')")
 _ONE = _SUMMARIES.format(where="problem_id = :problem_id", order="size")
 
@@ -65,7 +71,25 @@ def summaries(
     """Return a page of problems, and the first of the next page. Raises: Invalid."""
     if query.view not in _VIEWS:
         raise Invalid("not one of the choices", field="view")
+    if query.view == "largest" and visibility_of(principal).district:
+        return _largest(connection, principal, limit=query.limit + 1, offset=query.offset)
     return _read(connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset)
+
+
+def _largest(
+    connection: Connection, principal: Principal, *, limit: int, offset: int
+) -> list[ProblemSummary]:
+    """Return a page of the largest problems, without counting the many small ones if possible.
+
+    No problem is larger than its stored list of cases, so those with shorter lists cannot be on a full page
+    whose last problem has `shortest` cases. Twice the page is counted, in case some have shrunk.
+    """
+    read = partial(_read, connection, principal, _VIEWS["largest"], limit=limit, offset=offset)
+    shortest = connection.scalar(_NTH_LONGEST, {"offset": 2 * (offset + limit)}) or 0
+    found = read(shortest=shortest)
+    if shortest and (len(found) < limit or len(found[-1].case_ids) < shortest):
+        return read(shortest=0)
+    return found
 
 
 def summary(connection: Connection, principal: Principal, problem_id: UUID) -> ProblemSummary:
@@ -92,6 +116,7 @@ def _read(connection: Connection, principal: Principal, sql: str, **given: objec
         "recent": now - PERIOD,
         "previous": now - 2 * PERIOD,
         "fewest": FEWEST_CASES,
+        "shortest": 0,
         "excerpt": EXCERPT_CHARACTERS if as_reader(principal, Procedure.REPAIR).roles else 0,
     }
     rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})

@@ -116,6 +116,18 @@ def test_a_case_that_turns_confidential_leaves_at_once(intake, problem):
     assert listed(intake) == {problem: before}
 
 
+def test_the_largest_problem_comes_first_although_others_were_larger_when_they_were_grouped(intake):
+    places = ("白鹭花园", "金桂家园", "望江小区", "枫林公寓", "紫竹苑小区")
+    larger = [report(intake, f"{place}的烧烤摊油烟呛人", times=5) for place in places]
+    smaller = report(intake, times=4)
+    assert len(grouped(intake)) == 6
+    assert [len(each) for each in listed(intake, limit=1).values()] == [5]
+    for cases in larger:
+        for secret in sorted(cases)[:2]:
+            intake.ask((MarkConfidential(command_id=uuid4(), case_id=secret), DISPATCHER))
+    assert list(listed(intake, limit=1).values()) == [smaller]
+
+
 def test_a_report_of_wrongdoing_stays_out_and_cannot_be_merged_into_an_ordinary_case(intake):
     _, sample = next(categories())
     intake.tell("registry", (f"category:{WRONGDOING}", replace(sample, code=WRONGDOING)))
