@@ -15,19 +15,21 @@ from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 # Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.
 _CONCERNED = """
-SELECT case_id, number, community, category, reported_at, (
-    SELECT CAST(json_agg(json_build_array(at, step, state, detail) ORDER BY position) AS text)
-    FROM case_timeline AS entry WHERE entry.case_id = cases.case_id AND NOT late
-) FROM cases WHERE case_id IN (
+SELECT case_id, number, community, category, reported_at, CAST(array_to_json(ARRAY(
+    SELECT json_build_array(at, step, state, detail)
+    FROM case_timeline AS entry WHERE entry.case_id = cases.case_id AND NOT late ORDER BY position
+)) AS text) FROM cases WHERE case_id IN (
     SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < %(until)s
     UNION SELECT case_id FROM cases WHERE closed_at >= %(since)s AND reported_at < %(until)s
     UNION SELECT case_id FROM cases WHERE aside_at >= %(since)s AND reported_at < %(until)s
 )
 """
 _ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
+_RUNNING = frozenset(DUE_BY_DEPARTMENT)
+_WITH_A_DEPARTMENT = _RUNNING | {State.SUSPENDED}
 
 
-class Change(NamedTuple):
+class Change(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """What a timeline's entry says of where its case stands."""
 
     at: datetime
@@ -39,7 +41,7 @@ class Change(NamedTuple):
 _CHANGES = msgspec.json.Decoder(list[Change])
 
 
-class Standing(NamedTuple):
+class Standing(msgspec.Struct, frozen=True, gc=False):
     """A case's state, lead and running due time at some moment. `closed_at` is None unless it was closed."""
 
     state: State = State.REPORTED
@@ -64,10 +66,10 @@ class Standing(NamedTuple):
 
     def _due_after(self, entry: Change) -> datetime | None:
         # While a case counts for a department, only the department's own due time makes it late.
-        is_foreign = entry.step is Step.REMIND and entry.state in (*DUE_BY_DEPARTMENT, State.SUSPENDED)
+        is_foreign = entry.step is Step.REMIND and entry.state in _WITH_A_DEPARTMENT
         if "due_at" in entry.detail and not is_foreign:
             return datetime.fromisoformat(entry.detail["due_at"])
-        goes_on = entry.state is self.state or {entry.state, self.state} <= {*DUE_BY_DEPARTMENT}
+        goes_on = entry.state is self.state or (entry.state in _RUNNING and self.state in _RUNNING)
         return self.due_at if goes_on and entry.step not in _ENDINGS else None
 
 
@@ -97,5 +99,7 @@ def cases_of_period(connection: Connection, *, since: datetime, until: datetime)
     """Return the cases that were open at some time of a period, as they stood at its end."""
     rows = direct.rows(connection, _CONCERNED, {"since": since, "until": until}, prepare=False)
     return [
-        PastCase._make((*case, standing_at(_CHANGES.decode(life), until))) for *case, life in rows if life
+        PastCase._make((*case, standing_at(changes, until)))
+        for *case, life in rows
+        if (changes := _CHANGES.decode(life))
     ]

@@ -1,5 +1,6 @@
 """Workload: the cases reported, closed, open and overdue in a period, and its weekly summary."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple
@@ -193,13 +194,18 @@ def _department_counts(counts: _CaseCounts) -> _CaseCounts:
 
 
 def _sum_by_group(counts: Iterable[tuple[str, _CaseCounts]]) -> tuple[GroupWork, ...]:
-    sums: dict[str, list[int]] = {}
+    groups: dict[str, list[_CaseCounts]] = defaultdict(list)
     for group, each in counts:
-        numbers = (each.reported, each.closed, each.open, each.late)
-        sums[group] = [one + other for one, other in zip(sums.get(group, [0] * 4), numbers, strict=True)]
+        groups[group].append(each)
     return tuple(
-        GroupWork(group=group, reported=reported, closed=closed, open=still_open, late=late)
-        for group, (reported, closed, still_open, late) in sorted(sums.items())
+        GroupWork(
+            group=group,
+            reported=sum(each.reported for each in members),
+            closed=sum(each.closed for each in members),
+            open=sum(each.open for each in members),
+            late=sum(each.late for each in members),
+        )
+        for group, members in sorted(groups.items())
     )
 
 
