@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import date, timedelta
 from io import BytesIO
 from pathlib import Path
 
@@ -35,6 +36,11 @@ def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Pa
         page = window.open(path)
         page.locator(".bar").wait_for()
         yield page
+
+
+def weekly_report_of(day: date) -> str:
+    """Return the path of the report that covers a day. On Mondays, the desk opens with the week before."""
+    return f"/cockpit/review#unit=week&since={day}&until={day + timedelta(days=1)}"
 
 
 def open_tab(page: Page, name: str) -> None:

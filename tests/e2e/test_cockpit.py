@@ -13,9 +13,10 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e import http_client
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
+from tests.e2e.desk import check, open_desk, weekly_report_of
 from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
 from tests.e2e.phone import restyle, show_as
+from tests.e2e.walking import Trail
 from tests.support import clock
 
 pytestmark = pytest.mark.extended
@@ -231,7 +232,7 @@ def overlapping_labels(page: Page) -> list[str]:
 
 def test_the_weekly_report_has_room_for_every_community(district: District, cockpit: Page) -> None:
     show_as(cockpit, "zh-CN", elder=False)
-    cockpit.goto(f"{district.base}/cockpit/review")
+    cockpit.goto(district.base + weekly_report_of(Trail(district).day(0)))
     cockpit.locator(".report td").first.wait_for()
     cockpit.wait_for_load_state("networkidle")
     check(cockpit)

@@ -12,7 +12,7 @@ from playwright.sync_api import Page
 from demo import pictures
 from demo.plans import matters
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import LARGE, check
+from tests.e2e.desk import LARGE, check, weekly_report_of
 from tests.e2e.phone import TABLET, resize
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
@@ -133,11 +133,14 @@ def check_in_both_sizes(desk: Page) -> None:
 @pytest.mark.usefixtures("neighbourhood")
 @pytest.mark.parametrize("screen", list(LOGINS))
 def test_every_desk_has_no_barriers(district: District, sit_down: SitDown, screen: str) -> None:
-    desk = sit_down(LOGINS[screen], f"/desk/{screen}")
+    path = weekly_report_of(Trail(district).day(0)) if screen == "report" else f"/desk/{screen}"
+    desk = sit_down(LOGINS[screen], path)
     check_in_both_sizes(desk)
     show(desk, screen)
     check(desk)
 
     desk.evaluate("look => Object.assign(localStorage, look)", HARDEST_LOOK)
-    desk.goto(f"{district.base}/desk/{screen}")
+    # An address with a fragment would not load the page again.
+    desk.goto("about:blank")
+    desk.goto(district.base + path)
     check_in_both_sizes(desk)
