@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_tab, sign_in_again
 from tests.e2e.district import PASSWORD, a_report
-from tests.e2e.phone import Handset
+from tests.e2e.phone import Handset, handset
 
 pytestmark = pytest.mark.extended
 
@@ -15,18 +15,23 @@ DRAFT = "明早八点起停水"
 NOTE_SOUND = "OscillatorNode.prototype.stop = () => { window.hasSounded = true }"
 
 
+@pytest.fixture
+def computer(district, browser):
+    with handset(browser, district.base, viewport=DESK, service_workers="block") as new:
+        yield new
+
+
 def lock_desks(district: District) -> None:
     with psycopg.connect(district.servers.databases.url("gateway")) as connection:
         connection.execute("UPDATE sessions SET locks_at = now() WHERE locks_at IS NOT NULL")
 
 
-def test_a_locked_desk_keeps_its_draft_its_alarm_and_its_wall(district: District, phone: Handset) -> None:
-    phone.context.add_init_script(NOTE_SOUND)
-    page = phone.open("/desk/announcements")
-    page.set_viewport_size(DESK)
+def test_a_locked_desk_keeps_its_draft_its_alarm_and_its_wall(district: District, computer: Handset) -> None:
+    computer.context.add_init_script(NOTE_SOUND)
+    page = computer.open("/desk/announcements")
     sign_in_again(page, "dispatcher")
     page.fill("#text", DRAFT)
-    other = phone.context.new_page()
+    other = computer.context.new_page()
 
     def open_while_locked(path: str) -> None:
         with other.expect_response("**/sessions/current/lock"):
@@ -56,11 +61,10 @@ def test_a_locked_desk_keeps_its_draft_its_alarm_and_its_wall(district: District
     assert district.person("dispatcher").post(f"/cases/{danger['case_id']}/danger/dismissal", {}).ok
 
 
-def test_an_operator_finds_a_failed_sign_in_with_its_address(district: District, phone: Handset) -> None:
+def test_an_operator_finds_a_failed_sign_in_with_its_address(district: District, computer: Handset) -> None:
     wrong = {"login": " Archivist", "password": "a wrong password"}
     assert district.person("resident").post("/sessions", wrong).status_code == 401
-    page = phone.open("/accounts")
-    page.set_viewport_size(DESK)
+    page = computer.open("/accounts")
     sign_in_again(page, "operator")
     open_tab(page, "登录记录")
     page.get_by_role("cell", name="成功").first.wait_for()
