@@ -11,7 +11,7 @@ from tests.e2e.committee import begin
 from tests.e2e.conftest import SitDown
 from tests.e2e.deciding import CLERKS, drafted, entered, listed
 from tests.e2e.desk import check
-from tests.e2e.district import a_photo
+from tests.e2e.district import a_photo, eventually
 from tests.e2e.neighbourhood import COMMITTEE, GRID, Neighbourhood, cast, made
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import handset
@@ -206,7 +206,7 @@ def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
     commission(page, "请教育局答复办园条件。")
     take(page, "开始跟踪落实")
     page.get_by_role("link", name="请教育局答复办园条件。").wait_for()
-    assert people.committee.get(hearing).json()["state"] == "follow_up"
+    eventually(lambda: people.committee.get(hearing).json()["state"], lambda state: state == "follow_up")
 
 
 def registered(people: Neighbourhood, hearing: str) -> list[str]:
