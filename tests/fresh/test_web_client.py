@@ -11,7 +11,7 @@ from devtools.web import CHECKS, DIST, WEB, prepare, run_script, stale
 from ops.errors import OperatorError
 
 PHONE_GZIP_KB, REPORT_FORM_GZIP_KB, DESK_GZIP_KB = 70, 80, 120
-REPORT_FORM_SCRIPTS, DESK_SCRIPTS = 7, 25
+PHONE_SCRIPTS, REPORT_FORM_SCRIPTS, DESK_SCRIPTS = 4, 7, 25
 (ASSETS,) = (DIST / "assets").iterdir()
 
 
@@ -44,6 +44,12 @@ def built(name: str) -> Path:
 def report_form() -> str:
     (form,) = (each for each in ASSETS.glob("Report-*.js") if b"forOther" in each.read_bytes())
     return form.name
+
+
+def script_of(component: str) -> str:
+    """Return the script that holds a component, which may be that of a group."""
+    (file,) = (each for each in ASSETS.glob("*.js") if f"__name:`{component}`".encode() in each.read_bytes())
+    return file.name
 
 
 def desk_pages() -> list[str]:
@@ -104,8 +110,14 @@ def test_the_committed_client_is_what_its_source_makes() -> None:
 
 def test_the_first_page_of_the_phone_is_at_most_70_kb_of_compressed_javascript() -> None:
     """What a phone fetches before it shows the community, a doorway's page or the sign-in."""
-    pages = map(built, ("Home", "DoorwayPage", "SignIn"))
-    assert {each.name: size for each in pages if (size := first_load_kb(each.name)) > PHONE_GZIP_KB} == {}
+    pages = script_of("MyCommunity"), script_of("DoorwayPage"), built("SignIn").name
+    assert {page: size for page in pages if (size := first_load_kb(page)) > PHONE_GZIP_KB} == {}
+
+
+@pytest.mark.parametrize("page", ["MyCommunity", "DoorwayPage"])
+def test_the_first_page_of_a_resident_needs_at_most_4_scripts(page: str) -> None:
+    """The entry has three. With a fifth, the request for the account would wait for a new connection."""
+    assert len(first_load(script_of(page))) <= PHONE_SCRIPTS
 
 
 def test_the_report_form_is_at_most_80_kb_of_compressed_javascript() -> None:

@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, ref, type AsyncComponentLoader } from '
 import { afterPageLoads } from '../../api/query'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
+import ActiveIncidents from '../../incident/ActiveIncidents.vue'
 import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, categories, isOffered, places } from '../../session/session'
@@ -20,7 +21,6 @@ const deferredComponent = (load: AsyncComponentLoader) => defineAsyncComponent((
 const PendingVotes = deferredComponent(() => import('../decide/PendingVotes.vue'))
 const OwnOffices = deferredComponent(() => import('./OwnOffices.vue'))
 const OwnElections = deferredComponent(() => import('../decide/OwnElections.vue'))
-const ActiveIncidents = defineAsyncComponent(() => import('../../incident/ActiveIncidents.vue'))
 const Watches = deferredComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
