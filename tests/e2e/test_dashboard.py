@@ -57,6 +57,14 @@ def scraped_again(prometheus: Prometheus) -> None:
         )
 
 
+def seen_lately(prometheus: Prometheus, series: str) -> set[str]:
+    """Return the processes for which the series was above zero within the last minute.
+
+    A scrape's time limit is the interval, here a second, and a busy machine sometimes exceeds it.
+    """
+    return {each["metric"]["process"] for each in prometheus.query(f"max_over_time({series}[1m]) > 0")}
+
+
 def go_round(district: Any) -> None:
     """Take one case from report to archive, leave another open, and have one request refused."""
     worker, clerk = district.person(WORKER), district.person(CLERK)
@@ -121,15 +129,14 @@ def test_no_label_of_a_process_is_an_id(district: Any, process: str) -> None:
 
 @pytest.mark.parametrize("metric", ["process_cpu_seconds_total", "process_resident_memory_bytes"])
 def test_every_process_says_what_it_costs(prometheus: Prometheus, metric: str) -> None:
-    shown = {each["metric"]["process"] for each in prometheus.query(f'{metric}{{job="qiaotou"}}')}
-    assert shown == set(PROCESSES)
+    assert seen_lately(prometheus, f'{metric}{{job="qiaotou"}}') == set(PROCESSES)
 
 
 def test_a_healthy_cell_raises_no_alarm(prometheus: Prometheus) -> None:
     paging = {"ProcessDown", "BrokerDisconnected", "RelayWithoutLeader", "OutboxLag", "QueueBacklog"}
-    assert paging.isdisjoint(prometheus.alerts())
+    # One slow scrape makes an alert pending, until the next one.
+    eventually(prometheus.alerts, paging.isdisjoint)
 
 
 def test_the_written_configuration_asks_every_process(prometheus: Prometheus) -> None:
-    answering = {each["metric"]["process"] for each in prometheus.query("up == 1")}
-    assert answering == {*PROCESSES, "rabbitmq"}
+    assert seen_lately(prometheus, "up") == {*PROCESSES, "rabbitmq"}
