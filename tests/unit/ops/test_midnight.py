@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-TESTS = Path(__file__).parents[1]
+TESTS = Path(__file__).parents[2]
 DAY_AT_IMPORT = re.compile(
     r"^\w+ = (?:local_day\(datetime\.now\(|datetime\.now\(\w+\)\.date\(\))"
     r"|^(\w+) = datetime\.now\(\w+\)$(?s:.*)\b(?:local_day\(\1\)|\1\.date\(\))",
