@@ -2,7 +2,7 @@
 
 from collections.abc import Set as AbstractSet
 from enum import StrEnum
-from functools import lru_cache
+from functools import cache, lru_cache
 
 import msgspec
 from msgspec.structs import replace
@@ -18,6 +18,23 @@ class Procedure(StrEnum):
     APPLICATION = "application"  # 申请办事
     PETITION = "petition"  # 信访
     COMPLAINT = "complaint"  # 投诉工作人员
+
+
+class Audience(StrEnum):
+    """知悉范围: which staff may read a case, from the widest circle to the narrowest."""
+
+    COMMUNITY = "community"  # all who work for its place
+    WINDOW = "window"  # the centre and the clerks
+    CENTRE = "centre"  # local staff see only its progress
+    HIDDEN = "hidden"  # local staff do not find it
+
+
+_NARROWNESS = {each: rank for rank, each in enumerate(Audience)}
+
+
+def narrowest(*audiences: Audience) -> Audience:
+    """Return the narrowest of some audiences."""
+    return max(audiences, key=_NARROWNESS.__getitem__)
 
 
 class Finding(StrEnum):
@@ -45,6 +62,7 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     The place of a case that is not `public` is not published. It can end with one of the `findings`.
     """
 
+    audience: Audience
     sees: frozenset[Role]
     reads: frozenset[Role]
     verifier: Role
@@ -58,29 +76,32 @@ CENTRE = frozenset({Role.DISPATCHER, Role.INSPECTOR})
 STAFF = frozenset(Role) - {Role.RESIDENT, Role.DEPARTMENT}
 # The hotline has only the calls that it has taken.
 _TAKERS = CENTRE | {Role.HOTLINE}
-_AT_THE_WINDOW = Rules(sees=STAFF, reads=_TAKERS | {Role.CLERK}, verifier=Role.CLERK, caller=Role.CLERK)
+_IN_THE_OPEN = Rules(
+    audience=Audience.COMMUNITY,
+    sees=STAFF,
+    reads=STAFF - {Role.OPERATOR},
+    verifier=Role.GRID_WORKER,
+    caller=Role.CLERK,
+    on_site=True,
+    public=True,
+)
+_AT_THE_WINDOW = Rules(
+    audience=Audience.WINDOW, sees=STAFF, reads=_TAKERS | {Role.CLERK}, verifier=Role.CLERK, caller=Role.CLERK
+)
+_AT_THE_CENTRE = Rules(
+    audience=Audience.CENTRE, sees=STAFF, reads=_TAKERS, verifier=Role.DISPATCHER, caller=Role.DISPATCHER
+)
+_HIDDEN = replace(_AT_THE_CENTRE, audience=Audience.HIDDEN, sees=_TAKERS | {Role.ARCHIVIST})
 
+AUDIENCES = {each.audience: each for each in (_IN_THE_OPEN, _AT_THE_WINDOW, _AT_THE_CENTRE, _HIDDEN)}
 PROCEDURES = {
-    Procedure.REPAIR: Rules(
-        sees=STAFF,
-        reads=STAFF - {Role.OPERATOR},
-        verifier=Role.GRID_WORKER,
-        caller=Role.CLERK,
-        on_site=True,
-        public=True,
-    ),
+    Procedure.REPAIR: _IN_THE_OPEN,
     Procedure.DISPUTE: replace(_AT_THE_WINDOW, findings=(*AGREEMENTS, Finding.NOT_AGREED, Finding.DECLINED)),
     Procedure.APPLICATION: replace(_AT_THE_WINDOW, findings=(Finding.APPROVED, Finding.REFUSED)),
-    Procedure.PETITION: Rules(
-        sees=STAFF,
-        reads=_TAKERS,
-        verifier=Role.DISPATCHER,
-        caller=Role.DISPATCHER,
-        findings=(Finding.UPHELD, Finding.PARTLY_UPHELD, Finding.NOT_UPHELD),
+    Procedure.PETITION: replace(
+        _AT_THE_CENTRE, findings=(Finding.UPHELD, Finding.PARTLY_UPHELD, Finding.NOT_UPHELD)
     ),
-    Procedure.COMPLAINT: Rules(
-        sees=_TAKERS | {Role.ARCHIVIST}, reads=_TAKERS, verifier=Role.INSPECTOR, caller=Role.INSPECTOR
-    ),
+    Procedure.COMPLAINT: replace(_HIDDEN, verifier=Role.INSPECTOR, caller=Role.INSPECTOR),
 }
 # Allowances, registrations and enquiries.
 APPLICATIONS = (
@@ -109,18 +130,31 @@ def procedure_of(category: str | None, kind: str | None, urgency: str | None) ->
     return Procedure.PETITION if is_petition else Procedure.REPAIR
 
 
+@cache
+def _narrowed(procedure: Procedure, audience: Audience) -> Rules:
+    return replace(AUDIENCES[audience], findings=PROCEDURES[procedure].findings)
+
+
 class Restriction(msgspec.Struct, frozen=True, kw_only=True):
-    """What limits access to a case: its procedure, its secrecy, and whom a complaint is about."""
+    """What limits access to a case: its procedure, its secrecy, and whom a complaint is about.
+
+    `audience` is given if it is narrower than the procedure's. `rescue` marks a hidden case that a rescuer
+    deals with, whom no exclusion bars.
+    """
 
     procedure: Procedure = Procedure.REPAIR
     confidential: bool = False
     accused_role: Role | None = None
     accused_department: str | None = None
+    audience: Audience | None = None
+    rescue: bool = False
 
     @property
     def rules(self) -> Rules:
-        """The rules of the procedure."""
-        return PROCEDURES[self.procedure]
+        """The rules of the procedure, narrowed to the audience."""
+        return (
+            PROCEDURES[self.procedure] if self.audience is None else _narrowed(self.procedure, self.audience)
+        )
 
     @property
     def is_complaint(self) -> bool:
@@ -128,18 +162,25 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         return self.procedure is Procedure.COMPLAINT
 
     @property
+    def is_hidden(self) -> bool:
+        """Whether local staff do not even find the case, since one of them may be the accused."""
+        return self.rules.audience is Audience.HIDDEN
+
+    @property
     def is_private(self) -> bool:
-        """Whether the case is confidential, or about people rather than a repair."""
-        return self.confidential or self.procedure is not Procedure.REPAIR
+        """Whether the case is confidential, or not known to be an ordinary repair."""
+        return self.confidential or not self.rules.public
 
     def keeps_result_at_centre(self, urgency: str | None) -> bool:
         """Return whether the result could name an informer's home, which urgent work cannot do without."""
         return self.confidential and urgency == Urgency.URGENT
 
     def bars(self, department: str) -> bool:
-        """Return whether a department may not handle the case: a complaint never goes to a community."""
+        """Return whether a department may not handle the case: a hidden one goes to no community."""
         centre = GUIDANCE_CENTRE if self.accused_role is Role.DISPATCHER else None
-        return self.is_complaint and department in {self.accused_department, _COMMUNITY, centre}
+        return (
+            self.is_hidden and not self.rescue and department in {self.accused_department, _COMMUNITY, centre}
+        )
 
     def acting(self, role: Role) -> Role:
         """Return the role that does the work of `role` in this case."""

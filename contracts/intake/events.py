@@ -47,13 +47,21 @@ class ReopenCause(StrEnum):
     NEW_FACT = "new_fact"  # 结案后新情况
 
 
+class ReadersChange(StrEnum):
+    """Why the readers of a case have changed."""
+
+    AUDIENCE = "audience"  # by a danger, by the case that it was made from, or by a dispatcher
+    WORDS_HELD = "words_held"  # later words wait for a dispatcher
+    WORDS_RELEASED = "words_released"
+
+
 class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     """The fields of every event of a case.
 
     `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
     `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
-    danger to its rescuer. `restriction` is absent for a repair that is not confidential.
+    danger to its rescuer. `restriction` is absent for a repair that the whole community may read.
     """
 
     type: ClassVar[str]
@@ -349,12 +357,16 @@ class CasePictureChanged(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
-    """保密: the report was marked confidential, the mark was lifted, or the accused were named."""
+    """保密: who may read the case has changed.
+
+    Without a `cause`, it was marked confidential, the mark was lifted, or the accused were named.
+    """
 
     type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
     confidential: bool
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
+    cause: ReadersChange | UnsetType = UNSET
 
 
 class CaseRedacted(OpenCaseEvent, frozen=True, kw_only=True):

@@ -110,7 +110,7 @@ def concerns(principal: Principal, change: News) -> bool:
     scope = principal.scope
     if isinstance(change, Decision):
         return principal.has(*_DISTRICT) or scope.get("community") == change.community
-    if change.restriction.is_complaint:
+    if change.restriction.is_hidden:
         roles = change.restriction.roles_of(principal.roles, scope.get("department"))
         principal = msgspec.structs.replace(principal, roles=roles)
     return (

@@ -66,7 +66,7 @@ def _without_confidential(data: OwnData) -> OwnData:
     hidden = {
         each.case_id
         for each in data.reports
-        if each.confidential or not principal().has(*PROCEDURES[each.procedure].reads)
+        if each.confidential or each.kept_for or not principal().has(*PROCEDURES[each.procedure].reads)
     }
     hidden |= {each.case_id for each in data.joined if each.confidential}
     return msgspec.structs.replace(

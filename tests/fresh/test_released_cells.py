@@ -10,6 +10,7 @@ from uuid import UUID, uuid4
 import pytest
 from qiaotou_department import Contact, Department, Settings, demonstration, steps
 
+from contracts.vocabulary import WATCH
 from demo.district.company import COMPANY
 from devtools.compatibility import cells
 from devtools.compatibility.baselines import Baseline, baselines
@@ -19,7 +20,6 @@ from ops.admin.publication import publish
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
-from services.intake.case.steps.reporting import WATCH_CATEGORY
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
@@ -30,7 +30,7 @@ from tests.support.released import verify
 RELEASES = baselines()
 OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]
 VOTERS = 3
-NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
+NEW_CATEGORIES = {WATCH, "0490", "0491", "0590"}
 NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result", "correct_rating"}
 QUIET = Display(quiet=True)
 

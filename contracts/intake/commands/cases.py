@@ -297,7 +297,8 @@ class LiftConfidentiality(CaseCommand):
     """取消保密: remove the confidential mark.
 
     The reporter may do so, and a dispatcher if staff set the mark. It is never removed from a report of
-    wrongdoing 检举控告.
+    wrongdoing 检举控告. If the case has no mark, a dispatcher releases what its `kept_for` names; the
+    timeline calls that step `release`.
     """
 
     method: ClassVar[str] = "lift_confidentiality"

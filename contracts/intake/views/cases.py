@@ -58,6 +58,15 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     incident_id: UUID | UnsetType = UNSET
 
 
+class KeptFor(StrEnum):
+    """Why the community does not read a case, or a part of it, although its procedure would allow that."""
+
+    READING = "reading"  # 待中心先看: the centre has not classified the report yet
+    LATER_WORDS = "later_words"  # 补充内容先由中心看
+    PERSON_IN_DANGER = "person_in_danger"  # 涉及人身安危
+    SOURCE = "source"  # 来自不公开的案件
+
+
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     """The fields shared by a case's list entry and its full view.
 
@@ -341,6 +350,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
 
     `restriction` names the procedure and any accused, and `verifier` the role that checks the result.
+    `kept_for` is absent unless the community reads less than the procedure would allow.
 
     `incident_id` is the incident whose main case this is, or which this report is part of.
 
@@ -390,6 +400,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     rescue_id: UUID | None = None
     restriction: Restriction = UNRESTRICTED
     verifier: str = "grid_worker"
+    kept_for: KeptFor | UnsetType = UNSET
     incident_id: UUID | UnsetType = UNSET
 
 
@@ -510,7 +521,10 @@ class PublishedCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A report with all of its reporter's texts. `files` are the ids of its photos and other files."""
+    """A report with all of its reporter's texts. `files` are the ids of its photos and other files.
+
+    `kept_for` is as in `CaseView`.
+    """
 
     case_id: UUID
     number: str
@@ -532,6 +546,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
     procedure: Procedure = Procedure.REPAIR
     additions: tuple[Addition, ...] = ()
+    kept_for: KeptFor | UnsetType = UNSET
 
 
 class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):

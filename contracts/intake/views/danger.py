@@ -70,7 +70,7 @@ class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LiveDanger(msgspec.Struct, frozen=True, kw_only=True):
-    """A danger that no rescuer has answered. A confidential one has neither `kind` nor `community`."""
+    """A danger that no rescuer has answered. A private one has neither `kind` nor `community`."""
 
     case_id: UUID
     kind: str | None
@@ -109,6 +109,14 @@ class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
             "too, and what follows `-` must not."
         ),
     ]
+    public: Annotated[
+        bool | None,
+        described(
+            "True for a danger to everybody nearby, which the community may read. False for a danger to a "
+            "person, which is private even if a public rule matches too. If null, the built-in rule of this "
+            "name decides; without one, the danger is private unless a public rule matches too."
+        ),
+    ] = None
 
 
 class WordList(msgspec.Struct, frozen=True, kw_only=True):

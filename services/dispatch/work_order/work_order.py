@@ -173,8 +173,11 @@ def department_in(principal: Principal, order: WorkOrder) -> str | None:
     """Return the caller's department if it is a party to the order, or None."""
     code, access = principal.department_at(order.community), order.access
     # Whoever had a case before it turned out to be a complaint may be the accused.
-    is_accused = code == access.accused_department or access.accused_role in principal.roles
-    if access.is_complaint and (is_accused or order.procedure is not Procedure.COMPLAINT):
+    is_accused = (
+        code is not None and code == access.accused_department
+    ) or access.accused_role in principal.roles
+    had_it_before = access.is_complaint and order.procedure is not Procedure.COMPLAINT
+    if had_it_before or (is_accused and not access.rescue):
         return None
     return code if code in order.departments else None
 

@@ -90,7 +90,7 @@ def _guard_input(
         workers=case.workers,
         on_site=case.is_checked_on_site(by),
         anonymous=case.anonymous,
-        confidential=case.confidential,
+        confidential=case.restriction.is_private,
         escalation=case.escalation,
         question_open=case.question_open,
         awaits_papers=case.awaits_papers,

@@ -6,7 +6,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
-from contracts.procedures import CENTRE, PROCEDURES, UNRESTRICTED, Procedure, Restriction
+from contracts.procedures import CENTRE, UNRESTRICTED, Restriction
 from contracts.vocabulary import Role
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.lifecycle import By, State, Step, roles_of
@@ -63,7 +63,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     for role in held:
         if _role_covers_place(principal, role, at):
             return role
-    if at.restriction.is_complaint and not visibility_of(own).sees(at):
+    if at.restriction.is_hidden and not visibility_of(own).sees(at):
         raise NotFound
     if held:
         raise ForeignGrid(grid=at.grid)
@@ -115,7 +115,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         """Return whether a case is visible."""
         if self.reporter_id is not None and self.reporter_id == at.reporter_id:
             return True
-        if at.restriction.is_complaint:
+        if at.restriction.is_hidden:
             roles = at.restriction.roles_of(self.roles, self.department)
             return (self.district and not roles.isdisjoint(_SEES_DISTRICT)) or (
                 self.calls and at.is_call and Role.HOTLINE in roles
@@ -177,10 +177,10 @@ def location_visibility(principal: Principal) -> Visibility:
 
 def may_see_location(principal: Principal, at: AccessScope) -> bool:
     """Return whether the caller may see the address and coordinates of a case."""
-    is_verifier = at.restriction.is_complaint and acting_on(at.restriction, principal).has(Role.INSPECTOR)
+    is_verifier = at.restriction.is_hidden and acting_on(at.restriction, principal).has(Role.INSPECTOR)
     return is_verifier or location_visibility(principal).sees(at)
 
 
-def as_reader(principal: Principal, procedure: Procedure) -> Principal:
-    """Return the caller with only those roles that read the words of a procedure."""
-    return msgspec.structs.replace(principal, roles=principal.roles & PROCEDURES[procedure].reads)
+def as_reader(principal: Principal, restriction: Restriction = UNRESTRICTED) -> Principal:
+    """Return the caller with only those roles that read the words of a case, by default of a repair."""
+    return msgspec.structs.replace(principal, roles=principal.roles & restriction.rules.reads)

@@ -19,6 +19,7 @@ from contracts.intake.views.cases import (
     Attempt,
     CaseReceipt,
     Channel,
+    KeptFor,
     Redaction,
     TimeClaim,
     TimelineEntry,
@@ -26,8 +27,21 @@ from contracts.intake.views.cases import (
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
-from contracts.procedures import AGREEMENTS, CENTRE, STAFF, UNRESTRICTED, Procedure, Restriction, procedure_of
+from contracts.procedures import (
+    AGREEMENTS,
+    CENTRE,
+    PROCEDURES,
+    STAFF,
+    UNRESTRICTED,
+    Audience,
+    Procedure,
+    Restriction,
+    narrowest,
+    procedure_of,
+)
 from contracts.vocabulary import (
+    EMERGENCY,
+    VIOLENCE,
     Building,
     Evidence,
     Kind,
@@ -43,6 +57,7 @@ from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authori
 from services.intake.case.errors import JoinedByReport, MainCaseOfIncident, OwnMatter
 from services.intake.case.four_eyes import Interests
 from services.intake.case.lifecycle import VERIFIERS, By, Row, State, Step
+from services.intake.case.privacy import Privacy
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
@@ -84,6 +99,7 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
     `denied` is the reporter's No to a `possible` danger. `routed_to` is a category that only the danger gave
     the case. `escalated_at` is when it last climbed the duty list, which one `in_flood` does not.
+    `public` is as in `DangerRule`.
     """
 
     since: datetime
@@ -93,6 +109,7 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     in_flood: bool = False
     routed_to: str | None = None
     escalated_at: datetime | None = None
+    public: bool | None = None
 
 
 class Accusation(msgspec.Struct, frozen=True, kw_only=True):
@@ -201,6 +218,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     interests: Interests = Interests()
     proceeding: CaseProceeding | None = None
     incident_id: UUID | None = None
+    privacy: Privacy = Privacy()
 
     @property
     def is_incident(self) -> bool:
@@ -322,15 +340,76 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.procedure is Procedure.COMPLAINT
 
     @property
+    def is_pressing(self) -> bool:
+        """Whether the case is a danger for which somebody has been, or is about to be, called out."""
+        return self.certain or (self.danger and self.danger_status is not DangerStatus.SUSPECTED)
+
+    @property
+    def is_personal_danger(self) -> bool:
+        """Whether the case is about a danger to a person. A danger of unknown kind counts as one."""
+        public = self.current_alarm.public if self.danger else None
+        if public is None:
+            is_unknown = self.danger and self.urgency is not Urgency.URGENT
+            public = not is_unknown and self.category != EMERGENCY
+        return (self.category == VIOLENCE or not public) and not self.privacy.shared
+
+    @property
+    def lasting_audience(self) -> Audience:
+        """The audience that remains once the centre has read the report."""
+        own = PROCEDURES[self.procedure].audience
+        if self.is_personal_danger:
+            own = narrowest(own, Audience.HIDDEN if self.privacy.names_post else Audience.CENTRE)
+        return narrowest(own, self.privacy.inherited.audience)
+
+    @property
+    def audience(self) -> Audience | None:
+        """The audience, if it is narrower than that of the procedure."""
+        is_waiting = self.privacy.unread and not self.is_pressing
+        found = narrowest(self.lasting_audience, Audience.CENTRE if is_waiting else Audience.COMMUNITY)
+        return None if found is PROCEDURES[self.procedure].audience else found
+
+    @property
+    def kept_for(self) -> KeptFor | UnsetType:
+        """Why the community reads less than the procedure allows, if it does."""
+        if self.privacy.held is not None and not self.privacy.unread:
+            return KeptFor.LATER_WORDS
+        if self.audience is None:
+            return UNSET
+        if self.is_personal_danger:
+            return KeptFor.PERSON_IN_DANGER
+        return KeptFor.READING if self.privacy.unread else KeptFor.SOURCE
+
+    @property
+    def may_accuse_unread(self) -> bool:
+        """Whether words that name a post still wait for a dispatcher, so that no rule may move the case."""
+        held = self.privacy.held
+        return (self.privacy.unread and self.privacy.names_post) or (held is not None and held.name_post)
+
+    @property
+    def is_private_matter(self) -> bool:
+        """Whether the case is confidential or about people, rather than only waiting to be read."""
+        return self.confidential or self.lasting_audience is not Audience.COMMUNITY
+
+    @property
     def restriction(self) -> Restriction:
         """What limits access to the case."""
-        accused = self.accusation or Accusation()
+        accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
+        is_rescue = audience is Audience.HIDDEN and (self.holds_danger or self.rescue_of is not None)
         return Restriction(
             procedure=self.procedure,
             confidential=self.confidential,
-            accused_role=accused.role,
-            accused_department=accused.department,
+            accused_role=accused.role or inherited.accused_role,
+            accused_department=None if is_rescue else accused.department or inherited.accused_department,
+            audience=audience,
+            rescue=is_rescue,
         )
+
+    def restriction_for(self, account: UUID | None) -> Restriction:
+        """Return what limits access for one account: nothing is held back from the clerk who took it down."""
+        restriction = self.restriction
+        if account is None or account != self.privacy.taken_by or restriction.is_hidden:
+            return restriction
+        return msgspec.structs.replace(restriction, audience=None)
 
     @property
     def verifiers(self) -> tuple[By, ...]:
@@ -381,9 +460,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """The current lead 主办 and co-handlers 协办."""
         return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
-    def roles_for(self, step: Step) -> frozenset[By]:
-        """Return the roles that may take a step on this case."""
-        roles = roles_for(step, self.state, self.restriction, reported_by=self.reported_by)
+    def roles_for(self, step: Step, account: UUID | None = None) -> frozenset[By]:
+        """Return the roles in which an account may take a step on this case."""
+        roles = roles_for(step, self.state, self.restriction_for(account), reported_by=self.reported_by)
         if step not in four_eyes.CHECKS | four_eyes.VISITS:
             return roles
         return roles - VERIFIERS.difference(self.verifiers if step in four_eyes.CHECKS else self.callers)
@@ -393,7 +472,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
         Raises: ForeignGrid, Forbidden, OwnMatter.
         """
-        roles = self.roles_for(step)
+        roles = self.roles_for(step, principal.account)
         if step in REPORTERS_STEPS and By.REPORTER in roles and self.is_reported_by(principal.account):
             return By.REPORTER
         by = authorize(principal, roles, self.access_scope)
@@ -411,7 +490,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def acting(self, role: By) -> By:
         """Return the role that does the work of `role`, which differs if that is accused."""
-        return By(self.restriction.acting(Role(role))) if self.accusation and role.value in CENTRE else role
+        is_accused = self.accusation or self.privacy.inherited.accused_role
+        return By(self.restriction.acting(Role(role))) if is_accused and role.value in CENTRE else role
 
     def is_reported_by(self, account: UUID | None) -> bool:
         """Return whether the account reported this case."""

@@ -13,7 +13,7 @@ from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidentia
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
-from services.intake.case.case import Actor, Case
+from services.intake.case.case import Actor
 from services.intake.case.lifecycle import By
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
@@ -29,17 +29,13 @@ _ENDINGS = ("退回市平台：", "热线答复：", "撤回：")
 def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
     """设为保密: mark a case as confidential, together with the cases split from it."""
     case = load_for_command(uow, command.case_id)
-    outcome = confidentiality.mark(case, command, uow.principal, now=uow.now)
-    mark_split_cases(outcome.case, uow)
-    return save(outcome, uow)
+    return save(confidentiality.mark(case, command, uow.principal, now=uow.now), uow)
 
 
 def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
     """Mark a case and those split from it, because its caller has asked for secrecy."""
     actor = Actor(By.REPORTER, uow.now, uow.principal.account)
-    receipt = save(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
-    mark_split_cases(load_for_command(uow, case_id), uow)
-    return receipt
+    return save(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
 
 
 def honouring_secrecy(handler: _Handler) -> _Handler:
@@ -76,17 +72,6 @@ def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
         complaints.name_accused(load_for_command(uow, command.case_id), command, uow.principal, now=uow.now),
         uow,
     )
-
-
-def mark_split_cases(case: Case, uow: UnitOfWork) -> None:
-    """Mark all cases split from the same report as confidential, since they share text and photos."""
-    actor = Actor(case.confidential_by or By.DISPATCHER, uow.now, uow.principal.account)
-    done, pending = {case.case_id}, list(case.split_with)
-    while pending:
-        other = load_for_command(uow, pending.pop())
-        done.add(other.case_id)
-        pending += [each for each in other.split_with if each not in done]
-        save(confidentiality.apply_mark(other, actor), uow)
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))

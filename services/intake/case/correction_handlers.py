@@ -8,7 +8,7 @@ from contracts.intake.commands import corrections as commands
 from contracts.intake.commands.cases import WithdrawCase
 from contracts.intake.events import EndedSupport
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import confidentiality_handlers, remits, rescues
+from services.intake.case import remits, rescues
 from services.intake.case.case import Case
 from services.intake.case.incidents.repository import find_incident
 from services.intake.case.persistence import is_followed, load_for_command, save
@@ -38,8 +38,6 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers or (), uow)
-    if outcome.case.confidential and not case.confidential:
-        confidentiality_handlers.mark_split_cases(outcome.case, uow)
     return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
 
 

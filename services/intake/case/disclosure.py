@@ -7,19 +7,24 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.masking import masked
-from chassis.principal import Principal
+from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CENTRE
 from contracts.vocabulary import MediaKind, Role, Urgency
 from services.intake.case.authority import as_reader, may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
-from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.lifecycle import UNRESOLVED, By
 from services.restrictions import acting_on
 
 # A text, so that the software of departments shows it as it shows any other.
 NOT_REDACTED_YET = (
     "保密件：内容由区指导中心转写后显示。 Confidential: the guidance centre will say here what it is about."
 )
+FOR_THE_RESCUER = (
+    "有人可能有危险，详情只给救援单位和区指导中心。 "
+    "Somebody may be in danger; only the rescuer and the guidance centre have the details."
+)
+HELD_BACK = "这段内容先由区指导中心查看。 The guidance centre reads this first."
 
 
 class Access(Enum):
@@ -27,7 +32,7 @@ class Access(Enum):
 
     ORIGINAL = auto()
     MASKED = auto()  # departments: without phone and identity numbers
-    REDACTED = auto()  # departments and most staff, of a confidential report
+    REDACTED = auto()  # of a confidential report, and the community's of a danger to a person
     PROGRESS = (
         auto()
     )  # other residents, and staff whom the procedure leaves out: category, grid, times and state
@@ -36,13 +41,14 @@ class Access(Enum):
 class Disclosure(NamedTuple):
     """How much of a case a caller may see.
 
-    `exactly` is true if the caller may see the address and coordinates, and `results` if the departments'
-    files.
+    `exactly` is true if the caller may see the address and coordinates, `results` if the departments'
+    files, and `held_words` if what was added to the report and is held at the centre.
     """
 
     exactly: bool = False
     access: Access = Access.ORIGINAL
     results: bool = True
+    held_words: bool = True
 
 
 OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
@@ -51,9 +57,7 @@ OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 def is_kept_from_session(principal: Principal, case: Case) -> bool:
     """Return whether a case is hidden from its own reporter, because staff may hold this session."""
     is_secret = case.confidential or Role.CLERK not in case.restriction.rules.reads
-    return is_secret and not (
-        principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
-    )
+    return is_secret and not _is_own_session(principal, case)
 
 
 def may_read(principal: Principal, case: Case) -> bool:
@@ -67,10 +71,13 @@ def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
     if not visibility_of(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
         return None
     if not _is_reader(principal, case):
-        return department_disclosure(principal, case) or OF_OTHER_RESIDENTS
+        called_out = Disclosure(exactly=True, access=Access.REDACTED, results=False)
+        return department_disclosure(principal, case) or (
+            called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
+        )
     exactly = may_see_location(principal, case.access_scope)
     if may_read(principal, case):
-        return Disclosure(exactly)
+        return Disclosure(exactly, held_words=_reads_held_words(principal, case))
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
     at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
     return department_disclosure(principal, case) or Disclosure(
@@ -84,22 +91,33 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
     if department is None or not case.handled_by(department):
         return None
     # An earlier release may have given a complaint to a community, which then has to finish it.
-    is_barred = case.restriction.bars(department) and case.state not in UNRESOLVED
-    if is_barred or (principal.has(Role.DEPARTMENT) and not acting_on(case.restriction, principal).roles):
+    restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
+    is_barred = restriction.bars(department) and case.state not in UNRESOLVED
+    is_accused = principal.has(Role.DEPARTMENT) and not acting_on(restriction, principal).roles
+    if is_barred or (is_accused and not restriction.rescue):
         return None
     if case.confidential:
         return Disclosure(_is_location_shared(case), Access.REDACTED)
-    return Disclosure(exactly=True, access=Access.MASKED)
+    if is_local and case.is_personal_danger:
+        return Disclosure(exactly=True, access=Access.REDACTED)
+    return Disclosure(
+        exactly=True, access=Access.MASKED, held_words=not (held and (held.name_post or is_local))
+    )
 
 
 def merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
     """Return how much of a merged report the reader of its main case may see; None for nothing.
 
-    The main case's departments read it as they read the main report, unless either is confidential.
+    The main case's departments read it as they read the main report, unless either is confidential or the
+    merged one may be about more than the main one.
     """
     if (own := disclosure_for(principal, merged)) is not None:
         return own
-    return None if merged.confidential or main.confidential else department_disclosure(principal, main)
+    is_apart = merged.is_personal_danger and not main.is_personal_danger
+    if merged.confidential or main.confidential or is_apart or merged.may_accuse_unread:
+        return None
+    found = department_disclosure(principal, main)
+    return found and found._replace(held_words=merged.privacy.held is None)
 
 
 def with_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
@@ -119,6 +137,8 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:
         case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
+    if not disclosure.held_words:
+        case = _without_held_words(case)
     match disclosure.access:
         case Access.ORIGINAL:
             return case
@@ -153,7 +173,7 @@ def _redacted_copy(case: Case) -> Case:
     files = () if redaction is None else redaction.files
     return msgspec.structs.replace(
         _without_text(case),
-        text=NOT_REDACTED_YET if redaction is None else redaction.text,
+        text=_until_redacted(case) if redaction is None else redaction.text,
         address=masked(case.address),
         documents=tuple(
             each
@@ -164,6 +184,29 @@ def _redacted_copy(case: Case) -> Case:
     )
 
 
+def _until_redacted(case: Case) -> str:
+    """Return what stands in for a redaction: the kind of any danger, and who has the words."""
+    kind = case.current_alarm.kind if case.danger else None
+    note = NOT_REDACTED_YET if case.confidential else FOR_THE_RESCUER
+    return f"【{kind}】{note}" if kind else note
+
+
+def _without_held_words(case: Case) -> Case:
+    if (held := case.privacy.held) is None:
+        return case
+    return msgspec.structs.replace(
+        case,
+        answer=case.answer and (HELD_BACK if held.answer else case.answer),
+        additions=tuple(
+            msgspec.structs.replace(each, text=HELD_BACK)
+            if each.at >= held.since and each.role != By.DISPATCHER
+            else each
+            for each in case.additions
+        ),
+        documents=tuple(each for each in case.documents if each.media_id not in held.files),
+    )
+
+
 def _without_text(case: Case) -> Case:
     return msgspec.structs.replace(
         case, text="", question=None, answer=None, additions=(), redaction=None, split_with=()
@@ -171,16 +214,30 @@ def _without_text(case: Case) -> Case:
 
 
 def _is_reader(principal: Principal, case: Case) -> bool:
-    """Return whether the procedure lets the caller read a case, or its redaction."""
-    return visibility_of(as_reader(principal, case.procedure)).sees(case.access_scope) or _is_called_out(
-        principal, case
-    )
+    """Return whether the caller is in a case's audience, and so reads it or its redaction."""
+    reader = as_reader(principal, case.restriction_for(principal.account))
+    return visibility_of(reader).sees(case.access_scope)
+
+
+def _is_own_session(principal: Principal, case: Case) -> bool:
+    """Return whether no member of staff can hold the session, as far as a case is concerned."""
+    return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
+
+
+def _reads_held_words(principal: Principal, case: Case) -> bool:
+    """Return whether a reader of a report also reads what is held of its later words."""
+    if (held := case.privacy.held) is None or principal.has(*CENTRE):
+        return True
+    if case.is_reported_by(principal.account):
+        return principal.may_alter(case.case_id) and principal.may_read_secrets_of(held.since)
+    is_own_call = principal.has(Role.HOTLINE) and case.reported_by is By.HOTLINE
+    return is_own_call or (held.taken_by is not None and held.taken_by == principal.account)
 
 
 def _is_called_out(principal: Principal, case: Case) -> bool:
     """Return whether the caller is the grid worker whom a danger has woken."""
     is_in_force = case.holds_danger and case.danger_status is not DangerStatus.SUSPECTED
-    is_live = is_in_force and case.state in UNRESOLVED and not case.is_complaint
+    is_live = is_in_force and case.state in UNRESOLVED and not case.restriction.is_hidden
     return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids
 
 

@@ -27,7 +27,7 @@ from contracts.intake.commands.corrections import (
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from contracts.vocabulary import WRONGDOING
+from contracts.vocabulary import WATCH, WRONGDOING
 from services.intake.case import (
     confidentiality_handlers,
     correction_handlers,
@@ -202,8 +202,6 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers, uow)
-    if outcome.case.confidential and not case.confidential:
-        confidentiality_handlers.mark_split_cases(outcome.case, uow)
     return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
 
 
@@ -236,7 +234,7 @@ def resolution_certified(fact: ResolutionCertified, uow: UnitOfWork) -> None:
 def watch_escalated(fact: WatchEscalated, uow: UnitOfWork) -> None:
     """Create a case from an escalated neighbour watch. Raises: UnknownGrid, which parks the event."""
     if uow.store(CaseStore).get(fact.case_id) is None:
-        context = report_context(uow, fact.grid, reporting.WATCH_CATEGORY)
+        context = report_context(uow, fact.grid, WATCH)
         save(reporting.from_watch(fact, context, now=uow.now), uow)
 
 

@@ -19,7 +19,7 @@ from services.intake.case.confidentiality_handlers import honouring_secrecy
 from services.intake.case.outcome.answering import or_answer
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import CaseStore
-from services.intake.case.steps import corrections, later_danger, return_visit, triage
+from services.intake.case.steps import corrections, later_danger, return_visit, screening, triage
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.danger.recogniser import Recognition
 from services.intake.danger.repository import recogniser_of
@@ -93,6 +93,9 @@ def _save_danger(
     def covers(case: Case) -> bool:
         return later_danger.is_live(case) and not case.danger_denied
 
+    if found.words and not found.public and not step.case.is_personal_danger:
+        before = load_for_command(uow, step.case.case_id)
+        step = step._replace(case=screening.screen_step(step, before, tells_of_person=True))
     siblings = (load_for_command(uow, each) for each in step.case.split_with)
     if covers(_main_case(step.case, uow)):
         receipt = save(step, uow)

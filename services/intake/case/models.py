@@ -93,6 +93,9 @@ cases = sa.Table(
     sa.Column("interests", JSONB, nullable=False, server_default="{}"),
     sa.Column("proceeding", JSONB),
     sa.Column("incident_id", UUID),
+    sa.Column("privacy", JSONB, nullable=False, server_default="{}"),
+    # Written from `Case.audience`, so that no query has to work it out again.
+    sa.Column("audience", sa.Text),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.

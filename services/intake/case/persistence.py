@@ -10,20 +10,22 @@ from chassis.local_time import local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
-from services.intake.case.case import Case, Outcome
+from services.intake.case.case import Actor, Case, Outcome
 from services.intake.case.erasures import queue_removed_files
 from services.intake.case.errors import UnknownCaseError
+from services.intake.case.lifecycle import By
 from services.intake.case.repeats.photos import note_photos
 from services.intake.case.repository import (
     CaseStore,
     MergedStore,
     NumberStore,
     Seals,
+    SeparatedStore,
     SupporterStore,
     Timeline,
     WaitStore,
 )
-from services.intake.case.steps import window_code
+from services.intake.case.steps import confidentiality, inheritance, readers, window_code
 from services.intake.case.steps.escalation import with_listening_time
 from services.intake.case.time_limits import has_time_limit, reassigned, wait_of
 from services.intake.reference.repository import district_code, grid_of
@@ -70,8 +72,51 @@ def next_case_number(uow: UnitOfWork, district: str) -> str:
 
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
-    """Save an outcome: the case, its timeline entries, time limit, seal and events."""
+    """Save an outcome: the case, its timeline entries, time limit, seal and events.
+
+    Every step ends here, so this is where later words are screened and privacy is passed on.
+    """
     before = uow.store(CaseStore).get(outcome.case.case_id)
+    case = _write(outcome, before, uow)
+    if before is not None:
+        _pass_on_privacy(case, before, uow)
+    return case.receipt()
+
+
+def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
+    """Make other cases as private as one has just become.
+
+    Its audience goes to the cases made from it. Its mark also goes back, since split cases share their files.
+    """
+    is_marked = case.confidential and (
+        case.confidential_by != before.confidential_by or not before.confidential
+    )
+    is_narrowed = inheritance.has_more_to_pass_on(case, before)
+    if not (is_marked or is_narrowed):
+        return
+    principal, store = uow.context.principal, uow.store(CaseStore)
+    actor = Actor(
+        case.confidential_by or By.DISPATCHER, uow.now, None if principal is None else principal.account
+    )
+    done, pending = {case.case_id}, [case]
+    while pending:
+        source = pending.pop()
+        is_new = source is case and before.lead is None
+        households = () if is_new else uow.store(SeparatedStore).get(source.case_id) or ()
+        for other in filter(
+            None, (store.get(each) for each in (*source.split_with, *households) if each not in done)
+        ):
+            done.add(other.case_id)
+            step = confidentiality.apply_mark(other, actor) if is_marked else Outcome(other, (), ())
+            if is_narrowed and (other.case_id in households or inheritance.is_made_from(other, source)):
+                step = step._replace(case=inheritance.inherit(step.case, source))
+            if step.case != other:
+                pending.append(_write(step, other, uow))
+
+
+def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
+    if before is not None:
+        outcome = readers.after_step(outcome, before, now=uow.now)
     outcome = note_photos(outcome, before, uow)
     case = with_listening_time(outcome.case, before, now=uow.now)
     _update_time_limit(case, before, uow)
@@ -90,13 +135,16 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
         uow.outbox.event(event, subject=subject, sequence=sequence, ordering_key=subject)
     if outcome.events:
         uow.after_commit(partial(metrics.count_steps, outcome.events, outcome.waited_s))
-    return case.receipt()
+    return case
 
 
 def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """End the old time limit and start the new one when a case changes its state or its owner."""
     if before is not None and _WAITING(before) == _WAITING(case):
-        has_new_owner = (before.next_roles, before.accusation) != (case.next_roles, case.accusation)
+        has_new_owner = (before.next_roles, before.restriction.accused_role) != (
+            case.next_roles,
+            case.restriction.accused_role,
+        )
         if has_new_owner and (wait := uow.store(WaitStore).get(case.case_id)):
             uow.store(WaitStore).put(case.case_id, reassigned(wait, case))
         return

@@ -58,6 +58,9 @@ _DELETE_SUPPORTERS = (
     "WHERE (case_id, account_id) IN (SELECT * FROM unnest(%(cases)s::uuid[], %(accounts)s::uuid[]))"
 )
 _MERGED = "SELECT master_id, case_id FROM cases WHERE master_id = ANY(%(ids)s) ORDER BY aside_at, case_id"
+_SEPARATED = """
+SELECT main_id, array_agg(case_id) FROM merged_answer WHERE main_id = ANY(%(ids)s) AND NOT fixed GROUP BY 1
+"""
 # The same expression as in the index: a yellow card is due first, then a red one, then none.
 _REMINDERS_DUE = sa.text(
     "SELECT case_id FROM case_wait "
@@ -225,6 +228,14 @@ class MergedStore(Store[UUID, tuple[UUID, ...]]):
 
     def save_many(self, changes: list[Change[UUID, tuple[UUID, ...]]]) -> None:
         """Write nothing: each merged case stores the id of its main case."""
+
+
+class SeparatedStore(Store[UUID, tuple[UUID, ...]]):
+    """Read-only access to the reports that left each main case because it had not fixed their matter."""
+
+    def load_many(self, keys: list[UUID]) -> dict[UUID, tuple[UUID, ...]]:
+        """Read their ids."""
+        return {key: tuple(ids) for key, ids in direct.rows(self.connection, _SEPARATED, {"ids": keys})}
 
 
 class WaitStore(TableStore[UUID, Wait | None], table=waits, upsert=True):

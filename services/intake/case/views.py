@@ -11,10 +11,10 @@ from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, Me
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.case import Case, Document, Entry
-from services.intake.case.disclosure import Access, Disclosure, visible_copy
+from services.intake.case.disclosure import HELD_BACK, Access, Disclosure, visible_copy
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import SIX_STEPS, UNRESOLVED, By, State, Step
-from services.intake.case.steps import window_code
+from services.intake.case.steps import screening, window_code
 from services.intake.case.time_limits import Wait, current_deadline
 
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
@@ -118,6 +118,8 @@ def timeline_view(case: Case, entries: Sequence[Entry], disclosure: Disclosure) 
             msgspec.structs.replace(each, detail={}) if (each.step, each.cycle) == pending else each
             for each in entries
         ]
+    if (held := case.privacy.held) is not None and not disclosure.held_words:
+        entries = [_held_back(each) if each.at >= held.since else each for each in entries]
     if case.anonymous:
         entries = [window_code.unmarked(each) for each in entries]
     if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
@@ -143,6 +145,11 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
         case Access.PROGRESS:
             detail = {name: value for name, value in detail.items() if name in _PUBLIC}
     return msgspec.structs.replace(entry.shown(), detail=detail)
+
+
+def _held_back(entry: Entry) -> Entry:
+    hidden = dict.fromkeys(screening.reporters_words(entry), HELD_BACK)
+    return msgspec.structs.replace(entry, detail=entry.detail | hidden)
 
 
 def _was_never_open(case: Case, entries: Sequence[Entry]) -> bool:

@@ -11,6 +11,8 @@ from typing import NamedTuple
 
 from chassis.refusal import Refusal
 from contracts.intake.views.danger import ContextWords, DangerRule, DangerRules
+from contracts.vocabulary import EMERGENCY, VIOLENCE
+from services.intake.danger.defaults import default_rules
 from services.intake.danger.patterns import (
     CLAUSE_ENDS,
     Line,
@@ -24,7 +26,7 @@ from services.intake.danger.patterns import (
 from services.intake.danger.resemblance import resembling_passage
 
 # They have no work left once nobody is in danger, unlike a gas leak or a broken lift.
-_ONLY_RESCUES = frozenset({"0490", "0491", "0590"})
+_ONLY_RESCUES = frozenset({EMERGENCY, "0491", VIOLENCE})
 # Distances in Chinese characters.
 SENTENCE, NEARBY, BEFORE, AFTER, NEXT_TO = 80, 40, 16, 20, 1
 _LETTERS_PER_CHARACTER = 3
@@ -50,7 +52,8 @@ class UnreadableRule(Refusal):
 class Recognition(NamedTuple):
     """The words that indicate a danger, and the matching rule; `rule` is None if the model found them.
 
-    It is `certain` if a rule matches in a short text, or if a long one also calls for help.
+    It is `certain` if a rule matches in a short text, or if a long one also calls for help. `public` is as in
+    `DangerRule`, for all the rules that match.
     """
 
     words: str
@@ -58,6 +61,7 @@ class Recognition(NamedTuple):
     category: str | None = None
     certain: bool = False
     in_letter: bool = False
+    public: bool | None = None
 
 
 class _MatchSite(NamedTuple):
@@ -90,6 +94,10 @@ class Recogniser:
         self._rescue_categories = {each.category for each in rules.rules if each.category}
         self._with_examples = rules.examples
         self._lines = list(_parse_rules(rules))
+        built_in = {each.name: each.public for each in default_rules().rules}
+        self._public = {
+            each.name: built_in.get(each.name) if each.public is None else each.public for each in rules.rules
+        }
         self._context = _Context(rules.context)
         self._spellings = {
             wrong: normalised(each.name) for each in rules.misspellings for wrong in words_of(each.words)
@@ -101,18 +109,18 @@ class Recogniser:
         """Return a certain match in any text, else a possible one, else a passage like the examples."""
         plain = [normalised(each) for each in texts if each]
         readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))
-        possible = None
-        for found in chain.from_iterable(self._matches(self._cleaned(each)) for each in readings):
-            if found.certain:
-                return found
-            possible = possible or found
-        if possible is None and self._with_examples:
+        if found := list(chain.from_iterable(self._matches(self._cleaned(each)) for each in readings)):
+            first = next((each for each in found if each.certain), found[0])
+            return first._replace(
+                public=min({each.public for each in found} - {None}, default=None, key=bool)
+            )
+        if self._with_examples:
             for text in map(self._cleaned, plain):
                 if passage := resembling_passage(text):
                     in_letter = _is_letter(text)
                     certain = in_letter and self._context.calls_for_help(text)
                     return Recognition(passage, certain=certain, in_letter=in_letter)
-        return possible
+        return None
 
     def is_only_rescue(self, category: str | None) -> bool:
         """Return whether a category has no other work than rescues."""
@@ -139,7 +147,9 @@ class Recogniser:
             for match in line.event.finditer(text):
                 site = _MatchSite(match, _scale_of(match[0]))
                 if _meets_conditions(line, site) and self._context.is_present(site):
-                    yield Recognition(match[0], rule.name, rule.category, certain, in_letter)
+                    yield Recognition(
+                        match[0], rule.name, rule.category, certain, in_letter, self._public[rule.name]
+                    )
 
 
 def _scale_of(text: str) -> int:

@@ -25,7 +25,6 @@ from contracts.intake.views.hotline import (
     HistoryReceipt,
     ticket_key,
 )
-from contracts.procedures import Procedure
 from contracts.vocabulary import Role
 from services.intake.case.authority import as_reader, location_visibility, visibility_of
 from services.intake.case.search.terms import keys_of, normalise, parse_search
@@ -125,7 +124,7 @@ def find(database: Database, principal: Principal, query: FindHistory) -> Histor
 
     The hotline finds those of the whole district. Raises: Forbidden, Invalid.
     """
-    principal = as_reader(principal, Procedure.REPAIR)
+    principal = as_reader(principal)
     sees, places = visibility_of(principal), location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden

@@ -67,7 +67,7 @@ def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
         case, categories = reads.case_of(connection, query.case_id), public_codes(connection)
-        was_public = case is not None and case.category in categories and not case.confidential
+        was_public = case is not None and case.category in categories and not case.restriction.is_private
         if case is not None and was_public and (main_id := reads.main_of(connection, case)):
             case = reads.case_of(connection, main_id)
         if case is None or not is_public(case, categories):

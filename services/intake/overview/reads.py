@@ -12,7 +12,8 @@ from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
-from services.intake.case.lists.conditions import IS_COMPLAINT, IS_CONFIDENTIAL, is_read_by, unless_kept_from
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL, IS_HIDDEN, is_read_by, unless_kept_from
+from services.intake.case.lists.private_matters import IS_WITHHELD
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.
@@ -53,20 +54,20 @@ _AT_STEP = {
 _LATEST = f"""
 SELECT c.case_id, latest.at, latest.state, c.category, c.community
 FROM (SELECT * FROM case_timeline ORDER BY txid DESC LIMIT %(read)s) AS latest JOIN cases AS c USING (case_id)
-WHERE latest.step = ANY(%(steps)s) AND NOT latest.late AND NOT {IS_COMPLAINT}
+WHERE latest.step = ANY(%(steps)s) AND NOT latest.late AND NOT {IS_HIDDEN}
 ORDER BY latest.txid DESC, latest.position DESC
 """  # noqa: S608 - our own words
 _DANGERS = f"""
 SELECT c.case_id, coalesce((c.alarm ->> 'since')::timestamptz, c.reported_at) AS since,
-    CASE WHEN NOT {IS_CONFIDENTIAL} THEN c.alarm ->> 'kind' END AS kind,
-    CASE WHEN NOT {IS_CONFIDENTIAL} THEN c.community END AS community,
+    CASE WHEN NOT {IS_WITHHELD} THEN c.alarm ->> 'kind' END AS kind,
+    CASE WHEN NOT {IS_WITHHELD} THEN c.community END AS community,
     (c.alarm -> 'possible' = 'true') IS NOT TRUE AS certain,
     CASE WHEN sent THEN c.lead END AS rescuer, sent AND c.state = 'in_progress' AS signed
 FROM cases AS c, LATERAL (
     SELECT c.danger_due_at IS NULL AND c.danger_status IS DISTINCT FROM 'suspected' AND NOT c.returned AS sent
 ) AS rescue
 WHERE c.danger AND c.closed_at IS NULL AND c.aside_at IS NULL AND c.rescue_id IS NULL
-AND NOT {IS_COMPLAINT} AND c.state = ANY(%(states)s)
+AND NOT {IS_HIDDEN} AND c.state = ANY(%(states)s)
 AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
 ORDER BY c.beyond_limit, certain DESC, signed, since LIMIT 100
 """  # noqa: S608 - our own words

@@ -5,8 +5,7 @@ from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
-from services.intake.case.lists.private_matters import HIDES_PLACE, IS_PRIVATE
+from services.intake.case.lists.private_matters import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD
 
 MOST = 1_000
 _ENDED = "coalesce(closed_at, aside_at)"
@@ -14,9 +13,9 @@ _CASES = f"""
 SELECT number, state, {_ENDED} IS NULL AS open, reported_at,
     CASE WHEN {HIDES_PLACE} THEN '' ELSE community END AS community,
     CASE WHEN {HIDES_PLACE} THEN '' ELSE grid END AS grid,
-    CASE WHEN NOT {IS_CONFIDENTIAL} THEN category END AS category,
-    CASE WHEN NOT {IS_CONFIDENTIAL} THEN lead END AS lead,
-    coalesce({_ENDED}, updated_at) AS updated_at, CASE WHEN NOT {IS_CONFIDENTIAL} THEN due_at END AS due_at
+    CASE WHEN NOT {IS_WITHHELD} THEN category END AS category,
+    CASE WHEN NOT {IS_WITHHELD} THEN lead END AS lead,
+    coalesce({_ENDED}, updated_at) AS updated_at, CASE WHEN NOT {IS_WITHHELD} THEN due_at END AS due_at
 FROM cases c WHERE {{terms}} ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s OFFSET %(offset)s
 """  # noqa: S608 - our own words
 _NAMED = {"numbers": "number = ANY(%(numbers)s)", "case_ids": "case_id = ANY(%(case_ids)s)"}

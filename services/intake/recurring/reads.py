@@ -117,7 +117,7 @@ def _read(connection: Connection, principal: Principal, sql: str, **given: objec
         "previous": now - 2 * PERIOD,
         "fewest": FEWEST_CASES,
         "shortest": 0,
-        "excerpt": EXCERPT_CHARACTERS if as_reader(principal, Procedure.REPAIR).roles else 0,
+        "excerpt": EXCERPT_CHARACTERS if as_reader(principal).roles else 0,
     }
     rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})
     found = [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]

@@ -39,12 +39,14 @@ problems = sa.Table(
 )
 
 # A merged report counts, with the category of its main case. Resolutions and watches are no reports.
+# Of the cases with a narrower audience, the centre counts those that only wait for their category.
 ELIGIBLE = f"""(
 SELECT c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at,
     c.reporter_id, c.reported_by, c.address, coalesce(main.category, c.category) AS category
 FROM cases c LEFT JOIN cases main ON main.case_id = c.master_id
 WHERE NOT {IS_CONFIDENTIAL} AND main.confidential_by IS NULL AND c.state NOT IN ('cancelled', 'refused')
     AND c.reported_by NOT IN ('governance', 'system')
+    AND (c.audience IS NULL OR :centre AND c.privacy ? 'unread' AND NOT (c.danger OR c.privacy ? 'inherited'))
     AND coalesce(coalesce(main.category, c.category) = ANY(:categories), true)
 ) AS eligible"""  # noqa: S608 - constants
 # The same words from one person, or from anonymous ones, count once a day. Each call is another person's.
@@ -87,6 +89,7 @@ def eligibility(connection: Connection) -> dict[str, object]:
     """Return the parameters of statements that use `ELIGIBLE`."""
     public = eligible_codes(connection)
     return {
+        "centre": True,
         "public": [each for each in public if each not in _BY_NAME_ONLY],
         "categories": [*public, *_BY_NAME_ONLY],
         "since": cell_now(connection) - GROUPED_FOR,

@@ -14,7 +14,7 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.conditions import ACCUSED_ROLE, IS_CONFIDENTIAL
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
 from services.intake.case.search.wording import TextComparer
@@ -32,11 +32,11 @@ FROM unnest(
 ) AS report (id, community, grid, west, east, south, north)
 CROSS JOIN (VALUES (false, 40), (true, 30)) AS kind (is_classified, most)
 CROSS JOIN LATERAL (
-    SELECT * FROM cases
+    SELECT * FROM cases AS c
     WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
     AND (state NOT IN ('reported', 'awaiting_reporter')) = kind.is_classified
     AND proceeding ->> 'application' IS NULL
-    AND accusation ->> 'role' IS NULL AND case_id <> report.id AND (
+    AND {ACCUSED_ROLE} IS NULL AND case_id <> report.id AND (
         grid = report.grid
         OR (longitude_deg BETWEEN report.west AND report.east
             AND latitude_deg BETWEEN report.south AND report.north)

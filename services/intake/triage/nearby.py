@@ -61,7 +61,7 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             _as_visible(each, principal)
             for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
             if is_public(each, public) or disclosure_for(principal, each) is not None
-            if not each.confidential or each.is_reported_by(principal.account)
+            if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
         )
         # The district's rarity of a word would show whether hidden reports use it.
@@ -70,6 +70,11 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
     return NearbyCases(
         items=tuple(_nearby_case_view(each, support[each.case.case_id], principal) for each in found)
     )
+
+
+def _is_unlisted(case: Case) -> bool:
+    """Return whether even staff must not learn how near a case is."""
+    return case.confidential or case.is_personal_danger or case.restriction.is_hidden
 
 
 def _as_visible(case: Case, principal: Principal) -> Case:

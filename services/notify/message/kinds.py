@@ -168,6 +168,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.PROGRESS_REPORTED: _AT_WORK,
     Template.COMPLAINT: _AT_WORK,
     Template.TO_REDACT: _AT_WORK,
+    Template.TO_RELEASE: _AT_WORK,
     Template.TO_CHECK: _AT_WORK,
     Template.TO_VISIT: _AT_WORK,
     Template.TO_CONFERENCE: _AT_WORK,

@@ -21,6 +21,7 @@ WITH_LEAD = (
     *DANGER_ANSWERS,
     intake.CaseReporterAnswered,
     intake.CaseTextAdded,
+    intake.CaseConfidentialityChanged,
     intake.CaseUrged,
     intake.CaseReminded,
 )
@@ -105,7 +106,12 @@ def _is_not_confidential(event: NotifiedEvent) -> bool:
 
 def _needs_redaction(event: NotifiedEvent) -> bool:
     """Return whether a confidential case needs a redaction and is not awaiting triage anyway."""
-    return _is_confidential(event) and getattr(event, "category", None) is not None
+    is_marked = _is_confidential(event) and not getattr(event, "cause", None)
+    return is_marked and getattr(event, "category", None) is not None
+
+
+def _has_cause(cause: intake.ReadersChange) -> Callable[[NotifiedEvent], bool]:
+    return lambda event: isinstance(event, intake.CaseConfidentialityChanged) and event.cause is cause
 
 
 def _is_spoken(event: NotifiedEvent) -> bool:
@@ -340,7 +346,11 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.GRID_WORKER, Template.URGED_BY_INSPECTOR, _inspector_urges_grid_worker),
         Rule(To.DISPATCHER, Template.URGED_BY_INSPECTOR, _inspector_urges),
     ),
-    intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),),
+    intake.CaseConfidentialityChanged: (
+        Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
+        Rule(To.DISPATCHER, Template.TO_RELEASE, _has_cause(intake.ReadersChange.WORDS_HELD)),
+        Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _has_cause(intake.ReadersChange.WORDS_RELEASED)),
+    ),
     intake.CaseRedacted: (),
     intake.CaseHandedOver: (Rule(To.COLLEAGUE, Template.HANDED_OVER),),
     intake.CaseSplit: (),

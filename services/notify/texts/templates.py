@@ -13,6 +13,7 @@ class Template(StrEnum):
 
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"
+    TO_RELEASE = "case.to_release"
     COMPLAINT = "case.complaint"
     TO_HEAR = "case.to_hear"
     TO_HEAR_NOW = "case.to_hear_now"
@@ -129,6 +130,10 @@ CATALOGUE: dict[Template, Text] = {
     Template.TO_REDACT: Text(
         "Case {subject} is confidential; please write the version for its department.",
         "案件{subject}是保密件，请写转办稿。",
+    ),
+    Template.TO_RELEASE: Text(
+        "Words added to case {subject} mention local staff; please read them before anybody else does.",
+        "案件{subject}的补充内容提到社区人员，请先查看，再决定是否转给他人。",
     ),
     Template.TO_CLASSIFY: Text(
         "New case {subject} has no category; please classify it and any others that are waiting.",

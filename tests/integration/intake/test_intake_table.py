@@ -217,5 +217,5 @@ def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(
     monkeypatch.setattr(direct, "rows", explained)
     page(intake, sort=sort)
     counting, sorting, *_ = plans
-    assert "Index Only Scan using cases_listed" in counting
-    assert re.search("Index Only Scan (Backward )?using cases_listed", sorting)
+    assert "Index Only Scan using cases_in_table" in counting
+    assert re.search("Index Only Scan (Backward )?using cases_in_table", sorting)

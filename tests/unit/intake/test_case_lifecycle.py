@@ -56,7 +56,7 @@ def test_the_rows_built_are_the_rows_prescribed() -> None:
 
 
 def test_every_step_has_a_row_but_those_that_change_no_state() -> None:
-    of_confidentiality = {Step.MARK_CONFIDENTIAL, Step.LIFT_CONFIDENTIALITY, Step.REDACT}
+    of_confidentiality = {Step.MARK_CONFIDENTIAL, Step.LIFT_CONFIDENTIALITY, Step.RELEASE, Step.REDACT}
     of_neighbours = {Step.WITHDRAW_SUPPORT, Step.URGE, Step.RELEASE_PICTURE, Step.WITHDRAW_PICTURE}
     without_row = set(Step) - {row.step for row in TABLE}
     assert without_row == {

@@ -31,9 +31,10 @@ GIFT = "网格员收了别人的礼才给办低保"
         ("城管一直不来修路灯", False),
     ],
 )
-def test_words_that_accuse_staff_hold_a_report_back_from_its_community(text, accuses):
+def test_words_that_accuse_staff_hide_a_report_from_its_community(text, accuses):
     loop = reported(text, CATEGORY)
-    assert (disclosure_for(WORKER, loop.case) is None, not running(loop)) == (accuses, accuses)
+    assert (disclosure_for(WORKER, loop.case) is None, loop.case.is_complaint) == (accuses, accuses)
+    assert not (accuses and running(loop))
 
 
 def test_such_words_do_not_hold_up_urgent_work_whose_address_only_its_department_gets():

@@ -4,8 +4,7 @@ from datetime import date
 import pytest
 
 from contracts.registry.events import Tier
-from contracts.vocabulary import Urgency
-from services.intake.case.steps.reporting import WATCH_CATEGORY
+from contracts.vocabulary import WATCH, Urgency
 from services.registry.places import reference_data
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference_data import ReferenceData
@@ -78,7 +77,7 @@ def test_no_two_places_have_the_same_name(data: ReferenceData) -> None:
 def test_there_are_twelve_headings_with_six_categories_each_besides_later_additions(
     data: ReferenceData,
 ) -> None:
-    emergencies = {WATCH_CATEGORY, "0490", "0491", "0590"}
+    emergencies = {WATCH, "0490", "0491", "0590"}
     headings = [category.code for category in data.categories if category.parent is None]
     assert headings == [f"{number:02}" for number in range(1, 13)]
     assert Counter(

@@ -4,12 +4,17 @@ from contracts.intake.views.incidents import IncidentState
 from services.intake.case.case import Actor, Case, Outcome, advance, ending_detail
 from services.intake.case.guards import GuardInput
 from services.intake.case.incidents.incident import Incident
-from services.intake.case.lifecycle import Step, transition
+from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.steps.screening import after_reading
 
 
-def attach(case: Case, incident: Incident, actor: Actor) -> Outcome:
-    """并案: merge a report into an incident's main case, which is neither read nor changed."""
+def attach(case: Case, incident: Incident, actor: Actor, *, is_chosen: bool = False) -> Outcome:
+    """并案: merge a report into an incident's main case, which is neither read nor changed.
+
+    The report stays unread unless a dispatcher attaches it, or its incident `is_chosen` by the reporter.
+    """
     main_id = incident.incident_id
+    known = after_reading(case) if is_chosen or actor.by is By.DISPATCHER else {}
     facts = GuardInput(
         by=actor.by,
         now=actor.now,
@@ -21,7 +26,7 @@ def attach(case: Case, incident: Incident, actor: Actor) -> Outcome:
         case,
         transition(case.state, Step.MERGE, facts),
         actor,
-        changes={"master_id": main_id, "incident_id": main_id, "aside_at": actor.now},
+        changes={"master_id": main_id, "incident_id": main_id, "aside_at": actor.now} | known,
         detail={"master_id": str(main_id), "master": incident.number} | ending_detail(case, actor.now),
         event_fields={"master_id": main_id, "incident_id": main_id},
     )

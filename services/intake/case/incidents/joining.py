@@ -67,7 +67,9 @@ def join_by_rule(
 ) -> Outcome | None:
     """Attach a new report to the open incident that it matches, if any."""
     incident = incident_for(case, timeline, uow=uow, chosen=chosen)
-    return None if incident is None else attach(case, incident, Actor(By.RULE, uow.now))
+    if incident is None:
+        return None
+    return attach(case, incident, Actor(By.RULE, uow.now), is_chosen=incident.incident_id == chosen)
 
 
 def repeated(new: Case, uow: UnitOfWork) -> Outcome | None:

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from contracts.procedures import Procedure
 from services.intake.case.case import Case, Entry
 from services.intake.case.incidents.incident import Incident
 from services.intake.case.lifecycle import UNRESOLVED, By, Step
@@ -14,8 +13,7 @@ _LIKELY_SHARE = 0.2
 
 def stands_alone(case: Case) -> bool:
     """Return whether a report must not disappear in a crowd, whoever asks for that."""
-    is_delicate = case.holds_danger or case.confidential or case.unheard
-    return is_delicate or case.rescue_of is not None or case.procedure is not Procedure.REPAIR
+    return case.holds_danger or case.rescue_of is not None or case.unheard or case.is_private_matter
 
 
 def matching_incident(
@@ -28,7 +26,8 @@ def matching_incident(
 ) -> Incident | None:
     """Return the one incident that a report joins: the `chosen` one, or else that of its category."""
     covering = [each for each in incidents if each.covers(case)]
-    if not covering or case.state not in UNRESOLVED or case.danger or stands_alone(case):
+    needs_person = case.danger or case.may_accuse_unread or stands_alone(case)
+    if not covering or case.state not in UNRESOLVED or needs_person:
         return None
     found = [each for each in covering if each.incident_id == chosen]
     if not found and not _is_kept_apart(case, timeline):

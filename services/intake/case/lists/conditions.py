@@ -7,9 +7,10 @@ from typing import Any, NamedTuple
 import msgspec
 
 from chassis.masking import INDEXED_NUMBER
+from chassis.principal import COMMUNITY_WORK
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import APPLICATIONS, PETITIONS, PROCEDURES, STAFF, Procedure
-from contracts.vocabulary import WRONGDOING, Kind, Role, Urgency
+from contracts.procedures import APPLICATIONS, AUDIENCES, PETITIONS, PROCEDURES, STAFF, Audience, Procedure
+from contracts.vocabulary import EMERGENCY, VIOLENCE, WRONGDOING, Kind, Role, Urgency
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
@@ -57,7 +58,16 @@ PROCEDURE = f"""CASE
 END"""
 # As `Case.confidential` says it.
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR {IS_COMPLAINT})"
-_TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
+# As `Restriction.is_hidden` and `Case.restriction` say it.
+IS_HIDDEN = f"({IS_COMPLAINT} OR c.audience IS NOT DISTINCT FROM '{Audience.HIDDEN}')"
+ACCUSED_ROLE = "coalesce(c.accusation ->> 'role', c.privacy #>> '{inherited,accused_role}')"
+# As `Case.is_personal_danger` says it, or a public danger that has inherited a narrower audience.
+_IS_PRIVATE_DANGER = f"(c.audience IS NOT NULL AND (c.danger OR c.category IN {(EMERGENCY, VIOLENCE)}))"
+# A community that leads such a danger needs a version too, and held words need a decision.
+_TO_REDACT = f"""((
+    ({IS_CONFIDENTIAL} OR ({_IS_PRIVATE_DANGER} AND c.lead = '{COMMUNITY_WORK}'))
+    AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}
+) OR (c.privacy -> 'held' ? 'name_post' AND c.state <> '{State.REPORTED}' AND NOT {IS_CONFIDENTIAL}))"""
 # As `Case.unheard` says it.
 _UNHEARD = f"""{_UNFINISHED} AND c.rescue_of IS NULL
     AND c.documents @> '[{{"kind": "sound", "stage": "report"}}]'
@@ -80,6 +90,7 @@ _FOLLOW_UP = f"""{_UNFINISHED} AND EXISTS (
 ) AND (c.interests -> 'workers' ? %(follow_up)s::uuid::text) IS NOT TRUE
 AND (c.state = 'checked' AND c.reporter_id = %(follow_up)s) IS NOT TRUE"""
 _IS_CALL = f"c.reported_by = '{By.HOTLINE}'"
+_TAKEN_DOWN = "c.privacy ->> 'taken_by' = %(own_account)s::uuid::text"
 _IS_RELAYED = f"c.reported_by IN ('{By.HOTLINE}', '{By.CLERK}')"
 # The search index has no key for calls.
 _OF_CALL = f"EXISTS (SELECT FROM cases AS c WHERE c.case_id = w.case_id AND {_IS_CALL})"
@@ -93,7 +104,8 @@ _SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visi
 _NOT_FOR_CLERKS = ", ".join(
     f"'{name}'" for name, rules in PROCEDURES.items() if Role.CLERK not in rules.reads
 )
-_IS_SECRET = f"({IS_CONFIDENTIAL} OR {PROCEDURE} IN ({_NOT_FOR_CLERKS}))"
+_AT_CENTRE = f"(c.audience IN ('{Audience.CENTRE}', '{Audience.HIDDEN}')) IS TRUE"
+_IS_SECRET = f"({IS_CONFIDENTIAL} OR {PROCEDURE} IN ({_NOT_FOR_CLERKS}) OR {_AT_CENTRE})"
 _IS_EARLIER_SECRET = f"({_IS_SECRET} AND c.reported_at <= %(unconfirmed_since)s)"
 # The cases that an account follows because an earlier confidential report was merged into them.
 JOINED_IN_SECRET = f"""
@@ -166,7 +178,9 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     if (state := listing.filters.state) is not None:
         terms.append(_index_hint(state))
     # What was handed over is never much, and its new owner has it until it is archived.
-    if listing.filters.unfinished or (listing.order is PageOrder.DUE and listing.filters.handed_to is None):
+    # Held words, too, wait in any state.
+    in_any_state = listing.filters.handed_to is not None or listing.filters.to_redact
+    if listing.filters.unfinished or (listing.order is PageOrder.DUE and not in_any_state):
         terms.append(_UNFINISHED)
     if listing.filters.archivable:
         terms += ["c.state = 'closed'", _index_hint(State.CLOSED), _ARCHIVABLE]
@@ -188,26 +202,28 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     if listing.filters.live_danger:
         terms.append(_LIVE_DANGER)
     if listing.filters.callers:
-        terms += [_IS_RELAYED, "c.reporter_id = ANY(%(callers)s)"]
+        is_known = "true" if listing.visibility.calls else f"(NOT {_AT_CENTRE} OR {_TAKEN_DOWN})"
+        terms += [_IS_RELAYED, "c.reporter_id = ANY(%(callers)s)", is_known]
     if behind is not None:
         terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
 
 
 def unless_kept_from(roles: frozenset[str]) -> str:
-    """Return the SQL condition that a case is no complaint which is kept from staff with these roles."""
-    sees = roles & PROCEDURES[Procedure.COMPLAINT].sees
+    """Return the SQL condition that a case is not hidden from staff with these roles."""
+    sees = roles & AUDIENCES[Audience.HIDDEN].sees
     among = "true" if sees - {Role.HOTLINE} else _IS_CALL if sees else "false"
     held = ", ".join(f"'{each}'" for each in Role if each in roles) or "NULL"
-    return f"(NOT {IS_COMPLAINT} OR ({among} AND (c.accusation ->> 'role' IN ({held})) IS NOT TRUE))"
+    return f"(NOT {IS_HIDDEN} OR ({among} AND ({ACCUSED_ROLE} IN ({held})) IS NOT TRUE))"
 
 
 def is_read_by(roles: frozenset[str]) -> str:
-    """Return the SQL condition that a case's procedure lets staff with these roles read its words."""
+    """Return the SQL condition that staff with these roles are in a case's audience."""
     read = [f"'{name}'" for name, rules in PROCEDURES.items() if rules.reads & roles]
-    return (
-        "true" if len(read) == len(PROCEDURES) else f"{PROCEDURE} IN ({', '.join(read)})" if read else "false"
-    )
+    if len(read) in {0, len(PROCEDURES)}:
+        return "true" if read else "false"
+    among = ", ".join(f"'{name}'" for name, rules in AUDIENCES.items() if rules.reads & roles)
+    return f"({PROCEDURE} IN ({', '.join(read)}) AND (c.audience IS NULL OR c.audience IN ({among})))"
 
 
 def _procedure_conditions(listing: Listing) -> Iterator[str]:
@@ -221,12 +237,14 @@ def _procedure_conditions(listing: Listing) -> Iterator[str]:
     if department is not None:
         yield "(c.accusation ->> 'department' = %(own_department)s) IS NOT TRUE"
         own += f" OR (NOT {IS_COMPLAINT} AND c.lead = %(own_department)s)"
+    if department == COMMUNITY_WORK and sought is not None:
+        yield f"{_IS_PRIVATE_DANGER} IS NOT TRUE"
     if roles.isdisjoint(STAFF):
         return
     yield f"({unless_kept_from(roles)} OR {own})"
     if sought is not None:
         by_number = " AND ".join(f"strpos(c.number, %(word_{at})s) > 0" for at in range(len(sought.words)))
-        yield f"({is_read_by(roles)} OR {own} OR ({by_number}))"
+        yield f"({is_read_by(roles)} OR {own} OR {_TAKEN_DOWN} OR ({by_number}))"
 
 
 def _confidentiality_conditions(filters: Filters) -> Iterator[str]:

@@ -25,6 +25,7 @@ from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import Timeline
 from services.intake.case.steps import corrections, restoring
 from services.intake.case.steps.classification import classify_by_rule
+from services.intake.case.steps.inheritance import inherit
 from services.intake.danger.repository import recogniser_of
 from services.intake.reference.repository import unknown_departments
 
@@ -63,7 +64,7 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     actor = Actor(by, uow.now, uow.principal.account)
     if command.fixed:
         return save(steps.confirm(case, command, actor), uow)
-    _separate(case, command, actor, uow)
+    _separate(inherit(case, finish.main), command, actor, uow)
     _dispatch(load_for_command(uow, case.case_id), finish.main, uow)
     return load_for_command(uow, case.case_id).receipt_with_danger()
 
@@ -101,12 +102,14 @@ def _has_own_rating(case: Case, uow: UnitOfWork) -> bool:
 def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork) -> None:
     """Unmerge a case and add the reason to it, where it may raise an alarm or make the case confidential."""
     number, ended = leave_master(case, uow)
-    restored = restoring.not_fixed(case, actor, master_number=number, ended=ended)
-    save(restored, uow)
+    save(restoring.not_fixed(case, actor, master_number=number, ended=ended), uow)
 
     def add(said: AddText, uow: UnitOfWork) -> CaseReceipt:
         found = recogniser_of(uow).recognise(said.text[:LONGEST_TEXT])
-        return save(corrections.apply_addition(restored.case, said, actor, recognised=found), uow)
+        return save(
+            corrections.apply_addition(load_for_command(uow, case.case_id), said, actor, recognised=found),
+            uow,
+        )
 
     text = command.reason.strip() or NOT_FIXED
     honouring_secrecy(add)(AddText(command_id=command.command_id, case_id=case.case_id, text=text), uow)
@@ -114,7 +117,7 @@ def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork)
 
 def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
     """Send a separated case to whoever did the work, unless a dispatcher has to see it first."""
-    if steps.is_private(case) or steps.is_private(main) or case.danger or main.danger or case.unheard:
+    if case.is_private_matter or case.may_accuse_unread or case.danger or main.danger or case.unheard:
         return
     if any("guest" in each.detail for each in uow.store(Timeline).timeline_of(case)):
         return

@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.events import CaseOutcomeAsked
-from contracts.procedures import CENTRE, STAFF, Procedure
+from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import Role
 from services.intake.case.case import Actor, Case, Outcome, record_event
 from services.intake.case.disclosure import Access, disclosure_for
@@ -34,11 +34,6 @@ class Finish(NamedTuple):
     def until(self) -> datetime:
         """The last moment for an answer."""
         return self.at + REOPENING_PERIOD
-
-
-def is_private(case: Case) -> bool:
-    """Return whether even the category and the department of a case are kept from other reporters."""
-    return case.confidential or case.procedure is not Procedure.REPAIR
 
 
 def has_caller(case: Case) -> bool:
@@ -69,7 +64,7 @@ def answering_role(case: Case, main: Case, principal: Principal, *, fixed: bool 
 
 def may_share(main: Case, principal: Principal) -> bool:
     """Return whether the caller may write the result for the reports merged into a case that they see."""
-    if main.is_incident or is_private(main) or main.state not in {State.ANSWERED, *FINISHED}:
+    if main.is_incident or main.is_private_matter or main.state not in {State.ANSWERED, *FINISHED}:
         return False
     is_verifier = principal.has(Role.GRID_WORKER) and main.grid in principal.grids
     is_lead = main.lead is not None and principal.department_at(main.community) == main.lead

@@ -16,13 +16,14 @@ from services.intake.case.errors import PrivateCategory
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 from services.intake.case.steps.local_leads import lead_for
+from services.intake.case.steps.screening import after_reading
 from services.intake.reference.values import Category
 from services.refusals import DepartmentAccused
 
 
 def waits_for_dispatcher(case: Case) -> bool:
-    """Return whether a report waits: a complaint, or unless urgent a danger, confidential or unheard."""
-    is_delicate = case.danger or case.confidential or case.unheard
+    """Return whether a report waits: a complaint, or unless urgent one that a person must read."""
+    is_delicate = case.danger or case.confidential or case.unheard or case.may_accuse_unread
     return case.is_complaint or (is_delicate and case.urgency not in {None, Urgency.URGENT})
 
 
@@ -50,7 +51,7 @@ def classify_automatically(case: Case, category: Category, *, lead: str, now: da
         case,
         transition(case.state, Step.CLASSIFY, facts),
         Actor(By.RULE, now),
-        changes=_category_changes(case, category) | {"lead": lead},
+        changes=_category_changes(case, category) | after_reading(case) | {"lead": lead},
         detail={"category": category.code, "lead": lead, "co_handlers": "", "automatic": "true"},
         event_fields={"lead": lead, "co_handlers": (), "designated": False, "by": Classifier.RULE},
     )
@@ -77,7 +78,9 @@ def apply_classification(
         case,
         row,
         actor,
-        changes=_category_changes(case, category) | {"lead": chosen, "co_handlers": co_handlers},
+        changes=_category_changes(case, category)
+        | after_reading(case)
+        | {"lead": chosen, "co_handlers": co_handlers},
         detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers)},
         event_fields={
             "lead": chosen,

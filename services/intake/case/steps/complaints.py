@@ -14,7 +14,7 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.commands.cases import NameAccused, ReportCase
 from contracts.intake.events import CaseConfidentialityChanged
 from contracts.intake.views.cases import CaseAction, Channel
-from contracts.procedures import CENTRE
+from contracts.procedures import CENTRE, Audience
 from contracts.vocabulary import Role, Urgency
 from services.intake.case.authority import authorize
 from services.intake.case.case import Accusation, Actor, Case, Outcome, check_version, record_event
@@ -64,7 +64,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
     """设定回避: name the accused. Raises: Forbidden, IllegalTransition, DepartmentAccused, StaleVersion."""
     authorize(principal, frozenset(map(By, CENTRE)), case.access_scope)
     check_version(case, command.expected_version)
-    if not case.is_complaint:
+    if not _has_accused(case):
         raise IllegalTransition(case.state, Step.NAME_ACCUSED)
     role, department = command.accused_role, command.accused_department
     if role is Role.INSPECTOR and not acting_on(case.restriction, principal).has(role):
@@ -73,7 +73,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
         raise DepartmentAccused
     by = By.INSPECTOR if principal.has(Role.INSPECTOR) else By.DISPATCHER
     outcome = record_event(
-        replace(case, accusation=replace(case.accusation or Accusation(), role=role, department=department)),
+        _with_accused(case, role, department),
         Actor(by, now, principal.account),
         step=Step.NAME_ACCUSED,
         emits=CaseConfidentialityChanged,
@@ -87,5 +87,23 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
 
 def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
     """Yield the step of naming the accused, if the caller may take it."""
-    if case.is_complaint and acting_on(case.restriction, principal).has(*CENTRE):
+    if _has_accused(case) and acting_on(case.restriction, principal).has(*CENTRE):
         yield CaseAction(step=Step.NAME_ACCUSED)
+
+
+def _has_accused(case: Case) -> bool:
+    """Return whether a case is a complaint, or has inherited an exclusion that may have to be corrected."""
+    inherited = case.privacy.inherited
+    return case.is_complaint or bool(inherited.accused_role or inherited.accused_department)
+
+
+def _with_accused(case: Case, role: Role | None, department: str | None) -> Case:
+    inherited = case.privacy.inherited
+    if inherited.audience is Audience.HIDDEN:
+        inherited = replace(inherited, accused_role=role, accused_department=department)
+    accusation = replace(case.accusation or Accusation(), role=role, department=department)
+    return replace(
+        case,
+        accusation=accusation if case.is_complaint else None,
+        privacy=replace(case.privacy, inherited=inherited),
+    )

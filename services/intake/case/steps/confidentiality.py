@@ -1,10 +1,10 @@
-"""保密: marking a report confidential, lifting the mark, and the dispatcher's redaction. Pure.
+"""保密: marking a report confidential, lifting the mark, releasing it, and the redaction. Pure.
 
 These steps have no rows in the life-cycle table. They change no state and are allowed in all of them, because
 a refused or archived report can still be read.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import datetime
 
 import msgspec
@@ -14,14 +14,16 @@ from chassis.masking import masked
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
-from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
-from contracts.intake.views.cases import CaseAction, Redaction
+from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted, ReadersChange
+from contracts.intake.views.cases import CaseAction, KeptFor, Redaction
+from contracts.procedures import Audience
 from contracts.vocabulary import MediaKind
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
 from services.intake.case.errors import MainCaseOfIncident
 from services.intake.case.lifecycle import By, Step
+from services.intake.case.privacy import Inheritance
 
 _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _DISPATCHER = frozenset({By.DISPATCHER})
@@ -48,13 +50,30 @@ def apply_mark(case: Case, actor: Actor) -> Outcome:
 def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Outcome:
     """取消保密: lift the mark. The reporter may lift any mark, a dispatcher only one set by staff.
 
-    Raises: Forbidden, Invalid, StaleVersion.
+    A case without a mark is released instead. Raises: Forbidden, Invalid, StaleVersion.
     """
+    if not case.confidential and _is_releasable(case):
+        by = _authorize_release(case, principal)
+        check_version(case, command.expected_version)
+        return _release(case, Actor(by, now, principal.account))
     by = _authorize_lift(case, principal)
     check_version(case, command.expected_version)
     changed = msgspec.structs.replace(case, confidential_by=None, redaction=None)
     actor = Actor(by, now, principal.account)
     return _record_step(changed, actor, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
+
+
+def _release(case: Case, actor: Actor) -> Outcome:
+    """交社区查看: pass held words on, or else give the case the audience of its procedure."""
+    if case.kept_for is KeptFor.LATER_WORDS:
+        privacy, cause = msgspec.structs.replace(case.privacy, held=None), ReadersChange.WORDS_RELEASED
+    else:
+        shared = case.is_personal_danger or case.privacy.shared
+        privacy = msgspec.structs.replace(case.privacy, shared=shared, inherited=Inheritance())
+        cause = ReadersChange.AUDIENCE
+    changed = msgspec.structs.replace(case, privacy=privacy, redaction=None)
+    detail = {"kept_for": str(case.kept_for)}
+    return _record_step(changed, actor, Step.RELEASE, CaseConfidentialityChanged, detail, cause=cause)
 
 
 def redact(case: Case, command: RedactCase, principal: Principal, *, now: datetime) -> Outcome:
@@ -81,11 +100,12 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
 
 def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
     """Yield the confidentiality steps that the caller may take now."""
-    offered = (
-        [(Step.REDACT, _authorize_redact, ("text",)), (Step.LIFT_CONFIDENTIALITY, _authorize_lift, ())]
-        if case.confidential
-        else [(Step.MARK_CONFIDENTIAL, _authorize_mark, ())]
-    )
+    offered: list[tuple[Step, Callable[[Case, Principal], By], tuple[str, ...]]] = [
+        (Step.REDACT, _authorize_redact, ("text",)),
+        (Step.LIFT_CONFIDENTIALITY, _authorize_lift, ()),
+    ]
+    if not case.confidential:
+        offered += [(Step.RELEASE, _authorize_release, ()), (Step.MARK_CONFIDENTIAL, _authorize_mark, ())]
     for step, role_of, needs in offered:
         try:
             role_of(case, principal)
@@ -116,8 +136,24 @@ def _authorize_lift(case: Case, principal: Principal) -> By:
 
 def _authorize_redact(case: Case, principal: Principal) -> By:
     by = authorize(principal, _DISPATCHER, case.access_scope)
-    _check_confidential(case)
+    if not (case.is_personal_danger or (case.danger and case.audience)):
+        _check_confidential(case)
     return by
+
+
+def _authorize_release(case: Case, principal: Principal) -> By:
+    by = authorize(principal, _DISPATCHER, case.access_scope)
+    if not _is_releasable(case):
+        raise Forbidden
+    return by
+
+
+def _is_releasable(case: Case) -> bool:
+    """Return whether a dispatcher's word can widen the audience; an unread report needs its category."""
+    if case.kept_for is KeptFor.LATER_WORDS:
+        return True
+    is_from_hidden = case.privacy.inherited.audience is Audience.HIDDEN
+    return case.audience is not None and not (case.privacy.unread or is_from_hidden)
 
 
 def _check_confidential(case: Case) -> None:
@@ -126,9 +162,9 @@ def _check_confidential(case: Case) -> None:
 
 
 def _record_step(
-    case: Case, actor: Actor, step: Step, emits: type[CaseEvent], detail: dict[str, str]
+    case: Case, actor: Actor, step: Step, emits: type[CaseEvent], detail: dict[str, str], **more: object
 ) -> Outcome:
-    fields = {"lead": case.lead, "co_handlers": case.co_handlers}
+    fields = {"lead": case.lead, "co_handlers": case.co_handlers, **more}
     return record_event(
         case, actor, step=step, emits=emits, detail=detail, event_fields=fields, kind=Trigger.COMMAND
     )

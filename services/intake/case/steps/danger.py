@@ -72,7 +72,8 @@ def changes_for_words(case: Case, found: Recognition | None, *, now: datetime) -
             "alarm": alarm,
         }
     possible = alarm.possible and not found.certain
-    alarm = replace(alarm, kind=found.rule or alarm.kind, possible=possible, denied=False)
+    public = alarm.public if found.public is None or alarm.public is False else found.public
+    alarm = replace(alarm, kind=found.rule or alarm.kind, possible=possible, denied=False, public=public)
     return {"danger_due_at": _timer(case, latest=due_at), "alarm": alarm}
 
 
@@ -188,7 +189,7 @@ def as_rescue(outcome: Outcome) -> Outcome:
 
 
 def _new_alarm(found: Recognition, now: datetime) -> Alarm:
-    return Alarm(since=now, kind=found.rule, possible=not found.certain)
+    return Alarm(since=now, kind=found.rule, possible=not found.certain, public=found.public)
 
 
 def _time_to_answer(found: Recognition) -> timedelta:

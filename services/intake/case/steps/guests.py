@@ -30,4 +30,5 @@ def held_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime
         category=None,
         kind=None,
         urgency=None,
+        privacy=replace(case.privacy, unread=True),
     )

@@ -13,6 +13,7 @@ from contracts.intake.commands.cases import MergeCase, SupportCase
 from services.intake.case.case import Case, Outcome, actor_for, advance, ending_detail
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
+from services.intake.case.steps.screening import after_reading
 
 
 class Supporter(msgspec.Struct, frozen=True, kw_only=True):
@@ -79,11 +80,13 @@ def merge(
     has_application = any(each.proceeding and each.proceeding.application for each in (case, master.case))
     if has_application and case.reporter_id != master.case.reporter_id:
         raise Invalid("each applicant gets a decision of their own; leave these cases apart")
+    is_repair = master.case.category is not None and not master.case.restriction.is_private
     outcome = advance(
         case,
         row,
         actor,
-        changes={"master_id": command.master_id, "aside_at": now},
+        changes={"master_id": command.master_id, "aside_at": now}
+        | (after_reading(case) if is_repair else {}),
         detail={"master_id": str(command.master_id), "master": master.case.number} | ending_detail(case, now),
         event_fields={"master_id": command.master_id},
     )
@@ -134,7 +137,7 @@ def support(
     """附议: add the caller as a supporter; None if they are the reporter or already a supporter."""
     case = joined.case
     actor = actor_for(case, Step.SUPPORT, principal, command.expected_version, now=now)
-    facts = GuardInput(by=actor.by, now=now, kind=case.kind, confidential=case.confidential)
+    facts = GuardInput(by=actor.by, now=now, kind=case.kind, confidential=case.restriction.is_private)
     row = transition(case.state, Step.SUPPORT, facts)
     account = own_account(principal)
     own = joined.entry_of(account)

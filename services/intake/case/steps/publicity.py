@@ -14,7 +14,6 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound, Refusal
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged, CasePictureChanged
 from contracts.intake.views.cases import CaseAction
-from contracts.procedures import PROCEDURES
 from contracts.vocabulary import MediaKind
 from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, event_of, record_event
@@ -31,10 +30,8 @@ RELEASERS = frozenset({By.DISPATCHER, By.GRID_WORKER, By.CLERK})
 
 def is_public(case: Case, categories: Collection[str]) -> bool:
     """Return whether anybody may know of a case, given the district's public categories."""
-    is_listed = (
-        case.category in categories and case.kind in VISIBLE_KINDS and PROCEDURES[case.procedure].public
-    )
-    return is_listed and case.state in PUBLIC_STATES and not case.confidential
+    is_listed = case.category in categories and case.kind in VISIBLE_KINDS
+    return is_listed and case.state in PUBLIC_STATES and not case.restriction.is_private
 
 
 def follow(
@@ -93,7 +90,8 @@ def release_picture(
     by = _authorize_release(case, principal, categories)
     check_version(case, command.expected_version)
     photo = next((each for each in case.documents if each.media_id == command.media_id), None)
-    if photo is None or photo.kind is not MediaKind.PHOTO:
+    is_held = case.privacy.held is not None and command.media_id in case.privacy.held.files
+    if photo is None or photo.kind is not MediaKind.PHOTO or is_held:
         raise NotFound
     changed = msgspec.structs.replace(case, released_picture=photo.media_id)
     return _record(changed, Actor(by, now, principal.account), Step.RELEASE_PICTURE, photo.sha256)

@@ -76,13 +76,13 @@ def stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
 def reporter_in_danger(case: Case, principal: Principal) -> UUID:
     """Return the account of a reporter who may be rung until a department has answered the danger to life.
 
-    A dispatcher may ring them, and the grid's worker unless the report is confidential.
+    A dispatcher may ring them, and the grid's worker unless the report is private.
     Raises: Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
     """
     by = authorize(principal, frozenset({By.DISPATCHER, By.GRID_WORKER}), case.access_scope)
     if not case.danger or case.state not in UNRESOLVED:
         raise NoLiveDanger
-    if case.confidential and by is not By.DISPATCHER:
+    if (case.confidential or case.audience) and by is not By.DISPATCHER:
         raise PhoneWithheld
     if case.reporter_id is None:
         raise ReporterUnknown
@@ -94,7 +94,9 @@ def caller_with_question(case: Case, principal: Principal) -> UUID:
 
     Whoever may enter the answer may ring. Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
-    authorize(principal, case.roles_for(Step.ANSWER_QUESTION) - {By.REPORTER}, case.access_scope)
+    authorize(
+        principal, case.roles_for(Step.ANSWER_QUESTION, principal.account) - {By.REPORTER}, case.access_scope
+    )
     if not (case.is_relayed and case.question_open):
         raise PhoneWithheld
     if case.reporter_id is None:

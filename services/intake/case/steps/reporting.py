@@ -34,7 +34,8 @@ from services.intake.case.case import (
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
-from services.intake.case.steps import complaints, danger, guests
+from services.intake.case.privacy import Privacy
+from services.intake.case.steps import complaints, danger, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed
 from services.intake.danger.recogniser import Recognition
@@ -44,7 +45,6 @@ _TEXT = "text"
 _FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
 # The words of the resolution stay in governance, and the gateway shows them in place of these.
 _CERTIFIED = f"{DECIDED_WORK}具体内容见决议。 Work assigned by a meeting; see its resolution for the details."
-WATCH_CATEGORY = "0890"
 # The address stays in registry, which shows it beside the case until the person is found.
 _NO_SIGN = (
     "邻里守望：一位居民过了约定时间两小时仍未报平安，请立即上门。 "
@@ -56,7 +56,8 @@ class ReportContext(NamedTuple):
     """The data looked up for a new case: its number, grid and category.
 
     `recognised` is the danger in its words. `is_rescue` says whether the category's department can rescue.
-    `join_incident` attaches a case with this timeline to an open incident, if one matches.
+    `join_incident` attaches a case with this timeline to an open incident, if one matches. A
+    `form_of_staff`, such as an application, is in their own words and does not wait for the centre.
     """
 
     number: str = ""
@@ -64,14 +65,15 @@ class ReportContext(NamedTuple):
     category: Category | None = None
     recognised: Recognition | None = None
     is_rescue: bool = False
+    form_of_staff: bool = False
     join_incident: Callable[[Case, Sequence[Entry]], Outcome | None] = lambda _case, _timeline: None
 
 
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
-    A danger to life, a confidential or a spoken report goes to a dispatcher first, unless it is urgent.
-    A guest's report always does, unless it joins an incident.
+    A danger to life, a confidential or a spoken report, and one that names a post, goes to a dispatcher first
+    unless it is urgent. A guest's report always does, unless it joins an incident.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
     by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
@@ -98,6 +100,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
+    if by is By.CLERK and command.caller and not command.anonymous:
+        case = msgspec.structs.replace(case, privacy=Privacy(taken_by=principal.account))
     case = complaints.flag_report(case, command)
     if case.is_reported_by(principal.account):
         own_roles = tuple(each for each in sorted(STAFF) if principal.has(each))
@@ -105,6 +109,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     case = danger.flag_report(
         case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
     )
+    if not context.form_of_staff:
+        case = screening.screen_report(_with_files(case, evidence))
     detail = _report_detail(command, case, principal)
     account = None if command.anonymous else own_account(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
@@ -122,6 +128,10 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     return followed_by(
         outcome, lambda _: danger.as_rescue(classified) if danger.is_confirmed(case) else classified
     )
+
+
+def _with_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:
+    return msgspec.structs.replace(case, documents=with_documents(case, evidence, Stage.REPORT))
 
 
 def _report_detail(command: ReportCase, case: Case, principal: Principal) -> dict[str, str]:
@@ -236,7 +246,9 @@ def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -
     row = transition(None, Step.REPORT, facts)
     case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
-    alerted = msgspec.structs.replace(case, danger=True, danger_status=DangerStatus.ALERTED)
+    alerted = msgspec.structs.replace(
+        case, danger=True, danger_status=DangerStatus.ALERTED, privacy=Privacy(shared=True)
+    )
     outcome = record_report(alerted, row, account=None, evidence=(), detail=detail, now=now)
     if context.category is None:
         return outcome

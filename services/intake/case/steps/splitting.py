@@ -13,7 +13,9 @@ from services.intake.case import validation
 from services.intake.case.case import Accusation, Case, CaseId, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
-from services.intake.case.steps import danger
+from services.intake.case.privacy import Privacy
+from services.intake.case.steps import danger, screening
+from services.intake.case.steps.inheritance import inherit
 from services.intake.case.steps.reporting import record_report
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Grid
@@ -90,8 +92,8 @@ def report_evidence(case: Case) -> tuple[Evidence, ...]:
 
 
 def second_case(case: Case, second: SecondCase) -> Case:
-    """Build a second case with the reporter, place, times and secrecy of the first."""
-    return Case(
+    """Build a second case with the reporter, place, times and privacy of the first."""
+    new = Case(
         case_id=CaseId(second.case_id),
         number=second.number,
         state=State.REPORTED,
@@ -100,9 +102,10 @@ def second_case(case: Case, second: SecondCase) -> Case:
         state_since=case.reported_at,
         split_with=(case.case_id,),
         accusation=replace(case.accusation or Accusation(), declared=False) if case.is_complaint else None,
-        confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
+        privacy=Privacy(taken_by=case.privacy.taken_by),
         **{name: getattr(case, name) for name in _SAME},
     )
+    return screening.screen_report(inherit(new, case))
 
 
 def record_second(

@@ -32,7 +32,8 @@ _TO_ASK = f"""
 SELECT a.case_id, a.attempts, count(*) OVER () {OPEN_QUESTIONS}
 AND (%(main)s::uuid IS NULL OR a.main_id = %(main)s) AND c.reported_by IN ('hotline', 'clerk')
 AND (%(centre)s OR (c.confidential_by IS NULL
-    AND (c.community = %(community)s OR (%(calls)s AND c.reported_by = 'hotline'))))
+    AND ((c.community = %(community)s AND (c.audience IS NULL OR c.privacy ->> 'taken_by' = %(own)s::text))
+    OR (%(calls)s AND c.reported_by = 'hotline'))))
 ORDER BY jsonb_array_length(a.attempts), c.reporter_id IS NULL, c.grid, c.building ->> 'code', c.address,
     c.reported_at, a.case_id
 LIMIT %(limit)s OFFSET %(offset)s
@@ -57,7 +58,7 @@ def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> 
         score=said.score if said else None,
         actions=tuple(_actions(case, main, principal)) if now <= finish.until else (),
     )
-    if steps.is_private(main):
+    if main.is_private_matter:
         return outcome
     return replace(outcome, result=finish.result, category=main.category, department=main.lead)
 
@@ -90,6 +91,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
             "since": cell_now(connection) - REOPENING_PERIOD,
             "main": query.main,
             "centre": visibility.confidential,
+            "own": principal.account,
             "community": visibility.community,
             "calls": visibility.calls,
             "limit": _PAGE,

@@ -16,11 +16,18 @@ from contracts.intake.commands.incidents import NoteOnIncident
 from contracts.intake.incident_queries import GetIncident, ListIncidentReports, ListIncidents
 from contracts.intake.views.incident_page import IncidentCase, IncidentList, IncidentReports, IncidentView
 from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt
+from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.intake.case import validation
 from services.intake.case.authority import department_of, visibility_of
 from services.intake.case.case import Case
-from services.intake.case.disclosure import Disclosure, department_disclosure, disclosure_for, visible_copy
+from services.intake.case.disclosure import (
+    OF_OTHER_RESIDENTS,
+    Disclosure,
+    department_disclosure,
+    disclosure_for,
+    visible_copy,
+)
 from services.intake.case.incidents.incident import Incident
 from services.intake.case.incidents.matching import stands_alone
 from services.intake.case.incidents.repository import IncidentStore, find_incident, record
@@ -109,10 +116,16 @@ def _is_staff(principal: Principal, incident: Incident) -> bool:
 
 
 def _visible(cases: Iterable[Case], principal: Principal) -> tuple[IncidentCase, ...]:
-    seen = (
-        (each, disclosure_for(principal, each) or department_disclosure(principal, each)) for each in cases
-    )
+    seen = ((each, _disclosure_on_page(each, principal)) for each in cases)
     return tuple(_with_words(case, disclosure) for case, disclosure in seen if disclosure is not None)
+
+
+def _disclosure_on_page(case: Case, principal: Principal) -> Disclosure | None:
+    """Return how much of a case the page shows; of a danger to a person, only the centre gets a link."""
+    found = disclosure_for(principal, case) or department_disclosure(principal, case)
+    if case.is_personal_danger:
+        return OF_OTHER_RESIDENTS if found is not None and principal.has(*CENTRE) else None
+    return found
 
 
 def _with_words(case: Case, disclosure: Disclosure) -> IncidentCase:

@@ -64,6 +64,7 @@ def take(
     application = Application(
         item=item, taken_on=local_day(now), missing=_missing(item, command.received), errand_id=command.errand
     )
+    context = context._replace(form_of_staff=True)
     reported = reporting.report(_as_report(command, item, context, now), principal, context, now=now)
     applicant = CasePerson(person_id=command.applicant, part=PersonPart.APPLICANT)
     case = replace(reported.case, proceeding=CaseProceeding(persons=(applicant,), application=application))

@@ -10,6 +10,7 @@ from contracts.intake.commands.mediation import OpenMediation, RecordDispute, Re
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.procedures import Procedure
+from contracts.vocabulary import VIOLENCE
 from services.intake.case.case import Case, Outcome
 from services.intake.case.handlers import check_id_unused, report_context
 from services.intake.case.persistence import current_grid, next_case_number, save
@@ -72,7 +73,7 @@ def _report_apart(
     to_police: bool = True,
 ) -> None:
     grid = current_grid(uow, dispute)
-    category = category_of(uow, violence.VIOLENCE) if to_police else None
+    category = category_of(uow, VIOLENCE) if to_police else None
     # Without the category, nothing else would tell the dispatcher why there is a second case.
     reason = violence.FOR_POLICE if to_police and category is None else ""
     words = f"{cleaned(text, 'text')}\n{reason}".strip()

@@ -89,7 +89,7 @@ def _report(
         channel=Channel.COUNTER if is_clerk else Channel.DOOR,
         caller=command.parties[0] if is_clerk and command.parties else None,
     )
-    outcome = reporting.report(report, principal, context, now=now)
+    outcome = reporting.report(report, principal, context._replace(form_of_staff=True), now=now)
     record = CaseProceeding(
         persons=_persons(command.parties, PersonPart.PARTY), mediation=Mediation(violence=command.violence)
     )

@@ -15,7 +15,6 @@ from services.intake.case.steps.splitting import SecondCase
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category
 
-VIOLENCE = "0590"
 # What the police read until a dispatcher has written more.
 FOR_POLICE = (
     "社区在调解纠纷时得知有暴力或威胁，请到场了解，详情请联系区指导中心。 "
@@ -37,6 +36,7 @@ def report(
         reported_at=now,
         occurred_at=now,
         interests=Interests(),
+        privacy=replace(dispute.privacy, taken_by=None),
         confidential_by=By.DISPATCHER,
     )
     text = f"{second.text}\n{dispute.text}".strip()[:LONGEST_TEXT]

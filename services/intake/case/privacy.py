@@ -1,0 +1,47 @@
+"""What keeps a case from local staff besides its procedure and its confidential mark. Pure."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.procedures import Audience
+from contracts.vocabulary import Role
+
+
+class HeldWords(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """What the reporter's side has added `since` a time: words, `files`, and perhaps the latest `answer`.
+
+    If they `name_post`, they wait for a dispatcher. Otherwise they tell of a danger to a person, and only
+    local staff go without them. `taken_by` is the one member of staff who took all of them down.
+    """
+
+    since: datetime
+    name_post: bool = False
+    answer: bool = False
+    files: tuple[UUID, ...] = ()
+    taken_by: UUID | None = None
+
+
+class Inheritance(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The audience and the accused of the case from which this one was made."""
+
+    audience: Audience = Audience.COMMUNITY
+    accused_role: Role | None = None
+    accused_department: str | None = None
+
+
+class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Why a case has fewer readers than its procedure allows.
+
+    An `unread` report waits for the centre. `names_post` stays true once its reporter has named a post or a
+    local body. `taken_by` is the clerk who took it down for a caller. A danger that is `shared` is the
+    community's business, whatever its kind: a watch's alarm, or one that a dispatcher has released.
+    """
+
+    unread: bool = False
+    names_post: bool = False
+    taken_by: UUID | None = None
+    shared: bool = False
+    held: HeldWords | None = None
+    inherited: Inheritance = Inheritance()

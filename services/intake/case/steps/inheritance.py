@@ -1,0 +1,58 @@
+"""A case that is made from another is at least as private as that one. Pure."""
+
+from msgspec.structs import replace
+
+from contracts.procedures import Audience, narrowest
+from services.intake.case.case import Case
+from services.intake.case.lifecycle import By
+from services.intake.case.privacy import Inheritance
+
+
+def inherit(case: Case, source: Case) -> Case:
+    """Return a case with the confidential mark, the audience and the accused of its `source`.
+
+    `Case.restriction` leaves out of a rescue whatever would bar the rescuer.
+    """
+    own, passed = case.privacy.inherited, _legacy_of(source)
+    # A department that already has the work must be able to finish it.
+    department = None if passed.accused_department in case.departments else passed.accused_department
+    inherited = Inheritance(
+        audience=narrowest(own.audience, passed.audience),
+        accused_role=passed.accused_role or own.accused_role,
+        accused_department=department or own.accused_department,
+    )
+    mark = source.confidential_by or (By.DISPATCHER if source.confidential else None)
+    has_post = case.privacy.names_post or source.privacy.names_post
+    return replace(
+        case,
+        confidential_by=case.confidential_by or mark,
+        privacy=replace(case.privacy, inherited=inherited, names_post=has_post),
+    )
+
+
+def has_more_to_pass_on(case: Case, before: Case) -> bool:
+    """Return whether a step has narrowed a case's audience, or named its accused."""
+    if case.lasting_audience is Audience.COMMUNITY:
+        return False
+    now, earlier = _legacy_of(case), _legacy_of(before)
+    return now != earlier and narrowest(now.audience, earlier.audience) is now.audience
+
+
+def is_made_from(case: Case, source: Case) -> bool:
+    """Return whether a case is the later of two that are linked as split."""
+    return case.split_with[:1] == (source.case_id,) and _serial(case) > _serial(source)
+
+
+def _legacy_of(source: Case) -> Inheritance:
+    """Return what a case passes on besides its confidential mark."""
+    restriction = source.restriction
+    return Inheritance(
+        audience=source.lasting_audience,
+        accused_role=restriction.accused_role,
+        accused_department=restriction.accused_department,
+    )
+
+
+def _serial(case: Case) -> list[str]:
+    """Return the day and the count of a case's number; the district's code before them may change."""
+    return case.number.rsplit("-", 2)[1:]

@@ -1,0 +1,43 @@
+"""Tells the other services when a step has changed who may read a case. Pure."""
+
+from datetime import datetime
+from operator import attrgetter
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from contracts.intake.events import (
+    CaseCategoryCorrected,
+    CaseClassified,
+    CaseConfidentialityChanged,
+    ReadersChange,
+)
+from contracts.procedures import UNRESTRICTED
+from services.intake.case.case import Case, Outcome, event_of
+from services.intake.case.steps.screening import screen_step
+
+# Dispatch takes an order's restriction from these.
+_RESTRICTING = (CaseClassified, CaseCategoryCorrected, CaseConfidentialityChanged)
+# Most steps change none of these, and are spared the rest.
+_DECISIVE = attrgetter("privacy", "danger", "danger_status", "alarm", "rescue_id", "confidential_by")
+
+
+def after_step(step: Outcome, before: Case, *, now: datetime) -> Outcome:
+    """Return a step with its later words screened, and with an event if its readers have changed."""
+    case, events = screen_step(step, before), step.events
+    if case is step.case and _DECISIVE(case) == _DECISIVE(before):
+        return step
+    restriction = case.restriction
+    latest = UNSET if restriction == UNRESTRICTED else restriction
+    if case is not step.case:
+        events = tuple(replace(each, restriction=latest) for each in events)
+    is_told = any(isinstance(each, _RESTRICTING) and each.restriction == latest for each in events)
+    if case.may_accuse_unread and not (before.may_accuse_unread or case.confidential):
+        cause = ReadersChange.WORDS_HELD
+    elif case.lead is not None and restriction != before.restriction and not is_told:
+        cause = ReadersChange.AUDIENCE
+    else:
+        return step._replace(case=case, events=events)
+    case = replace(case, emitted=case.emitted + 1)
+    fields = {"lead": case.lead, "co_handlers": case.co_handlers, "cause": cause}
+    return step._replace(case=case, events=(*events, event_of(CaseConfidentialityChanged, case, now, fields)))

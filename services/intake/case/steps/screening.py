@@ -1,0 +1,98 @@
+"""中心先看: what residents, guests and callers say reaches the centre before local staff. Pure."""
+
+import json
+import re
+import unicodedata
+from importlib.resources import files
+
+from msgspec.structs import replace
+
+from contracts.intake.views.cases import Channel
+from contracts.vocabulary import Urgency
+from services.intake.case.authority import REPORTERS_STEPS
+from services.intake.case.case import Case, Entry, Outcome
+from services.intake.case.lifecycle import UNRESOLVED, By, Step
+from services.intake.case.privacy import HeldWords
+
+_POSTS = re.compile(
+    "|".join(json.loads(files("services.intake.case").joinpath("posts.json").read_bytes()).values())
+)
+# People put these inside a word, by accident or to get past a filter.
+_FILLERS = re.compile("(?<=[\u4e00-\u9fff])[\\s*·._\\-\u200b-\u200d]+(?=[\u4e00-\u9fff])")
+_WORDS = ("text", "answer", "reason")
+_RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}
+
+
+def names_post(text: str) -> bool:
+    """Return whether a text names a post or a body in the community, whatever it says of them."""
+    plain = unicodedata.normalize("NFKC", text).lower()
+    return any(_POSTS.search(each) for each in (plain, _FILLERS.sub("", plain)))
+
+
+def is_from_public(case: Case) -> bool:
+    """Return whether a resident, a guest or a caller made a report, rather than staff or the system."""
+    is_own_observation = bool(case.interests.reporter_roles) and case.channel in {Channel.APP, Channel.WEB}
+    return case.reported_by is By.RESIDENT or (case.is_relayed and not is_own_observation)
+
+
+def screen_report(case: Case) -> Case:
+    """Hold a new report for the centre unless it is known to be ordinary, or is urgent work."""
+    if not is_from_public(case):
+        return case
+    has_post = case.privacy.names_post or names_post(case.text)
+    is_doubtful = case.category is None or has_post or case.unheard
+    unread = is_doubtful and case.urgency is not Urgency.URGENT
+    return replace(case, privacy=replace(case.privacy, unread=unread, names_post=has_post))
+
+
+def reporters_words(entry: Entry) -> dict[str, str]:
+    """Return the details of a timeline entry that the reporter's side has worded."""
+    is_relayed = entry.role in {By.HOTLINE, By.CLERK} and entry.step in _RELAYED_STEPS
+    if not (is_relayed or entry.role in {By.REPORTER, By.RESIDENT}):
+        return {}
+    return {name: entry.detail[name] for name in _WORDS if entry.detail.get(name)}
+
+
+def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -> Case:
+    """Return the case after a step, with later words held if they name a post or follow such words.
+
+    Urgent work and dangers do not wait. Words that are a danger to a person, in a case that is none itself,
+    are held too: the caller says so by `tells_of_person`.
+    """
+    case, said = step.case, [each for each in step.entries if reporters_words(each)]
+    if not (said or case.privacy.held):
+        return case
+    is_public = is_from_public(case)
+    has_post = is_public and any(names_post(text) for each in said for text in reporters_words(each).values())
+    cannot_wait = case.state in UNRESOLVED and (case.is_pressing or case.urgency is Urgency.URGENT)
+    waits, held = has_post and not cannot_wait, case.privacy.held
+    if held is None and said and (waits or tells_of_person):
+        held = HeldWords(since=said[0].at, taken_by=said[0].actor)
+    privacy = replace(
+        case.privacy,
+        names_post=case.privacy.names_post or has_post,
+        # A dispatcher has released what she had read, and not a danger that is told of later.
+        shared=case.privacy.shared and not (is_public and said and case.alarm != before.alarm),
+        held=held and _extended(held, step, before, said, waits=waits),
+    )
+    return case if privacy == case.privacy else replace(case, privacy=privacy)
+
+
+def after_reading(case: Case) -> dict[str, object]:
+    """Return the field changes for a report that is now known, with all that was added to it."""
+    is_waiting = case.privacy.unread or case.privacy.held is not None
+    return {"privacy": replace(case.privacy, unread=False, held=None)} if is_waiting else {}
+
+
+def _extended(held: HeldWords, step: Outcome, before: Case, said: list[Entry], *, waits: bool) -> HeldWords:
+    known = {*held.files, *(each.media_id for each in before.documents)}
+    return replace(
+        held,
+        name_post=held.name_post or waits,
+        answer=held.answer or any(each.step is Step.ANSWER_QUESTION for each in said),
+        files=(
+            *held.files,
+            *(each.media_id for each in step.case.report_files if each.media_id not in known),
+        ),
+        taken_by=held.taken_by if all(each.actor == held.taken_by for each in said) else None,
+    )
