@@ -81,6 +81,49 @@ def test_long_letters_raise_few_alarms_and_lose_no_danger() -> None:
     assert len(alarms(harmless)) <= 25
 
 
+def test_few_ordinary_reports_of_outages_raise_an_alarm() -> None:
+    outages = labelled("unseen_outages.txt", "-")
+    assert len(outages) == 70
+    assert len(alarms(outages)) <= 5
+
+
+def test_most_calm_reports_of_a_fall_or_of_sparks_are_recognised() -> None:
+    dangers = labelled("unseen_outages.txt", "+")
+    assert len(dangers) == 30
+    assert len(alarms(dangers)) >= 25
+
+
+@pytest.mark.parametrize("address", ["", "幸福小区3号楼，"])
+@pytest.mark.parametrize(
+    ("everyday", "danger"),
+    [
+        ("电梯里有人抽烟", "电梯里有人不动了"),
+        ("听见外面轰一声，然后就没水了", "听见外面轰一声，然后就看见火"),
+        ("变压器那边响了一声就停电", "变压器那边响了一声就烧红了"),
+        ("12号楼前面地底下往上翻水", "井里往上翻水，下面的工人没上来"),
+    ],
+)
+def test_an_outage_or_a_nuisance_is_told_from_a_danger_in_similar_words(address, everyday, danger) -> None:
+    assert alarms([address + everyday, address + danger]) == [address + danger]
+
+
+@pytest.mark.parametrize(
+    ("event", "rule"),
+    [
+        ("有一位老人摔倒，无法站立", "受伤、急病"),
+        ("有人摔了一跤，头上有伤", "受伤、急病"),
+        ("的路灯杆在冒火花", "触电、电线掉落"),
+        ("的电线杆上不时冒出火星", "触电、电线掉落"),
+        ("有老人摔倒后无法站立，已住院，要求物业赔偿", None),
+        ("路面结冰，行人容易滑倒，无法站稳", None),
+        ("有人切割钢管，直冒火星，噪音很大", None),
+    ],
+)
+def test_a_fall_or_sparks_are_recognised_in_the_wording_of_a_hotline(event: str, rule: str | None) -> None:
+    found = default_recogniser().recognise(f"市民反映，青年路88号阳光家园东门{event}，请相关部门尽快处理。")
+    assert (found and (found.rule, found.certain)) == (rule and (rule, True))
+
+
 def test_a_cold_flat_is_told_from_somebody_who_is_freezing() -> None:
     freezing = "没暖气，我奶奶浑身冰凉，说话含糊，老想睡"
     assert alarms(["屋里越来越凉，有没有人管", "冷得人待不住", "暖气停了一宿，窗户都结冰了", freezing]) == [
@@ -122,6 +165,7 @@ def test_everyday_reports_and_answers_raise_hardly_any_alarm() -> None:
         ("高压线掉在路上", "触电、电线掉落"),
         ("老房子塌了", "坍塌、坠物"),
         ("电梯困人", "电梯困人"),
+        ("被捆在电梯里", "电梯困人"),
         ("小孩被锁在车里", "人员被困"),
         ("有人晕倒", "受伤、急病"),
         ("有个学生掉河里了", "溺水、坠井"),
@@ -264,7 +308,7 @@ def test_no_text_of_the_tests_is_among_the_examples() -> None:
     examples = {line[2:] for line in training.EXAMPLES.read_text(encoding="utf-8").splitlines()}
     tested = [
         labelled(name, sign)
-        for name in ("danger.txt", "unseen_dangers.txt", "unseen_letters.txt")
+        for name in ("danger.txt", "unseen_dangers.txt", "unseen_letters.txt", "unseen_outages.txt")
         for sign in "+-"
     ]
     assert not examples & set(ANSWERS).union(*tested)
