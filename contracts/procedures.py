@@ -5,6 +5,7 @@ from enum import StrEnum
 from functools import cache, lru_cache
 
 import msgspec
+from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from contracts.vocabulary import WRONGDOING, Kind, Role, Urgency
@@ -20,7 +21,7 @@ class Procedure(StrEnum):
     COMPLAINT = "complaint"  # 投诉工作人员
 
 
-class Audience(StrEnum):
+class CaseAudience(StrEnum):
     """知悉范围: which staff may read a case, from the widest circle to the narrowest."""
 
     COMMUNITY = "community"  # all who work for its place
@@ -29,10 +30,10 @@ class Audience(StrEnum):
     HIDDEN = "hidden"  # local staff do not find it
 
 
-_NARROWNESS = {each: rank for rank, each in enumerate(Audience)}
+_NARROWNESS = {each: rank for rank, each in enumerate(CaseAudience)}
 
 
-def narrowest(*audiences: Audience) -> Audience:
+def narrowest(*audiences: CaseAudience) -> CaseAudience:
     """Return the narrowest of some audiences."""
     return max(audiences, key=_NARROWNESS.__getitem__)
 
@@ -62,7 +63,7 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     The place of a case that is not `public` is not published. It can end with one of the `findings`.
     """
 
-    audience: Audience
+    audience: CaseAudience
     sees: frozenset[Role]
     reads: frozenset[Role]
     verifier: Role
@@ -77,7 +78,7 @@ STAFF = frozenset(Role) - {Role.RESIDENT, Role.DEPARTMENT}
 # The hotline has only the calls that it has taken.
 _TAKERS = CENTRE | {Role.HOTLINE}
 _IN_THE_OPEN = Rules(
-    audience=Audience.COMMUNITY,
+    audience=CaseAudience.COMMUNITY,
     sees=STAFF,
     reads=STAFF - {Role.OPERATOR},
     verifier=Role.GRID_WORKER,
@@ -86,12 +87,16 @@ _IN_THE_OPEN = Rules(
     public=True,
 )
 _AT_THE_WINDOW = Rules(
-    audience=Audience.WINDOW, sees=STAFF, reads=_TAKERS | {Role.CLERK}, verifier=Role.CLERK, caller=Role.CLERK
+    audience=CaseAudience.WINDOW,
+    sees=STAFF,
+    reads=_TAKERS | {Role.CLERK},
+    verifier=Role.CLERK,
+    caller=Role.CLERK,
 )
 _AT_THE_CENTRE = Rules(
-    audience=Audience.CENTRE, sees=STAFF, reads=_TAKERS, verifier=Role.DISPATCHER, caller=Role.DISPATCHER
+    audience=CaseAudience.CENTRE, sees=STAFF, reads=_TAKERS, verifier=Role.DISPATCHER, caller=Role.DISPATCHER
 )
-_HIDDEN = replace(_AT_THE_CENTRE, audience=Audience.HIDDEN, sees=_TAKERS | {Role.ARCHIVIST})
+_HIDDEN = replace(_AT_THE_CENTRE, audience=CaseAudience.HIDDEN, sees=_TAKERS | {Role.ARCHIVIST})
 
 AUDIENCES = {each.audience: each for each in (_IN_THE_OPEN, _AT_THE_WINDOW, _AT_THE_CENTRE, _HIDDEN)}
 PROCEDURES = {
@@ -131,7 +136,7 @@ def procedure_of(category: str | None, kind: str | None, urgency: str | None) ->
 
 
 @cache
-def _narrowed(procedure: Procedure, audience: Audience) -> Rules:
+def _narrowed(procedure: Procedure, audience: CaseAudience) -> Rules:
     return replace(AUDIENCES[audience], findings=PROCEDURES[procedure].findings)
 
 
@@ -146,14 +151,14 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
     accused_role: Role | None = None
     accused_department: str | None = None
-    audience: Audience | None = None
-    rescue: bool = False
+    audience: CaseAudience | UnsetType = UNSET
+    rescue: bool | UnsetType = UNSET
 
     @property
     def rules(self) -> Rules:
         """The rules of the procedure, narrowed to the audience."""
         return (
-            PROCEDURES[self.procedure] if self.audience is None else _narrowed(self.procedure, self.audience)
+            PROCEDURES[self.procedure] if self.audience is UNSET else _narrowed(self.procedure, self.audience)
         )
 
     @property
@@ -164,7 +169,7 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def is_hidden(self) -> bool:
         """Whether local staff do not even find the case, since one of them may be the accused."""
-        return self.rules.audience is Audience.HIDDEN
+        return self.rules.audience is CaseAudience.HIDDEN
 
     @property
     def is_private(self) -> bool:

@@ -130,7 +130,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "archive": ("归档", "Archive"),
             "mark_confidential": ("设为保密", "Mark as confidential"),
             "lift_confidentiality": ("取消保密", "Lift confidentiality"),
-            "release": ("交社区查看", "Release to the community"),
+            "release": ("交经办人查看", "Release to its handlers"),
             "redact": ("写转办稿", "Write the version for departments"),
             "withdraw_support": ("撤回附议", "Withdraw support"),
             "urge": ("催办", "Urge"),

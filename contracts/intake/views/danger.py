@@ -6,6 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.limits import Code, described, limited
 from contracts.vocabulary import Name
@@ -110,13 +111,13 @@ class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
         ),
     ]
     public: Annotated[
-        bool | None,
+        bool | UnsetType,
         described(
             "True for a danger to everybody nearby, which the community may read. False for a danger to a "
-            "person, which is private even if a public rule matches too. If null, the built-in rule of this "
+            "person, which is private even if a public rule matches too. If absent, the built-in rule of this "
             "name decides; without one, the danger is private unless a public rule matches too."
         ),
-    ] = None
+    ] = UNSET
 
 
 class WordList(msgspec.Struct, frozen=True, kw_only=True):

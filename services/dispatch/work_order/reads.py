@@ -13,7 +13,7 @@ from chassis.data.table_store import columns
 from chassis.principal import Principal
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import PROCEDURES, Audience, Procedure
+from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from contracts.vocabulary import WRONGDOING, Evidence, Role
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import work_order
@@ -25,7 +25,8 @@ _RESTRICTION = """CASE WHEN c.order_id <> o.id
     THEN (SELECT restriction FROM work_order WHERE id = c.order_id) ELSE o.restriction END"""
 # As `visibility.may_see` says it.
 _IS_COMPLAINT = f"coalesce(c.category, o.category) = '{WRONGDOING}'"
-_NOT_KEPT = f"""((NOT {_IS_COMPLAINT} AND {_RESTRICTION} ->> 'audience' IS DISTINCT FROM '{Audience.HIDDEN}')
+_IS_HIDDEN = f"({_IS_COMPLAINT} OR {_RESTRICTION} ->> 'audience' = '{CaseAudience.HIDDEN}')"
+_NOT_KEPT = f"""({_IS_HIDDEN} IS NOT TRUE
 OR (%(is_party)s AND ({_RESTRICTION} -> 'rescue' = 'true') IS TRUE) OR (
     (%(sees_complaints)s OR (%(is_party)s AND (o.category = '{WRONGDOING}' OR NOT {_IS_COMPLAINT})))
     AND ({_RESTRICTION} ->> 'accused_role' = ANY(%(held)s::text[])) IS NOT TRUE

@@ -33,7 +33,7 @@ from contracts.procedures import (
     PROCEDURES,
     STAFF,
     UNRESTRICTED,
-    Audience,
+    CaseAudience,
     Procedure,
     Restriction,
     narrowest,
@@ -99,7 +99,7 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
     `denied` is the reporter's No to a `possible` danger. `routed_to` is a category that only the danger gave
     the case. `escalated_at` is when it last climbed the duty list, which one `in_flood` does not.
-    `public` is as in `DangerRule`.
+    `public` is as in `Recognition`.
     """
 
     since: datetime
@@ -354,18 +354,20 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return (self.category == VIOLENCE or not public) and not self.privacy.shared
 
     @property
-    def lasting_audience(self) -> Audience:
+    def lasting_audience(self) -> CaseAudience:
         """The audience that remains once the centre has read the report."""
         own = PROCEDURES[self.procedure].audience
         if self.is_personal_danger:
-            own = narrowest(own, Audience.HIDDEN if self.privacy.names_post else Audience.CENTRE)
+            own = narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
         return narrowest(own, self.privacy.inherited.audience)
 
     @property
-    def audience(self) -> Audience | None:
+    def audience(self) -> CaseAudience | None:
         """The audience, if it is narrower than that of the procedure."""
         is_waiting = self.privacy.unread and not self.is_pressing
-        found = narrowest(self.lasting_audience, Audience.CENTRE if is_waiting else Audience.COMMUNITY)
+        found = narrowest(
+            self.lasting_audience, CaseAudience.CENTRE if is_waiting else CaseAudience.COMMUNITY
+        )
         return None if found is PROCEDURES[self.procedure].audience else found
 
     @property
@@ -388,20 +390,20 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def is_private_matter(self) -> bool:
         """Whether the case is confidential or about people, rather than only waiting to be read."""
-        return self.confidential or self.lasting_audience is not Audience.COMMUNITY
+        return self.confidential or self.lasting_audience is not CaseAudience.COMMUNITY
 
     @property
     def restriction(self) -> Restriction:
         """What limits access to the case."""
         accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
-        is_rescue = audience is Audience.HIDDEN and (self.holds_danger or self.rescue_of is not None)
+        is_rescue = audience is CaseAudience.HIDDEN and (self.holds_danger or self.rescue_of is not None)
         return Restriction(
             procedure=self.procedure,
             confidential=self.confidential,
             accused_role=accused.role or inherited.accused_role,
             accused_department=None if is_rescue else accused.department or inherited.accused_department,
-            audience=audience,
-            rescue=is_rescue,
+            audience=audience or UNSET,
+            rescue=is_rescue or UNSET,
         )
 
     def restriction_for(self, account: UUID | None) -> Restriction:
@@ -409,7 +411,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         restriction = self.restriction
         if account is None or account != self.privacy.taken_by or restriction.is_hidden:
             return restriction
-        return msgspec.structs.replace(restriction, audience=None)
+        return msgspec.structs.replace(restriction, audience=UNSET)
 
     @property
     def verifiers(self) -> tuple[By, ...]:

@@ -86,7 +86,7 @@ class Step(StrEnum):
     ARCHIVE = "archive"  # 归档
     MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
     LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密: the same
-    RELEASE = "release"  # 交社区查看: the same
+    RELEASE = "release"  # 交经办人查看: the same
     REDACT = "redact"  # 写转办稿: the same
     NAME_ACCUSED = "name_accused"  # 设定回避: the same
     WITHDRAW_SUPPORT = "withdraw_support"  # 撤回附议: changes no state and has no row

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.procedures import Audience
+from contracts.procedures import CaseAudience
 from contracts.vocabulary import Role
 
 
@@ -26,7 +26,7 @@ class HeldWords(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 class Inheritance(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The audience and the accused of the case from which this one was made."""
 
-    audience: Audience = Audience.COMMUNITY
+    audience: CaseAudience = CaseAudience.COMMUNITY
     accused_role: Role | None = None
     accused_department: str | None = None
 

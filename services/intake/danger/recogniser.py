@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import NamedTuple
 
+from msgspec import UNSET
+
 from chassis.refusal import Refusal
 from contracts.intake.views.danger import ContextWords, DangerRule, DangerRules
 from contracts.vocabulary import EMERGENCY, VIOLENCE
@@ -52,8 +54,8 @@ class UnreadableRule(Refusal):
 class Recognition(NamedTuple):
     """The words that indicate a danger, and the matching rule; `rule` is None if the model found them.
 
-    It is `certain` if a rule matches in a short text, or if a long one also calls for help. `public` is as in
-    `DangerRule`, for all the rules that match.
+    It is `certain` if a rule matches in a short text, or if a long one also calls for help. `public` is false if
+    any matching rule says so, and None if none says.
     """
 
     words: str
@@ -94,10 +96,8 @@ class Recogniser:
         self._rescue_categories = {each.category for each in rules.rules if each.category}
         self._with_examples = rules.examples
         self._lines = list(_parse_rules(rules))
-        built_in = {each.name: each.public for each in default_rules().rules}
-        self._public = {
-            each.name: built_in.get(each.name) if each.public is None else each.public for each in rules.rules
-        }
+        built_in = {each.name: each.public for each in default_rules().rules if each.public is not UNSET}
+        self._public = built_in | {each.name: each.public for each in rules.rules if each.public is not UNSET}
         self._context = _Context(rules.context)
         self._spellings = {
             wrong: normalised(each.name) for each in rules.misspellings for wrong in words_of(each.words)
@@ -148,7 +148,7 @@ class Recogniser:
                 site = _MatchSite(match, _scale_of(match[0]))
                 if _meets_conditions(line, site) and self._context.is_present(site):
                     yield Recognition(
-                        match[0], rule.name, rule.category, certain, in_letter, self._public[rule.name]
+                        match[0], rule.name, rule.category, certain, in_letter, self._public.get(rule.name)
                     )
 
 

@@ -9,7 +9,15 @@ import msgspec
 from chassis.masking import INDEXED_NUMBER
 from chassis.principal import COMMUNITY_WORK
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import APPLICATIONS, AUDIENCES, PETITIONS, PROCEDURES, STAFF, Audience, Procedure
+from contracts.procedures import (
+    APPLICATIONS,
+    AUDIENCES,
+    PETITIONS,
+    PROCEDURES,
+    STAFF,
+    CaseAudience,
+    Procedure,
+)
 from contracts.vocabulary import EMERGENCY, VIOLENCE, WRONGDOING, Kind, Role, Urgency
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
@@ -59,7 +67,7 @@ END"""
 # As `Case.confidential` says it.
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR {IS_COMPLAINT})"
 # As `Restriction.is_hidden` and `Case.restriction` say it.
-IS_HIDDEN = f"({IS_COMPLAINT} OR c.audience IS NOT DISTINCT FROM '{Audience.HIDDEN}')"
+IS_HIDDEN = f"({IS_COMPLAINT} OR c.audience IS NOT DISTINCT FROM '{CaseAudience.HIDDEN}')"
 ACCUSED_ROLE = "coalesce(c.accusation ->> 'role', c.privacy #>> '{inherited,accused_role}')"
 # As `Case.is_personal_danger` says it, or a public danger that has inherited a narrower audience.
 _IS_PRIVATE_DANGER = f"(c.audience IS NOT NULL AND (c.danger OR c.category IN {(EMERGENCY, VIOLENCE)}))"
@@ -104,7 +112,7 @@ _SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visi
 _NOT_FOR_CLERKS = ", ".join(
     f"'{name}'" for name, rules in PROCEDURES.items() if Role.CLERK not in rules.reads
 )
-_AT_CENTRE = f"(c.audience IN ('{Audience.CENTRE}', '{Audience.HIDDEN}')) IS TRUE"
+_AT_CENTRE = f"(c.audience IN ('{CaseAudience.CENTRE}', '{CaseAudience.HIDDEN}')) IS TRUE"
 _IS_SECRET = f"({IS_CONFIDENTIAL} OR {PROCEDURE} IN ({_NOT_FOR_CLERKS}) OR {_AT_CENTRE})"
 _IS_EARLIER_SECRET = f"({_IS_SECRET} AND c.reported_at <= %(unconfirmed_since)s)"
 # The cases that an account follows because an earlier confidential report was merged into them.
@@ -211,7 +219,7 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
 
 def unless_kept_from(roles: frozenset[str]) -> str:
     """Return the SQL condition that a case is not hidden from staff with these roles."""
-    sees = roles & AUDIENCES[Audience.HIDDEN].sees
+    sees = roles & AUDIENCES[CaseAudience.HIDDEN].sees
     among = "true" if sees - {Role.HOTLINE} else _IS_CALL if sees else "false"
     held = ", ".join(f"'{each}'" for each in Role if each in roles) or "NULL"
     return f"(NOT {IS_HIDDEN} OR ({among} AND ({ACCUSED_ROLE} IN ({held})) IS NOT TRUE))"

@@ -14,7 +14,7 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.commands.cases import NameAccused, ReportCase
 from contracts.intake.events import CaseConfidentialityChanged
 from contracts.intake.views.cases import CaseAction, Channel
-from contracts.procedures import CENTRE, Audience
+from contracts.procedures import CENTRE, CaseAudience
 from contracts.vocabulary import Role, Urgency
 from services.intake.case.authority import authorize
 from services.intake.case.case import Accusation, Actor, Case, Outcome, check_version, record_event
@@ -99,7 +99,7 @@ def _has_accused(case: Case) -> bool:
 
 def _with_accused(case: Case, role: Role | None, department: str | None) -> Case:
     inherited = case.privacy.inherited
-    if inherited.audience is Audience.HIDDEN:
+    if inherited.audience is CaseAudience.HIDDEN:
         inherited = replace(inherited, accused_role=role, accused_department=department)
     accusation = replace(case.accusation or Accusation(), role=role, department=department)
     return replace(

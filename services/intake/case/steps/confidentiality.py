@@ -16,7 +16,7 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted, ReadersChange
 from contracts.intake.views.cases import CaseAction, KeptFor, Redaction
-from contracts.procedures import Audience
+from contracts.procedures import CaseAudience
 from contracts.vocabulary import MediaKind
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
@@ -64,7 +64,7 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
 
 
 def _release(case: Case, actor: Actor) -> Outcome:
-    """交社区查看: pass held words on, or else give the case the audience of its procedure."""
+    """交经办人查看: pass held words on, or else give the case the audience of its procedure."""
     if case.kept_for is KeptFor.LATER_WORDS:
         privacy, cause = msgspec.structs.replace(case.privacy, held=None), ReadersChange.WORDS_RELEASED
     else:
@@ -152,7 +152,7 @@ def _is_releasable(case: Case) -> bool:
     """Return whether a dispatcher's word can widen the audience; an unread report needs its category."""
     if case.kept_for is KeptFor.LATER_WORDS:
         return True
-    is_from_hidden = case.privacy.inherited.audience is Audience.HIDDEN
+    is_from_hidden = case.privacy.inherited.audience is CaseAudience.HIDDEN
     return case.audience is not None and not (case.privacy.unread or is_from_hidden)
 
 

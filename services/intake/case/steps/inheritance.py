@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from contracts.procedures import Audience, narrowest
+from contracts.procedures import CaseAudience, narrowest
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import By
 from services.intake.case.privacy import Inheritance
@@ -32,7 +32,7 @@ def inherit(case: Case, source: Case) -> Case:
 
 def has_more_to_pass_on(case: Case, before: Case) -> bool:
     """Return whether a step has narrowed a case's audience, or named its accused."""
-    if case.lasting_audience is Audience.COMMUNITY:
+    if case.lasting_audience is CaseAudience.COMMUNITY:
         return False
     now, earlier = _legacy_of(case), _legacy_of(before)
     return now != earlier and narrowest(now.audience, earlier.audience) is now.audience

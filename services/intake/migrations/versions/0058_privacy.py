@@ -77,15 +77,19 @@ _STEPS = (
 )
 
 
+def narrow_audiences(connection: sa.Connection) -> None:
+    """Fill both columns in batches, after one scan for the few cases that may need them."""
+    concerned = connection.scalars(sa.text(_CONCERNED)).all()
+    for start in range(0, len(concerned), _BATCH):
+        for statement in _STEPS:
+            connection.execute(sa.text(statement), {"ids": concerned[start : start + _BATCH]})
+
+
 def upgrade() -> None:
     online.add_column(op, "cases", "privacy", "jsonb NOT NULL DEFAULT '{}'")
     online.add_column(op, "cases", "audience", "text")
     with op.get_context().autocommit_block():
-        connection = op.get_bind()
-        concerned = connection.scalars(sa.text(_CONCERNED)).all()
-        for start in range(0, len(concerned), _BATCH):
-            for statement in _STEPS:
-                connection.execute(sa.text(statement), {"ids": concerned[start : start + _BATCH]})
+        narrow_audiences(op.get_bind())
     online.build_index(op, "cases_with_held_words", "cases (case_id) WHERE privacy -> 'held' ? 'name_post'")
     online.build_index(
         op, "cases_in_table", f"cases (reported_at, case_id) INCLUDE ({_LISTED}, audience, privacy)"
