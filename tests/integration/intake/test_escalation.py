@@ -75,5 +75,5 @@ def test_the_desk_and_the_cockpit_put_certain_dangers_first_and_the_wall_keeps_a
     assert [(each.case_id, each.kind, bool(each.community)) for each in shown] == [
         (certain, "燃气泄漏", True),
         (secret, None, False),
-        (possible, None, True),
+        (possible, None, False),
     ]

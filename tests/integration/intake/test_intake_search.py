@@ -18,6 +18,7 @@ from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries
 from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, CaseId
+from services.intake.case.disclosure import may_read
 from services.intake.case.lifecycle import SIX_STEPS, By, State
 from services.intake.case.repository import CaseStore
 from services.intake.case.search import terms
@@ -271,11 +272,13 @@ def is_visible(case: Case, principal: Principal) -> bool:
 
 def holds(case: Case, principal: Principal, typed: str) -> bool:
     place_known = may_see_location(principal, case.access_scope)
+    # These dangers are of no known kind, and so are private.
+    is_read = not case.danger or may_read(principal, case) or principal.department == (case.lead or "")
 
     def stands(word: str) -> bool:
         in_number = word.isdigit() and len(word) > 2 and word in case.number
         in_address = place_known and word in terms.normalise(case.address)
-        return word in terms.normalise(case.text) or in_number or in_address
+        return in_number or (is_read and (word in terms.normalise(case.text) or in_address))
 
     return all(map(stands, terms.normalise(typed).split()))
 

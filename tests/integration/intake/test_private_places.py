@@ -77,7 +77,7 @@ def test_open311_lists_no_private_matter_and_gives_only_its_progress(
     intake: Intake, private: tuple[str, ...]
 ) -> None:
     listed = published_cases(intake.database, ListPublishedCases()).items
-    assert [(each.category, each.grid) for each in listed] == [(None, ""), ("0202", "c01-g01")]
+    assert [(each.category, each.grid) for each in listed] == [("0202", "c01-g01")]
     named = published_cases(intake.database, ListPublishedCases(numbers=private)).items
     assert [(each.community, each.grid) for each in named] == [("", "")] * 5
     assert {each.category for each in named} == {None, DISPUTE, ALLOWANCE}

@@ -9,7 +9,15 @@ from contracts.intake.table import GetTablePage, ListTableIds
 from services.intake.case import queries
 from services.intake.case.lists import related
 from services.intake.table.queries import table_ids, table_page
-from tests.integration.intake.district import CLERK, DISPATCHER, NEIGHBOUR, OFFICER, RESIDENT, reported
+from tests.integration.intake.district import (
+    CLERK,
+    DISPATCHER,
+    NEIGHBOUR,
+    OFFICER,
+    RESIDENT,
+    WORKER,
+    reported,
+)
 from tests.integration.intake.running import Intake
 from tests.integration.intake.test_intake_search import HOTLINE, INSPECTOR, found
 
@@ -28,7 +36,7 @@ def test_related_cases_follow_the_exact_ones_by_relevance_on_any_page(intake: In
         "有人在灯杆旁边遛狗",
         "暖气冰凉",
     )
-    older, newer, *others, _ = (filed(intake, text) for text in texts)
+    older, newer, *others, _ = (filed(intake, text, WORKER) for text in texts)
     assert found(intake, DISPATCHER, "路灯不亮", related=True, limit=limit) == [newer, older, *others]
     pages = [
         table_page(intake.database, CLERK, GetTablePage(q="路灯不亮", related=True, offset=at, limit=limit))
@@ -52,7 +60,7 @@ def test_a_search_that_names_two_matters_finds_either_but_not_all_of_a_road(
 
 
 def test_filters_numbers_and_separate_words_narrow_related_cases(intake: Intake) -> None:
-    here = filed(intake, "幸福路3号楼没有照明")
+    here = filed(intake, "幸福路3号楼没有照明", WORKER)
     there = filed(intake, "矿山路3单元一片漆黑", NEIGHBOUR, grid="c02-g01", category="0202")
     assert found(intake, DISPATCHER, "幸福路路灯不亮", related=True) == [here, there]
     assert found(intake, DISPATCHER, "路灯不亮", related=True, community="c02") == [there]

@@ -317,3 +317,17 @@ def test_no_text_of_the_tests_is_among_the_examples() -> None:
 @pytest.mark.slow
 def test_the_weights_are_those_that_the_examples_give() -> None:
     assert resemblance.WEIGHTS.read_text(encoding="utf-8") == training.table()
+
+
+@pytest.mark.parametrize(
+    ("changes", "public"),
+    [
+        ({"public": msgspec.UNSET}, True),
+        ({"public": False}, False),
+        ({"name": "走水", "public": msgspec.UNSET}, None),
+    ],
+)
+def test_a_saved_rule_that_does_not_say_who_reads_follows_the_built_in_one_of_its_name(changes, public):
+    (fire,) = (each for each in default_rules().rules if each.name == "火灾")
+    saved = msgspec.structs.replace(default_rules(), rules=(msgspec.structs.replace(fire, **changes),))
+    assert Recogniser(saved).recognise("楼道里着火了").public is public

@@ -400,3 +400,16 @@ def test_a_passed_supervision_date_reaches_the_departments_and_the_supervisor() 
     }
     returned = an_event(dispatch.WorkOrderSupervisionDue, passed=True, at_centre=True, co_handlers=())
     assert whom(returned) == {(DISPATCHER, "case.supervision_overdue")}
+
+
+@pytest.mark.parametrize(
+    ("cause", "told"),
+    [
+        (intake.ReadersChange.WORDS_HELD, {"case.to_release"}),
+        (intake.ReadersChange.WORDS_RELEASED, {"order.text_added"}),
+        (intake.ReadersChange.AUDIENCE, set()),
+    ],
+)
+def test_held_words_are_told_to_the_dispatcher_and_released_ones_to_the_lead(cause, told):
+    event = an_event(intake.CaseConfidentialityChanged, cause=cause, lead="CGJ")
+    assert {template for _, template in whom(event)} == told

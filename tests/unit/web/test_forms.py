@@ -50,7 +50,7 @@ ASKED_FOR: dict[StrEnum, None] = dict.fromkeys(
     row.step for row in (*case.TABLE, *work_order.TABLE) if row.kind is Trigger.COMMAND
 ) | dict.fromkeys((case.Step.MARK_CONFIDENTIAL, case.Step.LIFT_CONFIDENTIALITY, case.Step.REDACT))
 ASKED_FOR |= dict.fromkeys((case.Step.URGE, case.Step.RELEASE_PICTURE, case.Step.WITHDRAW_PICTURE))
-ASKED_FOR |= dict.fromkeys((case.Step.RULE_ON_RESULT_TIME, case.Step.NAME_ACCUSED))
+ASKED_FOR |= dict.fromkeys((case.Step.RULE_ON_RESULT_TIME, case.Step.NAME_ACCUSED, case.Step.RELEASE))
 
 
 @pytest.mark.parametrize("step", ASKED_FOR)
