@@ -137,7 +137,8 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
                 ),
             ],
         }
-    return forms
+    # The route that lifts a confidential mark also releases a case that has none.
+    return forms | {"release": forms["lift_confidentiality"]}
 
 
 def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:

@@ -17,3 +17,13 @@ test.each([
   const { page } = show(OverdueTasks, {}, { '/orders?waiting=signature&order=due&limit=10': { items } })
   await waitFor(() => expect(page.textContent).toBe(expected))
 })
+
+test('a case that waits for the dispatcher needs a version only if it is confidential', async () => {
+  const Kinds = defineComponent(() => {
+    const tasks = useTasks()
+    return () => tasks.value.map(task => task.kind).join()
+  })
+  const items = [true, false].map((confidential, id) => ({ case_id: `${id}`, confidential }))
+  const { page } = show(Kinds, {}, { '/cases?to_redact=true&order=due': { items } })
+  await waitFor(() => expect(page.textContent).toBe('redaction,release'))
+})

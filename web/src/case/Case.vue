@@ -67,6 +67,7 @@ const ResultWarnings = defineAsyncComponent(() => import('./doubts/ResultWarning
 const RedirectNotice = defineAsyncComponent(() => import('./handling/RedirectNotice.vue'))
 const TakeoverNotice = defineAsyncComponent(() => import('./handling/TakeoverNotice.vue'))
 const AddToAddressButton = defineAsyncComponent(() => import('./handling/AddToAddressButton.vue'))
+const KeptNotice = defineAsyncComponent(() => import('./confidential/KeptNotice.vue'))
 const ConfidentialNotice = defineAsyncComponent(() => import('./confidential/ConfidentialNotice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Proceeding = defineAsyncComponent(() => import('./proceedings/Proceeding.vue'))
@@ -345,7 +346,7 @@ provide(
       <CallInDanger
         v-if="isDanger && view && !view.mine && !order"
         :of="caseId"
-        :confidential="!!view.confidential"
+        :confidential="!!(view.confidential || view.restriction?.audience)"
         :anonymous="view.anonymous"
         beside-watch
       />
@@ -435,6 +436,7 @@ provide(
         <DecisionOrigin v-if="view?.decision" :decision="view.decision" />
         <ConfidentialNotice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld && hasRole('resident')" class="soft">{{ t.isOfAnother }}</p>
+        <KeptNotice v-else-if="view?.kept_for && !hasRole('resident')" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures
           :files="files.filter(each => !isFromMergedReport(each, view))"

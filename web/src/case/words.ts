@@ -46,6 +46,7 @@ const zh = {
   deeds: {
     mark_confidential: '设为保密',
     lift_confidentiality: '取消保密',
+    release: '交经办人查看',
     redact: '写转办稿',
     report: '上报',
     settle_on_spot: '当场解决',
@@ -408,6 +409,7 @@ const en: typeof zh = {
   deeds: {
     mark_confidential: 'Marked confidential',
     lift_confidentiality: 'Mark lifted',
+    release: 'Released to its handlers',
     redact: 'Version written',
     report: 'Reported',
     settle_on_spot: 'Settled on the spot',

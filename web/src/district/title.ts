@@ -7,6 +7,9 @@ const fixedSentences = shallowRef<string[]>()
 
 /** If a text is one of the server's bilingual sentences, or its start, return the reader's half. */
 export function inOneLanguage(text: string, sentences = fixedSentences.value): string {
+  // The kind of a danger may stand before the sentence.
+  const [kind] = /^【[^】]*】/.exec(text) ?? []
+  if (kind) return kind + inOneLanguage(text.slice(kind.length), sentences)
   const chineseLength = text.indexOf('。 ') + 1
   if (!chineseLength) return text
   if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (fixedSentences.value = SENTENCES))

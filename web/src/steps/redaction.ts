@@ -17,5 +17,13 @@ export function withInitialValues(view: CaseView, step: string): StepSubject {
     : view
 }
 
+const PRIVACY_STEPS = ['release', 'mark_confidential', 'redact']
+
+/** Return a case with only those of its actions that decide who reads it. */
+export const withOnlyPrivacySteps = (view: CaseView): CaseView => ({
+  ...view,
+  actions: (view.actions ?? []).filter(({ step }) => PRIVACY_STEPS.includes(step)),
+})
+
 /** The category of complaints about staff, which makes a report confidential. */
 export const WRONGDOING_CATEGORY = '0702'

@@ -25,6 +25,7 @@ const zh = {
     correct_place: '更正地点',
     mark_confidential: '设为保密',
     lift_confidentiality: '取消保密',
+    release: '交经办人查看',
     name_accused: '设定回避',
     redact: '写转办稿',
     merge: '并案',
@@ -146,6 +147,7 @@ const zh = {
     support: '以后的进展也会通知您。',
     mark_confidential: '从现在起，部门、社区和网格员只能看到调度员写的转办稿。',
     lift_confidentiality: '部门、社区和网格员将能看到原文和照片。',
+    release: '办理此事的部门、社区和网格员将能看到这些内容，之后无法收回。',
     name_accused:
       '社区人员一律看不到这件投诉。这里选的岗位和部门也将看不到，且不能承办；选了您自己的岗位，您也看不到。',
     redact: '办理的人只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
@@ -404,6 +406,7 @@ const en: typeof zh = {
     correct_place: 'Correct the place',
     mark_confidential: 'Mark as confidential',
     lift_confidentiality: 'Lift confidentiality',
+    release: 'Release to its handlers',
     name_accused: 'Exclude the accused',
     redact: 'Write the department’s version',
     merge: 'Merge',
@@ -531,6 +534,7 @@ const en: typeof zh = {
     support: 'You will hear of further progress.',
     mark_confidential: 'From now on, departments, the community and the grid worker read only a dispatcher’s version.',
     lift_confidentiality: 'Departments, the community and the grid worker will see the report and its photos.',
+    release: 'The department, the community and the grid worker will read it. That cannot be taken back.',
     name_accused:
       'No community sees this complaint. The role and department chosen here neither see nor handle it, even if the role is yours.',
     redact:

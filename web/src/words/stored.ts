@@ -16,6 +16,8 @@ export const SENTENCES = [
   '我这里还没有解决。 It is not fixed for me.',
   '已并案，请按主案的工单继续处置。 Merged; the work goes on under the order of the main case.',
   '保密件：内容由区指导中心转写后显示。 Confidential: the guidance centre will say here what it is about.',
+  '有人可能有危险，详情只给救援单位和区指导中心。 Somebody may be in danger; only the rescuer and the guidance centre have the details.',
+  '这段内容先由区指导中心查看。 The guidance centre reads this first.',
   '会议决议交办：具体内容见决议。 Work assigned by a meeting; see its resolution for the details.',
   '社区在调解纠纷时得知有暴力或威胁，请到场了解，详情请联系区指导中心。 A mediator has learnt of violence or threats here. Please attend; the guidance centre has the details.',
   '邻里守望：一位居民过了约定时间两小时仍未报平安，请立即上门。 Neighbour watch: no sign of a resident two hours after the agreed time. Please go there now.',

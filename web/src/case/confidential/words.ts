@@ -18,6 +18,14 @@ const zh = {
   save: '保存转办稿',
   correct: '修改转办稿',
   mark: '设为保密',
+  keptFor: {
+    reading: '区指导中心分类以前，社区和网格员看不到原文、照片和地址。',
+    later_words: '上报人后来补充的内容先由区指导中心查看。',
+    person_in_danger: '此事涉及个人安危，原文只给救援单位和区指导中心。',
+    source: '本件来自一件不公开的案件，所以同样不公开。',
+  },
+  releaseWords: '没有涉及工作人员的问题，请点“交经办人查看”；否则请“设为保密”。',
+  releaseCase: '如果只是一般事项，可以点“交经办人查看”。',
 }
 
 const en: typeof zh = {
@@ -42,6 +50,15 @@ const en: typeof zh = {
   save: 'Save the version',
   correct: 'Correct the version',
   mark: 'Mark as confidential',
+  keptFor: {
+    reading:
+      'Until the guidance centre has classified this report, local staff get neither its words, photos nor address.',
+    later_words: 'What the reporter added later goes to the guidance centre first.',
+    person_in_danger: 'A person may be in danger, so only the rescuer and the guidance centre read the report.',
+    source: 'This case was made from a private one, and is as private.',
+  },
+  releaseWords: 'If it accuses nobody, choose “Release to its handlers”; otherwise mark the case as confidential.',
+  releaseCase: 'If it is an ordinary matter, you can choose “Release to its handlers”.',
 }
 
 /** The texts about confidential reports. */

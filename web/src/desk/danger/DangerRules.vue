@@ -69,7 +69,7 @@ const currentKey = computed(() => chosen.value || '1')
 const rule = computed(() => edited.value?.rules[Number(currentKey.value) - 1])
 
 function addRule() {
-  edited.value!.rules.unshift({ name: t.newRule, category: [], lines: '' })
+  edited.value!.rules.unshift({ name: t.newRule, category: [], lines: '', public: null })
   choose('1')
 }
 
@@ -155,6 +155,11 @@ async function loadVersion() {
             <FormField id="category" :label="t.category">
               <PickField id="category" v-model="rule.category" :label="t.category" :items="categoryOptions" />
             </FormField>
+            <SelectField id="public" v-model="rule.public" :label="t.readers">
+              <option :value="true">{{ t.readByCommunity }}</option>
+              <option :value="false">{{ t.readByRescuer }}</option>
+              <option :value="null">{{ t.readByDefault }}</option>
+            </SelectField>
             <TextField id="lines" v-model="rule.lines" :label="t.lines" rows="12" aria-describedby="lines-how">
               <ul id="lines-how" class="soft">
                 <li v-for="tip in t.linesHow" :key="tip">{{ tip }}</li>

@@ -2,7 +2,7 @@ import type { DangerRules, WordList } from '../../api/types'
 
 /** The rules as they are typed: several lines in one text, a list as `name: words`. */
 export interface RulesForm {
-  rules: { name: string; category: string[]; lines: string }[]
+  rules: { name: string; category: string[]; lines: string; public?: boolean | null }[]
   lists: string
   misspellings: string
   context: DangerRules['context']
@@ -32,6 +32,7 @@ export const toRulesForm = ({ rules, lists, misspellings, context, examples, cat
     name: each.name,
     category: each.category ? [each.category] : [],
     lines: each.lines.join('\n'),
+    public: each.public ?? null,
   })),
   lists: formatLists(lists),
   misspellings: formatLists(misspellings),
@@ -52,6 +53,7 @@ export const parseRulesForm = ({
     name: each.name.trim(),
     category: each.category[0] ?? null,
     lines: splitLines(each.lines),
+    ...(each.public != null && { public: each.public }),
   })),
   lists: parseLists(lists),
   misspellings: parseLists(misspellings),

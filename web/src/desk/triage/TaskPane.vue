@@ -2,6 +2,8 @@
 import { ref } from 'vue'
 import Recordings from '../../case/voice/Recordings.vue'
 import { readNames } from '../../district/names'
+import Actions from '../../steps/Actions.vue'
+import { withOnlyPrivacySteps } from '../../steps/redaction'
 import { useKeys } from '../../ui/keys'
 import RedactionForm from '../confidential/RedactionForm.vue'
 import CasePane from '../queue/CasePane.vue'
@@ -41,8 +43,9 @@ if (isVisit)
       </template>
     </div>
     <CasePane v-else :id="task.caseId">
-      <template #now>
+      <template #now="{ view }">
         <a v-if="task.kind === 'overdue'" href="/desk/urging">{{ t.allOverdue }}</a>
+        <Actions v-else-if="task.kind === 'release'" :view="withOnlyPrivacySteps(view)" @done="emit('done')" />
         <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">
           {{ t.decideOnCasePage }}
         </a>

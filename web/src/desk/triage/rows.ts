@@ -6,6 +6,7 @@ const PRIORITY = [
   'failed', // The server refused a decision on the report.
   'unheard', // Nobody has listened to the recording.
   'redaction',
+  'release', // Later words, or a danger that the community leads, wait for a decision on who reads them.
   'supervised',
   'erasure',
   'overdue',

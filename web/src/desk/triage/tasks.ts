@@ -16,10 +16,15 @@ const MAX_OVERDUE_ROWS = 2
 
 const joinDetails = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ')
 
-/** Turn cases into tasks. A case in the list of return visits may need its check first. */
+/** Return what a listed case needs: a return visit may need its check first, and only a confidential one a version. */
+function kindOf(list: Task['kind'], item: CasePage['items'][number]): Task['kind'] {
+  if (list === 'visit' && item.state !== 'checked') return 'check'
+  return list === 'redaction' && !item.confidential ? 'release' : list
+}
+
 function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
   return (page?.items ?? []).map(item => ({
-    kind: kind === 'visit' && item.state !== 'checked' ? 'check' : kind,
+    kind: kindOf(kind, item),
     caseId: item.case_id,
     title: caseTitle(item.excerpt, item.category),
     detail: joinDetails(item.address || named(page?.names, item.grid), describeDue(item.due_at)?.text),

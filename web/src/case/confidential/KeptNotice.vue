@@ -1,0 +1,19 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { allows } from '../../api/steps'
+import type { CaseView } from '../../api/types'
+import { t } from './words'
+
+/** Tells staff why the community does not read a case or its later words, and a dispatcher what she can do. */
+const props = defineProps<{ view: CaseView }>()
+const reason = computed(() => props.view.kept_for!)
+</script>
+
+<template>
+  <p class="soft">
+    {{ t.keptFor[reason] }}
+    <template v-if="allows(view, 'release')">
+      {{ reason === 'later_words' ? t.releaseWords : t.releaseCase }}
+    </template>
+  </p>
+</template>
