@@ -191,9 +191,10 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     the clock is stopped. `asked` is a pending request to the dispatcher. `denied_text` says why the last
     request was denied. `ending` says why the order was returned or recalled. If `sandbox` is true, the order
     has no case. `actions` are the steps that the caller may take now. If `danger` is true, a life may be in
-    danger. `history` has the requests, denials and results that the caller may read, oldest first; it is
-    empty in lists of several cases. `designates` tells a dispatcher that whichever department the order is
-    redirected to becomes the designated lead.
+    danger; only then is there `certain`, which is false while the danger is merely possible. `history` has
+    the requests, denials and results that the caller may read, oldest first; it is empty in lists of several
+    cases. `designates` tells a dispatcher that whichever department the order is redirected to becomes the
+    designated lead.
 
     `supervision` is on the latest order of a supervised case, for its departments and district staff.
     `assignee` and `crew` say who does the part of the caller's own department. `plan` stays on an order after
@@ -248,6 +249,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     crew: str | None = None
     point: Point | None = None
     plan: WorkPlan | None = None
+    certain: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -62,6 +62,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
     `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
     danger to its rescuer. `restriction` is absent for a repair that the whole community may read.
+    `possible` marks a danger that is not certain.
     """
 
     type: ClassVar[str]
@@ -76,6 +77,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     building: Building | UnsetType = UNSET
     rescue: bool | UnsetType = UNSET
     restriction: Restriction | UnsetType = UNSET
+    possible: bool | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):

@@ -136,7 +136,8 @@ class ListOwnReports(IntakeQuery[OwnReports]):
 class ListTriage(IntakeQuery[TriagePage]):
     """The reports that await classification, with suggested categories and similar cases.
 
-    Dangers to life come first, then the oldest or, with `order=due`, the earliest due.
+    Certain dangers to life come first, then possible ones, then the oldest or, with `order=due`, the
+    earliest due.
     """
 
     method: ClassVar[str] = "list_triage"

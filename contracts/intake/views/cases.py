@@ -30,7 +30,7 @@ class Channel(StrEnum):
 class PageOrder(StrEnum):
     """The order of a list: newest first, oldest first or earliest due first.
 
-    `due` lists only open items: dangers to life, then the rest by due time.
+    `due` lists only open items: certain dangers to life, possible ones, then the rest by due time.
     """
 
     NEWEST = "newest"  # 最新在前

@@ -83,7 +83,8 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
 
     If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
     `corrections` are what the departments have said is wrong in the latest result.
-    `danger` is true if a life may be in danger and no department has answered.
+    `danger` is true if a life may be in danger and no department has answered. Only then is there
+    `certain`, which is false while the danger is merely possible.
     `withheld` is true if the caller may not read the report, so that `excerpt` is not of the ticket's text.
     Otherwise `text_digest` is equal for equal words. `urgency` is in the city's own words.
     """
@@ -101,6 +102,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     score: int | None
     corrections: tuple[str, ...] = ()
     danger: bool = False
+    certain: bool | msgspec.UnsetType = msgspec.UNSET
     withheld: bool = False
     text_digest: str | None = None
     confidential: bool | msgspec.UnsetType = msgspec.UNSET

@@ -34,7 +34,8 @@ class IncidentBuilding(msgspec.Struct, frozen=True, kw_only=True):
 class IncidentCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case on an incident's page. `due_at` is its department's limit, while that runs.
 
-    A repair `beside_rescue` belongs to a danger whose rescue is a case of its own.
+    A repair `beside_rescue` belongs to a danger whose rescue is a case of its own. Only a danger has
+    `certain`, which is false while it is merely possible.
     """
 
     case_id: UUID
@@ -51,6 +52,7 @@ class IncidentCase(msgspec.Struct, frozen=True, kw_only=True):
     danger_status: DangerStatus | None = None
     confidential: bool = False
     beside_rescue: bool = False
+    certain: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class RecalledOrders(msgspec.Struct, frozen=True, kw_only=True):

@@ -16,11 +16,13 @@ from contracts.intake.events import (
     CaseConfidentialityChanged,
     CaseDangerConfirmed,
     CaseDangerDismissed,
+    CaseDangerStated,
     CaseMerged,
     CaseMoved,
     CasePlaceCorrected,
     CaseReopened,
     CaseReworked,
+    CaseTextAdded,
 )
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import clock_of
@@ -187,6 +189,8 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
     on(CaseDangerConfirmed, corrections.danger_confirmed, loads=((Cases, lambda event: event.case_id),)),
     on(CaseDangerDismissed, corrections.danger_dismissed, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerStated, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseTextAdded, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
     on(CaseConfidentialityChanged, corrections.restrict, loads=((Cases, lambda event: event.case_id),)),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),

@@ -46,6 +46,7 @@ work_order = sa.Table(
     sa.Column("version", sa.BigInteger, nullable=False),
     sa.Column("restriction", JSONB),
     sa.Column("danger", sa.Boolean, nullable=False),
+    sa.Column("possible", sa.Boolean, nullable=False),
     sa.Index("work_order_of_case", "case_id", "cycle"),
     sa.Index("work_order_newest", "offered_at", "id"),
     # These do not depend on the state, so that signing in time changes no index.

@@ -298,6 +298,7 @@ def new_order(
         emitted=0 if sandbox_id is not None else 1,
         version=1,
         danger=of.danger,
+        possible=of.possible is True,
         restriction=of.restriction or None,
     )
 

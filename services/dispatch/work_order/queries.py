@@ -18,6 +18,7 @@ from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase, L
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
+from services.danger_order import DangerRank, rank_at_cursor, rank_of
 from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
@@ -39,7 +40,7 @@ E = TypeVar("E", bound=StrEnum)
 class _Cursor(NamedTuple):
     """The sort key of the previous page's last order, and the list's sort order.
 
-    `danger` and `due_at` are set only when the list is ordered by due time.
+    `danger`, `due_at` and `rank` are set only when the list is ordered by due time.
     """
 
     offered_at: datetime
@@ -47,6 +48,7 @@ class _Cursor(NamedTuple):
     order: PageOrder = PageOrder.NEWEST
     danger: bool | None = None
     due_at: datetime | None = None
+    rank: DangerRank | None = None
 
 
 _CURSORS = Cursors(_Cursor)
@@ -85,7 +87,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         reader=principal,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
-        after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),
+        after=behind and _position_of(behind),
         limit=_checked_page_size(query.limit),
     )
     with database.reading() as connection:
@@ -223,7 +225,13 @@ def _cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
     if filters.order is not PageOrder.DUE:
         return _Cursor(last.offered_at, last.id, filters.order)
     due_at = due_of(last, filters.department or last.lead)
-    return _Cursor(last.offered_at, last.id, filters.order, last.danger, due_at)
+    rank = rank_of(danger=last.danger, certain=not last.possible)
+    return _Cursor(last.offered_at, last.id, filters.order, last.danger, due_at, rank)
+
+
+def _position_of(cursor: _Cursor) -> reads.PagePosition:
+    rank = rank_at_cursor(cursor.rank, danger=cursor.danger)
+    return reads.PagePosition(cursor.offered_at, cursor.order_id, rank, cursor.due_at)
 
 
 def _page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrder:

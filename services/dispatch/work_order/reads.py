@@ -15,6 +15,7 @@ from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from contracts.vocabulary import WRONGDOING, Evidence, Role
+from services.danger_order import rank_sql
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import work_order
 from services.dispatch.work_order.party import Waiting
@@ -69,12 +70,12 @@ _WAITING = sa.text("SELECT waits, count(*) AS number FROM work_order WHERE waits
 class PagePosition(NamedTuple):
     """The sort key after which a page starts.
 
-    `danger` and `due_at` are set only when the list is sorted by due time.
+    `rank`, that of its danger, and `due_at` count only when the list is sorted by due time.
     """
 
     offered_at: datetime
     order_id: UUID
-    danger: bool | None = None
+    rank: int | None = None
     due_at: datetime | None = None
 
 
@@ -113,13 +114,14 @@ class _Sorting(NamedTuple):
     conditions: tuple[str, ...] = ()
 
 
+_DANGER_RANK = rank_sql(danger="o.danger", possible="o.possible")
 _BY_ORDER = _Sorting("", ("o.offered_at", "o.id"))
 # `work_order_part` repeats the order's time and id, and has an index on them.
 _BY_PART = _Sorting("JOIN work_order_part p ON p.order_id = o.id", ("p.offered_at", "p.order_id"))
 _DUE_TO_DEPARTMENT = _Sorting(
     joins=_BY_PART.joins,
-    keys=("NOT o.danger", "coalesce(p.runs_to, 'infinity')", *_BY_PART.keys),
-    place=("NOT %(danger)s::boolean", "coalesce(%(due_at)s::timestamptz, 'infinity')", *_BY_PART.place),
+    keys=(_DANGER_RANK, "coalesce(p.runs_to, 'infinity')", *_BY_PART.keys),
+    place=("%(rank)s", "coalesce(%(due_at)s::timestamptz, 'infinity')", *_BY_PART.place),
     conditions=("p.open",),
 )
 _DUE_TO_CENTRE = _DUE_TO_DEPARTMENT._replace(

@@ -140,6 +140,7 @@ def _common_view(found: OrderDetails) -> OrderView:
         again=order.again,
         sandbox=order.sandbox,
         danger=order.danger,
+        certain=not order.possible if order.danger else msgspec.UNSET,
     )
 
 

@@ -21,7 +21,8 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     """The work order for one cycle of a case, with its lead 主办 and co-handlers 协办.
 
     Only the lead signs and completes the order. `redirect` is the number of earlier orders in this cycle.
-    `limit` is the case's original time limit. `danger` is true for a danger to life.
+    `limit` is the case's original time limit. `danger` is true for a danger to life, and `possible` while
+    that is not certain.
 
     `ended_at` is when the order was completed, returned or recalled. `followed` is true if a returned or
     recalled order needs no redirect, because it has been redirected or the case was merged. `again` is the
@@ -65,6 +66,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     emitted: int
     version: int
     danger: bool = False
+    possible: bool = False
     restriction: Restriction | None = None
 
     @property

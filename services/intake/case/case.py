@@ -783,6 +783,7 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         reporter_id=case.reporter_id,
         at=at,
         danger=case.danger and not is_routine,
+        possible=(case.danger and not (is_routine or case.certain)) or UNSET,
         restriction=UNSET if restriction == UNRESTRICTED else restriction,
         building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,

@@ -22,6 +22,7 @@ from contracts.vocabulary import Role
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.lists.conditions import DANGER_RANK
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import danger_in, save_or_merge_back, with_rescuer
@@ -34,11 +35,10 @@ from services.intake.reference.values import Category
 
 _MOST_LISTED = 100
 # The first line is the condition of the index `cases_danger_unanswered`.
-_UNANSWERED = """
+_UNANSWERED = f"""
 WHERE danger_status IN ('suspected', 'alerted') AND closed_at IS NULL AND aside_at IS NULL
 AND state = ANY(%(states)s)
-ORDER BY beyond_limit, (alarm -> 'possible' = 'true') IS TRUE, (alarm -> 'denied' = 'true') IS TRUE,
-    danger_due_at NULLS LAST, reported_at DESC, case_id
+ORDER BY beyond_limit, {DANGER_RANK}, danger_due_at NULLS LAST, reported_at DESC, case_id
 LIMIT %(limit)s
 """
 

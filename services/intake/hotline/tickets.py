@@ -241,6 +241,7 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         score=case.score,
         corrections=tuple(corrections),
         danger=is_live(main),
+        certain=main.certain if is_live(main) else msgspec.UNSET,
         withheld=withheld,
         # The city's file still has the erased words, which must not be offered as a new wording.
         text_digest=None if withheld or BLACK in seen.text else text_digest(seen.text),

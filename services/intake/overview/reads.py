@@ -12,7 +12,13 @@ from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL, IS_HIDDEN, is_read_by, unless_kept_from
+from services.intake.case.lists.conditions import (
+    DANGER_RANK,
+    IS_CONFIDENTIAL,
+    IS_HIDDEN,
+    is_read_by,
+    unless_kept_from,
+)
 from services.intake.case.lists.private_matters import IS_WITHHELD
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
@@ -69,7 +75,7 @@ FROM cases AS c, LATERAL (
 WHERE c.danger AND c.closed_at IS NULL AND c.aside_at IS NULL AND c.rescue_id IS NULL
 AND NOT {IS_HIDDEN} AND c.state = ANY(%(states)s)
 AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
-ORDER BY c.beyond_limit, certain DESC, signed, since LIMIT 100
+ORDER BY c.beyond_limit, {DANGER_RANK}, signed, since LIMIT 100
 """  # noqa: S608 - our own words
 # Many entries of the timeline are no step forward.
 _READ_FOR_EACH = 20

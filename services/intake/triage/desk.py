@@ -20,6 +20,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.vocabulary import WRONGDOING
+from services.danger_order import DangerRank, rank_of
 from services.intake.case import reads
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case, CaseId
@@ -38,18 +39,17 @@ from services.intake.suggestion.suggesting import Suggester, suggester_of
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
-_WAITING = """
-SELECT c.case_id FROM cases AS c {words} WHERE {passing} AND {held} AND (
-    %(behind_id)s::uuid IS NULL
-    OR (NOT c.danger, c.reported_at, c.case_id)
-        > (NOT %(behind_danger)s::boolean, %(behind_at)s, %(behind_id)s)
-) ORDER BY NOT c.danger, c.reported_at, c.case_id LIMIT %(limit)s
-"""
+_BY_AGE = f"{conditions.DANGER_RANK}, c.reported_at, c.case_id"
+_WAITING = f"""
+SELECT c.case_id FROM cases AS c {{words}} WHERE {{passing}} AND {{held}} AND (
+    %(behind_id)s::uuid IS NULL OR ({_BY_AGE}) > (%(behind_rank)s, %(behind_at)s, %(behind_id)s)
+) ORDER BY {_BY_AGE} LIMIT %(limit)s
+"""  # noqa: S608 - our own words
 _ALIKE = tuple(name for name in CaseSummary.__struct_fields__ if hasattr(Case, name))
 
 
 class TriageCursor(NamedTuple):
-    """The sort key of a page's last report: dangers to life first, then oldest first.
+    """The sort key of a page's last report: by the rank of its danger, then oldest first.
 
     `due_at` is set only when the list is ordered by due time.
     """
@@ -58,6 +58,7 @@ class TriageCursor(NamedTuple):
     reported_at: datetime
     case_id: UUID
     due_at: datetime | None = None
+    rank: DangerRank | None = None
 
 
 _CITY_URGENCIES = sa.text("SELECT case_id, urgency FROM city_ticket WHERE case_id = ANY(:ids)")
@@ -119,7 +120,8 @@ def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder
 
 def _cursor_of(last: Case, wait: Wait | None, order: PageOrder) -> TriageCursor:
     due_at = wait.due_at if wait is not None and order is PageOrder.DUE else None
-    return TriageCursor(last.danger, last.reported_at, last.case_id, due_at)
+    rank = rank_of(danger=last.danger, certain=last.certain, denied=last.danger_denied)
+    return TriageCursor(last.danger, last.reported_at, last.case_id, due_at, rank)
 
 
 def _page_ids(
@@ -146,13 +148,14 @@ def _page_ids(
         filters=parse_filters(principal, message),
         order=order,
     )
+    after = behind and Cursor(
+        behind.reported_at, behind.case_id, order, behind.danger, behind.due_at, rank=behind.rank
+    )
     if order is PageOrder.DUE:
-        after = behind and Cursor(behind.reported_at, behind.case_id, order, behind.danger, behind.due_at)
         found = list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
         return [line.summary.case_id for line in found]
-    place = (None, None, None) if behind is None else behind[:3]
-    params = {**conditions.sql_parameters(listing), "limit": query.limit + 1}
-    params |= dict(zip(("behind_danger", "behind_at", "behind_id"), place, strict=True))
+    place = conditions.cursor_parameters(after) or dict.fromkeys(("behind_rank", "behind_at", "behind_id"))
+    params = {**conditions.sql_parameters(listing), **place, "limit": query.limit + 1}
     statement = _WAITING.format(**list_reads.condition_parts(listing, None))
     return [row[0] for row in direct.rows(connection, statement, params, prepare=False)]
 

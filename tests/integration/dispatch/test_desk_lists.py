@@ -1,5 +1,6 @@
 """What the desks list, what the ledger shows to whom, and who was responsible on a day."""
 
+from base64 import urlsafe_b64encode
 from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
@@ -22,7 +23,7 @@ from contracts.dispatch.queries import (
     ListOrders,
     ListOrdersOfCase,
 )
-from contracts.intake.events import CaseDangerConfirmed, CaseDangerDismissed
+from contracts.intake.events import CaseDangerConfirmed, CaseDangerDismissed, CaseDangerStated, CaseTextAdded
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.responsibility.queries import responsibility, responsibility_history
@@ -123,6 +124,32 @@ def test_an_order_follows_the_dispatchers_answer_to_its_danger(database: Databas
         fields = {name: given[name] for name in kind.__struct_fields__ if name in given}
         hear(database, kind(**fields | {"danger": danger, "alerted": False}))
         assert queries.get_order(database, officer(), GetOrder(order_id=order_of("leak"))).danger is danger
+
+
+def test_the_order_of_a_possible_danger_does_not_stand_before_a_certain_one(database: Database) -> None:
+    several(database, "calm")
+    several(database, "possible", danger=True, possible=True)
+    let_pass(database, timedelta(days=1))
+    several(database, "certain", danger=True)
+    found, cursor = [], None
+    for _ in range(3):
+        page = queries.list_orders(database, DISPATCHER, ListOrders(order="due", cursor=cursor, limit=1))
+        found += page.items
+        cursor = page.next_cursor
+    expected = [order_of(name) for name in ("certain", "possible", "calm")]
+    assert ([each.order_id for each in found], cursor) == (expected, None)
+    assert [each.certain for each in found] == [True, False, msgspec.UNSET]
+    released = msgspec.json.encode((found[1].offered_at, found[1].order_id, "due", True, found[1].due_at))
+    assert listed(database, cursor=urlsafe_b64encode(released).decode().rstrip("=")) == expected
+
+
+@pytest.mark.parametrize("kind", [CaseDangerConfirmed, CaseDangerStated, CaseTextAdded])
+def test_an_order_learns_that_its_danger_has_become_certain(database: Database, kind: Any) -> None:
+    several(database, "leak", danger=True, possible=True)
+    given = msgspec.structs.asdict(classified(case_id=an_id("leak"), danger=True))
+    given |= {"alerted": True, "in_danger": True, "state": "dispatched"}
+    hear(database, kind(**{name: given[name] for name in kind.__struct_fields__ if name in given}))
+    assert queries.get_order(database, officer(), GetOrder(order_id=order_of("leak"))).certain is True
 
 
 def test_a_list_that_was_begun_cannot_be_turned_round(database: Database) -> None:

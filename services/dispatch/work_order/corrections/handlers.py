@@ -11,7 +11,9 @@ from contracts.intake.events import (
     CaseClassified,
     CaseDangerConfirmed,
     CaseDangerDismissed,
+    CaseDangerStated,
     CaseEvent,
+    CaseTextAdded,
 )
 from contracts.procedures import UNRESTRICTED
 from services.dispatch.deadline.clock import clock_of
@@ -94,6 +96,16 @@ def danger_dismissed(event: CaseDangerDismissed, uow: UnitOfWork) -> None:
         recall_if_open(order, CALLED_OFF, uow)
 
 
+def reporter_spoke(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork) -> None:
+    """Note that the reporter has made an order's possible danger certain; a new one awaits confirmation."""
+    if not event.danger or event.possible:
+        return
+    record = uow.store(Cases).get(event.case_id)
+    order = None if record is None else uow.store(Orders).get(record.order_id)
+    if order is not None and order.possible:
+        _flag_danger(event, uow)
+
+
 def restrict(event: CaseEvent, uow: UnitOfWork) -> None:
     """Give the case's latest order, by which all its orders are shown, the event's restriction."""
     record = uow.store(Cases).get(event.case_id)
@@ -114,8 +126,11 @@ def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
     """Return the case's order with the event's danger flag, which puts it first in its department's list."""
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
-    if order is not None and order.danger is not event.danger:
-        order = msgspec.structs.replace(order, danger=event.danger, version=order.version + 1)
+    possible = event.possible is True
+    if order is not None and (order.danger, order.possible) != (event.danger, possible):
+        order = msgspec.structs.replace(
+            order, danger=event.danger, possible=possible, version=order.version + 1
+        )
         save_order(order, uow)
     return order
 

@@ -37,6 +37,7 @@ def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> Work
         urgency=case.urgency,
         limit=limit,
         danger=case.danger,
+        possible=case.possible is True,
         restriction=case.restriction or None,
     )
 

@@ -19,6 +19,7 @@ from contracts.procedures import (
     Procedure,
 )
 from contracts.vocabulary import EMERGENCY, VIOLENCE, WRONGDOING, Kind, Role, Urgency
+from services.danger_order import rank_at_cursor, rank_sql
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
@@ -32,14 +33,18 @@ from services.intake.case.search.terms import (
     place_key,
 )
 
+# `alarm` and `danger` have no table's name, because a store's statements give `cases` none.
+DANGER_RANK = rank_sql(
+    danger="danger", possible="alarm -> 'possible' = 'true'", denied="alarm -> 'denied' = 'true'"
+)
 # What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
-BY_DUE = """(
-    NOT c.danger,
+BY_DUE = f"""(
+    {DANGER_RANK},
     coalesce(wait.due_at, CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at END, 'infinity'),
     c.reported_at, c.case_id
 )"""
 _BEHIND_DUE = """(
-    NOT %(behind_danger)s::boolean, coalesce(%(behind_due)s::timestamptz, 'infinity'),
+    %(behind_rank)s, coalesce(%(behind_due)s::timestamptz, 'infinity'),
     %(behind_at)s, %(behind_id)s
 )"""
 _UNFINISHED = "c.closed_at IS NULL AND c.aside_at IS NULL"
@@ -371,7 +376,7 @@ def cursor_parameters(behind: Cursor | None) -> dict[str, Any]:
     return {
         "behind_at": behind.reported_at,
         "behind_id": behind.case_id,
-        "behind_danger": behind.danger,
+        "behind_rank": rank_at_cursor(behind.rank, danger=behind.danger),
         "behind_due": behind.due_at,
     }
 

@@ -13,6 +13,7 @@ from chassis.refusal import Invalid
 from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseSummary, PageOrder
+from services.danger_order import DangerRank, rank_of
 from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
 from services.intake.case.search.terms import SearchTerms
@@ -125,8 +126,8 @@ def _parse_code(value: str | None, field: str) -> str | None:
 class Cursor(NamedTuple):
     """The sort key of a page's last case, after which the next page starts.
 
-    `danger` and `due_at` are set only when the list is ordered by due time. Once the exact matches of a
-    search have ended, `related` counts the related cases that were listed.
+    `danger`, `due_at` and `rank` are set only when the list is ordered by due time. Once the exact matches of
+    a search have ended, `related` counts the related cases that were listed.
     """
 
     reported_at: datetime
@@ -135,12 +136,14 @@ class Cursor(NamedTuple):
     danger: bool | None = None
     due_at: datetime | None = None
     related: Annotated[int, msgspec.Meta(ge=1)] | None = None
+    rank: DangerRank | None = None
 
     @classmethod
     def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":
         """Return the cursor that points at the last case of a page."""
         if order is PageOrder.DUE:
-            return cls(last.reported_at, last.case_id, order, last.danger, last.due_at)
+            rank = rank_of(danger=last.danger, certain=last.certain, denied=last.danger_denied)
+            return cls(last.reported_at, last.case_id, order, last.danger, last.due_at, rank=rank)
         return cls(last.reported_at, last.case_id, order)
 
 

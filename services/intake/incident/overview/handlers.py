@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from msgspec import UNSET
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
@@ -145,6 +146,7 @@ def _progress(case: Case) -> IncidentCase:
         lead=case.lead,
         due_at=case.due_at if case.state in UNRESOLVED else None,
         danger_status=case.danger_status,
+        certain=case.certain if case.danger else UNSET,
         confidential=case.confidential,
         beside_rescue=case.rescue_id is not None,
     )

@@ -14,6 +14,7 @@ from services.intake.case.case import Case
 from services.intake.case.incidents.incident import Incident
 from services.intake.case.incidents.repository import HOUSEHOLD, MEMBERS
 from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.lists.conditions import DANGER_RANK
 from services.intake.case.repository import CaseStore
 
 # The first sign of a failure may have been a danger, or a report in other words.
@@ -49,8 +50,8 @@ _OPEN_FIRST = "ORDER BY coalesce(closed_at, aside_at) IS NOT NULL, reported_at, 
 _PAIR = "(PARTITION BY coalesce(rescue_of, case_id))"
 _DANGERS = f"""
 WHERE {_IN_AREA} AND danger AND (rescue_id IS NULL OR state = ANY(%(unresolved)s))
-ORDER BY bool_or(state = ANY(%(unresolved)s)) OVER {_PAIR} DESC, min(reported_at) OVER {_PAIR},
-    coalesce(rescue_of, case_id), rescue_of LIMIT 500
+ORDER BY bool_or(state = ANY(%(unresolved)s)) OVER {_PAIR} DESC, min({DANGER_RANK}) OVER {_PAIR},
+    min(reported_at) OVER {_PAIR}, coalesce(rescue_of, case_id), rescue_of LIMIT 500
 """
 _PAGE = "ORDER BY reported_at DESC, case_id LIMIT %(limit)s OFFSET %(offset)s"
 # Only keeps a page from filling with reports that `disclosure_for` would drop.

@@ -1,0 +1,39 @@
+"""The order of dangers to life, for every list that puts them first. Pure."""
+
+from enum import IntEnum
+
+
+class DangerRank(IntEnum):
+    """Where a case or an order stands in a list, the lowest first. Cursors contain these numbers."""
+
+    CERTAIN = 0
+    POSSIBLE = 1
+    DENIED = 2  # A possible danger, of which its reporter has said that it is none.
+    NONE = 3
+
+
+def rank_of(*, danger: bool, certain: bool, denied: bool = False) -> DangerRank:
+    """Return the rank of a case or an order."""
+    if not danger:
+        return DangerRank.NONE
+    if certain:
+        return DangerRank.CERTAIN
+    return DangerRank.DENIED if denied else DangerRank.POSSIBLE
+
+
+def rank_sql(*, danger: str, possible: str, denied: str = "false") -> str:
+    """Return `rank_of` as an SQL expression of these conditions; NULL counts as false."""
+    return f"""CASE
+        WHEN ({danger}) IS NOT TRUE THEN {DangerRank.NONE}
+        WHEN ({possible}) IS NOT TRUE THEN {DangerRank.CERTAIN}
+        WHEN {denied} THEN {DangerRank.DENIED} ELSE {DangerRank.POSSIBLE}
+    END"""
+
+
+def rank_at_cursor(rank: DangerRank | None, *, danger: bool | None) -> int:
+    """Return the rank at which a list goes on, as an SQL parameter.
+
+    A cursor of 0.4.0 or earlier says only whether it ended at a danger. It goes on among the certain ones, so
+    a possible danger may be listed again, but none is skipped.
+    """
+    return int(rank_of(danger=bool(danger), certain=True) if rank is None else rank)
