@@ -8,6 +8,7 @@ from flask import Response
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.intake.queries import ListDangers
+from contracts.intake.views.danger import OpenDanger
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, caller, send_query
 from gateway.auth.access import SIGNED_IN
@@ -24,12 +25,13 @@ class DeskLock(msgspec.Struct, frozen=True, kw_only=True):
     """The lock of a session. `locks_in_s` is 0 once it is locked, and null if it never locks.
 
     `dangers` counts the unanswered dangers to life for a locked dispatcher. It is 0 for anybody else, and
-    null while they cannot be counted.
+    null while they cannot be counted. `only_possible` is there if dangers wait and none of them is certain.
     """
 
     locks_in_s: int | None
     idle_limit_s: int
     dangers: int | None
+    only_possible: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 @routes.view("GET", _PATH, SIGNED_IN, answer=DeskLock)
@@ -53,15 +55,18 @@ def postpone_desk_lock() -> Response:
 
 def _lock_of(session: Session) -> DeskLock:
     left = None if session.locks_at is None else session.locks_at - datetime.now(UTC)
+    dangers = _open_dangers() if session.is_locked and Role.DISPATCHER in session.roles else ()
+    only_possible = bool(dangers and not any(each.certain for each in dangers))
     return DeskLock(
         locks_in_s=None if left is None else max(0, ceil(left.total_seconds())),
         idle_limit_s=app_services().settings.desk_idle_minutes * 60,
-        dangers=_count_dangers() if session.is_locked and Role.DISPATCHER in session.roles else 0,
+        dangers=None if dangers is None else len(dangers),
+        only_possible=only_possible or msgspec.UNSET,
     )
 
 
-def _count_dangers() -> int | None:
+def _open_dangers() -> tuple[OpenDanger, ...] | None:
     try:
-        return len(send_query(ListDangers()).items)
+        return send_query(ListDangers()).items
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return None

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
+from msgspec.structs import replace
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
@@ -20,6 +21,7 @@ from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.fakes import FakeRpc
 from tests.component.gateway.test_policy_and_sessions import address_of
+from tests.contract.samples import danger as danger_samples
 
 LOCK = "/sessions/current/lock"
 DESK = {"device": "Chrome, Windows", "lock_when_idle": True}
@@ -90,6 +92,18 @@ def test_a_locked_desk_is_refused_everywhere_else(cell: Cell) -> None:
         if access and access.signed_in and endpoint not in ALLOWED_WHILE_LOCKED:
             assert cell.ask(method, address_of(route)).get_json()["fields"] == {"locked": True}, route
     assert cell.post("/cases", {"danger": True}).status_code != 401
+
+
+@pytest.mark.parametrize(("certain", "only_possible"), [((False,), True), ((True, False), None)])
+def test_a_locked_dispatcher_is_told_if_no_danger_is_certain(
+    cell: Cell, *, certain: tuple[bool, ...], only_possible: bool | None
+) -> None:
+    sign_in(cell, "dispatcher")
+    lock_in(cell, 0)
+    sample = next(each for each in danger_samples.ANSWERS if isinstance(each, OpenDangers)).items[0]
+    items = tuple(replace(sample, certain=each) for each in certain)
+    cell.rpc.tell("intake", "list_dangers", OpenDangers(items=items))
+    assert cell.get(LOCK).get_json().get("only_possible") is only_possible
 
 
 def test_a_locked_dispatcher_can_tell_no_danger_from_no_answer(cell: Cell) -> None:
