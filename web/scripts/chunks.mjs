@@ -27,6 +27,7 @@ const GROUPS = {
     'notifications/unread.ts',
     'place/prefill.ts',
     'session/session.ts',
+    'ui/danger/DangerLabel.vue',
     'ui/Emergency.vue',
     'ui/Listing.vue',
     'ui/ManualLink.vue',
@@ -34,6 +35,7 @@ const GROUPS = {
     'ui/Sheet.vue',
     // Components override these styles, so they must not come in a later file.
     'ui/base.css',
+    'ui/danger/certainty.ts',
     'ui/elder.ts',
     'ui/pageClass.ts',
   ],

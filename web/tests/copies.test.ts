@@ -64,7 +64,7 @@ afterEach(() => void vi.useRealTimers())
 test.each([
   [true, url('/cases/{case_id}', CASE)],
   [true, url('/cases/{case_id}/timeline', CASE)],
-  [true, url('/cases', { live_danger: true, limit: 20 })],
+  [true, url('/cases', { live_danger: true, order: 'due', limit: 20 })],
   [true, url('/cases/{case_id}', { case_id: 'gas' })],
   [true, url('/cases/{case_id}/notes', { case_id: 'gas' })],
   [true, url('/offices/{code}', { code: 'g1' })],

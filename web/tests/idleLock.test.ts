@@ -31,7 +31,7 @@ beforeEach(async () => {
     return json({ locks_in_s: leftS, idle_limit_s: IDLE_S, dangers: leftS ? 0 : 2 })
   })
   scope = effectScope()
-  dangers = scope.run(useIdleLock)!
+  dangers = scope.run(useIdleLock)!.dangers
   await wait(1)
 })
 afterEach(() => {

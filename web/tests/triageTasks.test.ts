@@ -6,7 +6,7 @@ import { waitFor } from './waiting'
 
 const OverdueTasks = defineComponent(() => {
   const tasks = useTasks()
-  return () => tasks.value.map(task => task.isDanger).join()
+  return () => tasks.value.map(task => task.danger).join()
 })
 
 test.each([

@@ -14,7 +14,8 @@ import { awaitsRedirect } from '../steps/caseState'
 import { IS_DISPUTED } from '../steps/disputed'
 import { DAY_MS, now } from '../time/clock'
 import { formatDateTime } from '../time/format'
-import DangerNotice from '../ui/DangerNotice.vue'
+import { certaintyOf } from '../ui/danger/certainty'
+import DangerNotice from '../ui/danger/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
 import { words } from '../words/words'
 import Additions from './Additions.vue'
@@ -335,6 +336,7 @@ provide(
       <DangerAlarm v-if="hasRole('dispatcher')" :only="caseId" @asks="hasDangerBanner = $event" />
       <DangerNotice
         v-if="isDanger && !showsDangerQuestion && !hasDangerBanner && !view?.mine && !hasRole('resident')"
+        :certainty="certaintyOf(view ?? subject)"
       />
       <p v-if="isDanger && canSupervise && view?.lead && !view.rescue_id && !hasDangerBanner" class="unprinted">
         <RescuerPhone

@@ -3,7 +3,8 @@ import { computed, onScopeDispose } from 'vue'
 import { isLocked } from '../api/call'
 import { useQuery } from '../api/query'
 import { path } from '../router/router'
-import DangerBar from '../ui/DangerBar.vue'
+import { highestCertainty } from '../ui/danger/certainty'
+import DangerBar from '../ui/danger/DangerBar.vue'
 import { useDangersInTitle } from './title'
 import { t } from './words'
 
@@ -15,13 +16,22 @@ const REFRESH_MS = 20_000
 
 const { data: dangers, refresh } = useQuery(() => '/desks/dangers', { isPrivate: true, canWait: true })
 const count = computed(() => dangers.value?.items.length ?? 0)
+const certainty = computed(() => highestCertainty(dangers.value?.items ?? []))
 const timer = setInterval(refresh, REFRESH_MS)
 onScopeDispose(() => clearInterval(timer))
 
 // The lock screen has a current number of its own.
-useDangersInTitle(() => (isLocked.value ? 0 : count.value))
+useDangersInTitle(
+  () => (isLocked.value ? 0 : count.value),
+  () => certainty.value,
+)
 </script>
 
 <template>
-  <DangerBar :text="count && path !== TRIAGE_PATH ? t.dangers(count) : ''" :action="t.answerNow" :href="TRIAGE_PATH" />
+  <DangerBar
+    :text="count && path !== TRIAGE_PATH ? t.waiting[certainty](count) : ''"
+    :certainty="certainty"
+    :action="t.answerNow"
+    :href="TRIAGE_PATH"
+  />
 </template>

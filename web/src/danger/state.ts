@@ -1,4 +1,5 @@
 import type { CaseSummary } from '../api/types'
+import { certaintyOf, type Certainty } from '../ui/danger/certainty'
 import { GUESSED_GRID_NOTE } from '../words/words'
 
 /** 处置: the last stage before a department has answered. A case's `step` is the number of its stage. */
@@ -10,9 +11,13 @@ const CLOSED_STEP = 5
 export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean =>
   !!danger && step > 0 && step <= HANDLING_STEP
 
-/** Return whether a danger is unconfirmed. Cases cached by earlier releases lack `certain`. */
+/** Return the look of a case, if it is a live danger. */
+export const liveCertainty = (summary: Pick<CaseSummary, 'danger' | 'step' | 'certain'>): Certainty | undefined =>
+  isLiveDanger(summary) ? certaintyOf(summary) : undefined
+
+/** Return whether a live danger is merely possible. */
 export const isPossibleDanger = (summary: Pick<CaseSummary, 'danger' | 'step' | 'certain'>): boolean =>
-  isLiveDanger(summary) && summary.certain === false
+  liveCertainty(summary) === 'possible'
 
 /** Return whether to show safety advice: on the user's own danger until it is closed, even after a result. */
 export const needsAdvice = ({

@@ -7,7 +7,10 @@ const zh = {
     collapse: '如果有人晕倒：先打120，照接线员说的做。',
   },
   callFirst: '情况紧急的，请先到安全的地方打电话，再上报：',
-  dangers: (n: number): string => `${n}件生命危险待确认`,
+  waiting: {
+    certain: (n: number): string => `${n}件生命危险待确认`,
+    possible: (n: number): string => `${n}件险情待核实`,
+  },
   answerNow: '立即处理',
 }
 
@@ -18,7 +21,10 @@ const en: typeof zh = {
     collapse: 'If somebody has collapsed: ring 120 first, and do as they tell you.',
   },
   callFirst: 'In an emergency, get to safety and call before you report:',
-  dangers: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
+  waiting: {
+    certain: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
+    possible: n => (n === 1 ? 'A possible danger is waiting' : `${n} possible dangers are waiting`),
+  },
   answerNow: 'Answer now',
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { CasePage } from '../api/types'
-import { isLiveDanger, isPossibleDanger } from '../danger/state'
+import { isLiveDanger, liveCertainty } from '../danger/state'
 import { t } from '../district/offices/words'
 import { caseTitle } from '../district/title'
 import { caseStateLabel } from '../steps/caseState'
@@ -18,10 +18,7 @@ const formatDetails = ({ grid, category, excerpt, reported_at: reportedAt }: Cas
 }
 
 function formatState(summary: CasePage['items'][number]): string {
-  const isDanger = isLiveDanger(summary) && !isPossibleDanger(summary)
-  return [isDanger && words.danger, caseStateLabel(summary), isPast(summary.due_at) && words.late]
-    .filter(Boolean)
-    .join(' · ')
+  return [caseStateLabel(summary), isPast(summary.due_at) && words.late].filter(Boolean).join(' · ')
 }
 </script>
 
@@ -35,7 +32,8 @@ function formatState(summary: CasePage['items'][number]): string {
       :title="caseTitle(each.excerpt, each.category)"
       :note="formatDetails(each)"
       :state="formatState(each)"
-      :tone="isLiveDanger(each) || isPast(each.due_at) ? 'late' : 'done'"
+      :tone="isPast(each.due_at) ? 'late' : 'done'"
+      :certainty="each.mine && each.danger_denied ? undefined : liveCertainty(each)"
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
       <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>

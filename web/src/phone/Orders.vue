@@ -10,6 +10,7 @@ import { inOneLanguage } from '../district/title'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
+import { certaintyIfDanger, dangersFirst } from '../ui/danger/certainty'
 import Listing from '../ui/Listing.vue'
 import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
@@ -76,17 +77,14 @@ const hasQueuedCompletion = ({ order_id: id }: Order) =>
   entries.value.some(({ kind, state, path }) => kind === 'complete' && state === 'waiting' && path.includes(id))
 const deadlineMs = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
 /** Dangers first, then the earliest deadline. */
-const byUrgency = (one: Order, other: Order) =>
-  Number(!!other.danger) - Number(!!one.danger) || deadlineMs(one) - deadlineMs(other)
+const byUrgency = (one: Order, other: Order) => dangersFirst(one, other) || deadlineMs(one) - deadlineMs(other)
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
-const isDanger = (order: Order) => !!order.danger && isOpen(order)
 function rowTone(order: Order) {
-  if (isDanger(order) || isPast(order.due_at)) return 'late'
+  if (isPast(order.due_at)) return 'late'
   return isOpen(order) ? 'waits' : 'done'
 }
 const formatState = (order: Order) =>
   [
-    isDanger(order) && words.danger,
     ...orderBadges(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
@@ -120,6 +118,7 @@ const formatState = (order: Order) =>
             :note="[named(names, order.grid), order.address, order.crew].filter(Boolean).join(' ')"
             :state="formatState(order)"
             :tone="rowTone(order)"
+            :certainty="isOpen(order) ? certaintyIfDanger(order) : undefined"
           />
         </ul>
       </section>

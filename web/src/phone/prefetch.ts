@@ -139,7 +139,7 @@ export const prefetchDay = (isGridWorker: boolean): Promise<void> =>
   runQueued(async () => {
     if (await isFresh(DAY_MARKER, undefined, LISTS_FRESH_MS)) return
     if (isGridWorker) {
-      const dangers = await fetchAndCache(url('/cases', { live_danger: true, limit: PAGE_SIZE }))
+      const dangers = await fetchAndCache(url('/cases', { live_danger: true, order: 'due', limit: PAGE_SIZE }))
       const checks = await fetchAndCache(url('/desks/checks', { order: 'due', limit: PAGE_SIZE }))
       const round = await fetchAndCache('/round')
       await fetchAndCache('/round/canvasses', redactCanvasses)

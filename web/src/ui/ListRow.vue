@@ -1,4 +1,7 @@
 <script setup lang="ts">
+import type { Certainty } from './danger/certainty'
+import DangerLabel from './danger/DangerLabel.vue'
+
 /** A list row with a thumbnail, a title and a status. */
 defineProps<{
   href?: string | undefined
@@ -7,6 +10,8 @@ defineProps<{
   note?: string
   state: string
   tone?: 'done' | 'waits' | 'late'
+  /** Set for a danger to life. */
+  certainty?: Certainty | undefined
 }>()
 </script>
 
@@ -24,7 +29,10 @@ defineProps<{
           <slot name="title">{{ title }}</slot>
         </p>
         <p v-if="note" class="soft">{{ note }}</p>
-        <p class="state">{{ state }}</p>
+        <p class="state">
+          <DangerLabel :certainty="certainty" />
+          {{ state }}
+        </p>
         <slot />
       </div>
     </component>

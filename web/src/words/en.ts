@@ -66,6 +66,8 @@ export const en: typeof zh = {
     'reprisal',
   ],
   dangerNow: 'A life may be in danger. Please act now.',
+  dangerPossible: 'A possible danger. Please check it now.',
+  dangerLabels: { certain: 'Danger to life', possible: 'Possible danger' },
   keptSecret: 'This report will be confidential. You can change that below.',
   notConfidential: 'It is not confidential now. Tick it again if it should be.',
   confidentialHow:

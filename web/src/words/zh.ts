@@ -133,6 +133,8 @@ export const zh = {
     '违建',
   ],
   dangerNow: '有人可能有生命危险，请立即处置。',
+  dangerPossible: '待核实的险情，请立即核实处置。',
+  dangerLabels: { certain: '危及人身', possible: '险情待核实' },
   keptSecret: '这条上报会为您保密，可以在下面更改。',
   notConfidential: '现在没有保密。要保密，请再点一次。',
   confidentialHow: '部门、社区和网格员只看到区指导中心转写的内容。刚上报过别的事，最好改天再报，免得被猜到。',

@@ -5,6 +5,7 @@ export const VISIT_OUTCOMES = ['spoke', 'phoned', 'not_home', 'declined'] as con
 const zh = {
   due: '走访和答应的事',
   dangers: '网格里有险情',
+  possibleDangers: '网格里有待核实的险情',
   seeDangers: '马上查看',
   nothingDue: '今天没有到期的走访和答应的事。',
   late: '已过期',
@@ -168,6 +169,7 @@ type Written = { entries: number; households?: number; kept: number; cases: numb
 const en: typeof zh = {
   due: 'Visits and promises',
   dangers: 'Dangers in your grid',
+  possibleDangers: 'Possible dangers in your grid',
   seeDangers: 'See them now',
   nothingDue: 'No visits or promises are due today.',
   late: 'overdue',

@@ -10,6 +10,7 @@ import { inOneLanguage } from '../../district/title'
 import { wideScreen } from '../../router/router'
 import { useNow } from '../../time/clock'
 import { formatRelative } from '../../time/format'
+import { byCertainty, certaintyOf } from '../../ui/danger/certainty'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -22,7 +23,7 @@ import { t } from './words'
 const props = defineProps<{
   /** Limits the alarm to this case, and turns off the shortcuts. */
   only?: string
-  /** The cases selected on the page. Their dangers are shown first. */
+  /** The cases selected on the page. Of equally certain dangers, theirs are shown first. */
   selectedIds?: string[]
 }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
@@ -45,20 +46,32 @@ const unanswered = computed(() =>
 )
 /** Dangers that guests reported beyond the daily limit. They have a list of their own. */
 const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
-const openDangers = computed(() => unanswered.value.filter(each => !overLimitDangers.value.includes(each)))
+const openDangers = computed(() =>
+  unanswered.value.filter(each => !overLimitDangers.value.includes(each)).sort(byCertainty),
+)
+const mostCertain = computed(() => openDangers.value.filter(each => !byCertainty(each, openDangers.value[0]!)))
 /** The danger that the dispatcher asked to see. Cleared when the selection changes. */
 const pinnedId = ref('')
 watch(
   () => props.selectedIds?.join(),
   () => (pinnedId.value = ''),
 )
-/** The danger on display. A new arrival never replaces the one being read. */
+/** The danger on display. A new arrival replaces the one being read only if it is more certain. */
 const current = computed<OpenDanger | undefined>(
   shown =>
     openDangers.value.find(each => each.case_id === pinnedId.value) ??
-    openDangers.value.find(each => props.selectedIds?.includes(each.case_id)) ??
-    openDangers.value.find(each => each.case_id === shown?.case_id) ??
-    openDangers.value[0],
+    mostCertain.value.find(each => props.selectedIds?.includes(each.case_id)) ??
+    mostCertain.value.find(each => each.case_id === shown?.case_id) ??
+    mostCertain.value[0],
+)
+/** Whether the danger on display has pushed aside another, for which the next press may be meant. */
+const hasDisplaced = ref(false)
+watch(
+  () => current.value?.case_id,
+  (id, previousId) => {
+    const previous = openDangers.value.find(each => each.case_id === previousId)
+    hasDisplaced.value = !!previous && id !== pinnedId.value && byCertainty(current.value!, previous) < 0
+  },
 )
 function showNext() {
   const nextIndex = (openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length
@@ -74,8 +87,7 @@ watch(dangersQuery.data, answer => {
 const arrivalOrder = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
 const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
   arrivalOrder(other) - arrivalOrder(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
-const certainFirst = (one: OpenDanger, other: OpenDanger): number =>
-  Number(!!other.certain) - Number(!!one.certain) || newestFirst(one, other)
+const certainFirst = (one: OpenDanger, other: OpenDanger): number => byCertainty(one, other) || newestFirst(one, other)
 const others = computed(() => openDangers.value.filter(each => each !== current.value).sort(certainFirst))
 const rescueDepartment = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
 const heading = computed(() => {
@@ -193,7 +205,7 @@ function sendAnswer(
 const confirm = () => sendAnswer(current.value!, { isConfirmed: true })
 
 function dismiss() {
-  const needsSecondPress = isOtherCaseSelected.value || props.only || !wideScreen.matches
+  const needsSecondPress = isOtherCaseSelected.value || hasDisplaced.value || props.only || !wideScreen.matches
   if (!needsSecondPress || isConfirmingDismissal.value) return sendAnswer(current.value!, { isConfirmed: false })
   isConfirmingDismissal.value = true
   pause()
@@ -212,7 +224,14 @@ if (!props.only) {
 
 <template>
   <div class="dangers">
-    <section v-if="current" ref="box" class="wrap" :aria-label="t.title" :data-danger="current.case_id">
+    <section
+      v-if="current"
+      ref="box"
+      class="wrap danger-box"
+      :data-certainty="certaintyOf(current)"
+      :aria-label="t.title"
+      :data-danger="current.case_id"
+    >
       <div class="about">
         <div role="status">
           <h2>
@@ -279,7 +298,7 @@ if (!props.only) {
       role="group"
       :aria-label="t.more(others.length)"
     >
-      <p v-for="each in others" :key="each.case_id">
+      <p v-for="each in others" :key="each.case_id" class="danger-box" :data-certainty="certaintyOf(each)">
         <span :id="`danger-${each.case_id}`">
           <mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark>
           {{ formatSummary(each) }}
@@ -348,17 +367,15 @@ if (!props.only) {
 .dangers > section {
   gap: var(--gap-3) var(--gap-6);
   padding: var(--gap-3) var(--gap-4);
-  border-left: 6px solid var(--seal);
-  background: var(--seal-pale);
 }
 .other-dangers {
   max-height: 7rem;
-  padding-inline: var(--gap-4);
   overflow: auto;
-  border-top: 1px solid var(--seal);
-  border-left: 6px solid var(--seal);
-  background: var(--seal-pale);
+  border-top: 1px solid var(--edge);
   overflow-wrap: anywhere;
+}
+.other-dangers p {
+  padding-inline: var(--gap-4);
 }
 .about {
   display: grid;
@@ -367,7 +384,7 @@ if (!props.only) {
   min-width: 0;
 }
 h2 {
-  color: var(--seal);
+  color: var(--danger);
 }
 h2 small {
   margin-left: var(--gap-3);
@@ -380,12 +397,12 @@ h2 small {
   overflow-wrap: anywhere;
 }
 mark {
-  background: var(--seal);
+  background: var(--danger);
   color: var(--paper);
 }
 .which {
   flex-basis: 100%;
-  color: var(--seal);
+  color: var(--danger);
   font-weight: 650;
 }
 .line a,

@@ -6,6 +6,8 @@ import { api } from '../../api/client'
 import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
+import { certaintyOf } from '../../ui/danger/certainty'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import { t } from './words'
 
 /** Answers several dangers at once. One missing from `open` was answered elsewhere and is left alone. */
@@ -66,6 +68,7 @@ const answerAll = (dangers: OpenDanger[], isConfirmed: boolean) =>
         <label>
           <input v-if="isUnanswered(each)" v-model="checkedIds" type="checkbox" :value="each.case_id" />
           <span>
+            <DangerLabel :certainty="certaintyOf(each)" />
             {{ each.text }}
             <small class="soft">
               {{ nameOf(each.grid) }} {{ each.address }}

@@ -5,6 +5,8 @@ import { api } from '../../api/client'
 import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
+import { byCertainty, certaintyOf } from '../../ui/danger/certainty'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import { usePause } from './pause'
 import { t } from './words'
 
@@ -17,8 +19,8 @@ const groups = computed(() => {
     const key = [each.grid, each.text.replace(/\d+/g, '')].join()
     groupsByKey.set(key, [...(groupsByKey.get(key) ?? []), each])
   }
-  // A unique report is the likeliest to be real.
-  return [...groupsByKey.values()].sort((a, b) => a.length - b.length)
+  // Of equally certain ones, a unique report is the likeliest to be real.
+  return [...groupsByKey.values()].sort((a, b) => byCertainty(a[0]!, b[0]!) || a.length - b.length)
 })
 const sending = useAction()
 const dismissedCount = ref(0)
@@ -51,6 +53,7 @@ const answerAll = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
     <p>{{ t.floodHow }}</p>
     <ul>
       <li v-for="group in groups" :key="group[0]!.case_id" class="wrap">
+        <DangerLabel :certainty="certaintyOf(group[0]!)" />
         <a :href="`/cases/${group[0]!.case_id}`">{{ group[0]!.text || t.noWords }}</a>
         <span>{{ nameOf(group[0]!.grid) }} {{ group[0]!.address }} · {{ t.reports(group.length) }}</span>
         <button

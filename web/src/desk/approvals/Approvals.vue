@@ -7,6 +7,7 @@ import type { OrderPage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
 import { inOneLanguage } from '../../district/title'
 import { formatRelative } from '../../time/format'
+import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
 import { named } from '../../words/words'
 import Filters from '../queue/Filters.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
@@ -55,13 +56,13 @@ const rows = computed<QueueRow[]>(() =>
     .flatMap(({ data }) => (data.value?.items ?? []).map(order => ({ order, names: data.value?.names })))
     .filter(({ order }) => !justDecidedIds.value.has(order.order_id))
     // Dangers first, then the earliest deadline.
-    .sort((a, b) => Number(!!b.order.danger) - Number(!!a.order.danger) || sortTime(a.order) - sortTime(b.order))
+    .sort((a, b) => dangersFirst(a.order, b.order) || sortTime(a.order) - sortTime(b.order))
     .map(({ order, names }) => ({
       key: order.order_id,
       title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
       note: [named(names, order.department), formatRelative(waitingSince(order))].join(' · '),
       due: describeDue(dueAt(order)),
-      isDanger: order.danger,
+      certainty: certaintyIfDanger(order),
       status: statusLabel(order),
     })),
 )

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import type { TableRow } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
+import { liveCertainty } from '../../danger/state'
 import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
 import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import type { TableFilters } from './address'
 import { mergeFilters } from './filterState'
 import HighlightedTitle from './HighlightedTitle.vue'
@@ -96,7 +98,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
             <a :href="rowUrl(row)"><HighlightedTitle :found="row" /></a>
             <small class="soft">
               {{ subtitle(row) }}
-              <StatusLabel v-if="row.danger && row.step && row.step < 4" tone="danger">{{ t.danger }}</StatusLabel>
+              <DangerLabel :certainty="liveCertainty(row)" />
             </small>
             <p v-if="errors.has(row.case_id)" class="late">{{ errors.get(row.case_id) }}</p>
           </td>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-export type Tone = 'danger' | 'error' | 'waiting' | 'active' | 'neutral'
+export type Tone = 'error' | 'waiting' | 'active' | 'neutral'
 defineProps<{ tone: Tone }>()
 </script>
 
@@ -17,10 +17,6 @@ span {
   color: var(--ink-soft);
   font-size: var(--size-s);
   font-weight: 550;
-}
-[data-tone='danger'] {
-  background: var(--seal);
-  color: var(--paper);
 }
 [data-tone='error'] {
   background: var(--seal-pale);

@@ -35,7 +35,6 @@ const zh = {
   elsewhere: '这里只有本社区的案件。其他社区的，请打电话向区指导中心或热线查询。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
-  danger: '危及人身',
   pages: '翻页',
   pageOf: (page: number, all: number): string => `第${count(page)}页，共${count(all)}页`,
   nextPage: '下一页',
@@ -147,7 +146,6 @@ const en: typeof zh = {
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
   confidential: 'Confidential',
-  danger: 'Danger to life',
   pages: 'Pages',
   pageOf: (page, all) => `Page ${count(page)} of ${count(all)}`,
   nextPage: 'Next page',

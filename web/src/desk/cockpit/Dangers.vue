@@ -3,6 +3,7 @@ import { inject } from 'vue'
 import type { LiveDanger } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { formatRelative } from '../../time/format'
+import { certaintyOf, highestCertainty } from '../../ui/danger/certainty'
 import { IS_WALL } from './links'
 import { t } from './words'
 
@@ -29,11 +30,24 @@ const describeDanger = (danger: LiveDanger): string =>
 </script>
 
 <template>
-  <section class="dangers" :class="{ fixed: isWall }" :aria-label="t.dangers(dangers.length)">
-    <h2>{{ t.dangers(dangers.length) }}</h2>
-    <p v-if="isWall">{{ dangers.slice(0, MAX_ON_WALL).map(describeDanger).join(' ｜ ') }}</p>
+  <section
+    class="dangers"
+    :class="{ 'fixed danger-box': isWall }"
+    :data-certainty="highestCertainty(dangers)"
+    :aria-label="t.dangers(dangers.length)"
+  >
+    <h2 :class="{ 'danger-box': !isWall }">{{ t.dangers(dangers.length) }}</h2>
+    <p v-if="isWall">
+      <span
+        v-for="(danger, index) in dangers.slice(0, MAX_ON_WALL)"
+        :key="danger.case_id"
+        :data-certainty="certaintyOf(danger)"
+      >
+        {{ index ? ' ｜ ' : '' }}{{ describeDanger(danger) }}
+      </span>
+    </p>
     <ul v-else>
-      <li v-for="danger in dangers" :key="danger.case_id">
+      <li v-for="danger in dangers" :key="danger.case_id" class="danger-box" :data-certainty="certaintyOf(danger)">
         <a :href="`/cases/${danger.case_id}`">{{ describeDanger(danger) }}</a>
       </li>
     </ul>
@@ -42,13 +56,14 @@ const describeDanger = (danger: LiveDanger): string =>
 
 <style scoped>
 .dangers {
-  padding: var(--gap-3) var(--gap-4);
-  border-left: 6px solid var(--seal);
-  background: var(--seal-pale);
   color: var(--ink);
 }
-h2 {
-  color: var(--seal);
+h2.danger-box {
+  padding: var(--gap-3) var(--gap-4) var(--gap-1);
+}
+h2,
+span {
+  color: var(--danger);
 }
 ul {
   max-height: 12rem;
@@ -56,7 +71,7 @@ ul {
 }
 a {
   display: block;
-  padding-block: var(--gap-2);
+  padding: var(--gap-2) var(--gap-4);
 }
 .fixed {
   display: flex;
@@ -64,7 +79,7 @@ a {
   align-items: baseline;
   gap: var(--gap-6);
   min-width: 0;
-  padding-block: 0;
+  padding-inline: var(--gap-4);
   white-space: nowrap;
 }
 .fixed p {

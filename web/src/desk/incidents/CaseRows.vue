@@ -4,14 +4,22 @@ import { nameOfCode } from '../../district/names'
 import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
+import { certaintyOf } from '../../ui/danger/certainty'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import { formatBuilding, formatProgress } from './labels'
 
 defineProps<{ cases: readonly IncidentCase[] }>()
+
+/** The states in which no department has answered a case. */
+const UNRESOLVED_STATES = ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended']
+const isLive = ({ certain, state, beside_rescue: isRepair }: IncidentCase): boolean =>
+  certain !== undefined && !isRepair && UNRESOLVED_STATES.includes(state)
 </script>
 
 <template>
   <ul>
     <li v-for="each in cases" :key="each.case_id">
+      <DangerLabel :certainty="isLive(each) ? certaintyOf(each) : undefined" />
       <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
       <p class="soft">
         {{ formatDateTime(each.reported_at) }} · {{ formatBuilding(each.grid, each.building) }}
@@ -35,6 +43,9 @@ ul {
 li {
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);
+}
+.danger-label {
+  margin-right: var(--gap-2);
 }
 .progress {
   font-size: var(--size-s);

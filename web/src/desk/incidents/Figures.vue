@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { IncidentView, RollCall } from '../../api/types'
+import { highestCertainty, type Certainty } from '../../ui/danger/certainty'
 import { countsAfterEnd } from './labels'
 import { countPeople } from './rollCall/counts'
 import { t } from './words'
@@ -11,12 +12,12 @@ const props = defineProps<{ view: IncidentView; rollCall: RollCall | null }>()
 const figures = computed(() => {
   const { counts } = props.view
   const dangers = props.view.dangers.filter(each => !each.beside_rescue)
-  const all: { label: string; value: number; isUrgent?: boolean }[] = [
+  const all: { label: string; value: number; isUrgent?: boolean; certainty?: Certainty }[] = [
     { label: t.counts.reports, value: counts.reports },
     { label: t.counts.households, value: counts.households },
   ]
   if (props.rollCall?.households) all.push({ label: t.registered, value: props.rollCall.households })
-  if (dangers.length) all.push({ label: t.dangerCount, value: dangers.length, isUrgent: true })
+  if (dangers.length) all.push({ label: t.dangerCount, value: dangers.length, certainty: highestCertainty(dangers) })
   if (props.rollCall?.buildings.length) {
     for (const key of ['needs_help', 'missed', 'unvisited'] as const)
       all.push({ label: t.people[key], value: countPeople(props.rollCall.buildings, key), isUrgent: true })
@@ -29,7 +30,12 @@ const figures = computed(() => {
 
 <template>
   <dl>
-    <div v-for="each in figures" :key="each.label" :class="{ urgent: each.isUrgent && each.value }">
+    <div
+      v-for="each in figures"
+      :key="each.label"
+      :class="{ urgent: each.isUrgent && each.value }"
+      :data-certainty="each.certainty"
+    >
       <dt>{{ each.label }}</dt>
       <dd>{{ each.value }}</dd>
     </div>
@@ -61,6 +67,10 @@ dd {
 .urgent {
   background: var(--seal-pale);
   color: var(--seal);
+}
+[data-certainty] {
+  background: var(--danger-pale);
+  color: var(--danger);
 }
 @media print {
   dl {

@@ -13,6 +13,7 @@ import { runConcurrently } from '../../lib/async'
 import { printPage } from '../../print/print'
 import { categories, hasRole } from '../../session/session'
 import { formatRelative } from '../../time/format'
+import { certaintyIfDanger } from '../../ui/danger/certainty'
 import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { named, words } from '../../words/words'
@@ -70,7 +71,7 @@ const rows = computed<QueueRow[]>(() =>
       .filter(Boolean)
       .join(' · '),
     due: describeDue(order.due_at),
-    isDanger: order.danger,
+    certainty: certaintyIfDanger(order),
     status: [...orderBadges(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
   })),
 )

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { ListQuery, Query } from '../../api/query'
 import { readNames } from '../../district/names'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
 import type { QueueRow, QueueState } from './queue'
@@ -58,7 +59,7 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
                 </label>
                 <button type="button" :aria-current="row.key === selectedKey" @click="choose(row.key)">
                   <span class="title" :class="{ wide: !row.status }">
-                    <b v-if="row.isDanger" class="danger">{{ t.danger }}</b>
+                    <DangerLabel :certainty="row.certainty" />
                     {{ row.title }}
                   </span>
                   <span v-if="row.status" class="waits">{{ row.status }}</span>
@@ -153,13 +154,6 @@ li button:focus-visible {
 }
 .title.wide {
   grid-column: 1 / -1;
-}
-.danger {
-  padding: 0 0.375rem;
-  border-radius: 4px;
-  background: var(--seal);
-  color: var(--paper);
-  font-size: var(--size-s);
 }
 .waits,
 .due {

@@ -2,6 +2,7 @@ import type { CasePage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
 import { caseTitle } from '../../district/title'
 import { formatRelative } from '../../time/format'
+import { certaintyIfDanger } from '../../ui/danger/certainty'
 import { named } from '../../words/words'
 import type { QueueRow } from './queue'
 
@@ -13,7 +14,7 @@ export function toQueueRows(page: CasePage | null, statusLabel: (item: Case) => 
     title: caseTitle(item.excerpt, item.category),
     note: [named(page?.names, item.grid), formatRelative(Date.parse(item.reported_at))].join(' · '),
     due: describeDue(item.due_at),
-    isDanger: item.danger,
+    certainty: certaintyIfDanger(item),
     status: statusLabel(item),
   }))
 }

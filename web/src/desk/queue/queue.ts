@@ -1,5 +1,6 @@
 import { computed, nextTick, onMounted, ref, watch, type Ref } from 'vue'
 import { useChoice } from '../../router/choice'
+import type { Certainty } from '../../ui/danger/certainty'
 import { useKeys, type Shortcut } from '../../ui/keys'
 import { t } from './words'
 
@@ -10,8 +11,8 @@ export interface QueueRow {
   due?: { text: string; isLate: boolean } | null
   /** A highlighted label, such as "unsigned". */
   status?: string
-  /** Somebody's life may be in danger. */
-  isDanger?: boolean | undefined
+  /** Set for a danger to life. */
+  certainty?: Certainty | undefined
 }
 
 export interface QueueState {

@@ -12,6 +12,8 @@ import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
+import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -21,13 +23,9 @@ import SheetImport from './SheetImport.vue'
 // Tickets from the city's 12345 platform: import them, export results, and list those still open.
 
 const openTicketsQuery = useQuery(() => '/city-tickets', { isPrivate: true })
-const ticketsDangerFirst = computed(() =>
-  [...(openTicketsQuery.data.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
-)
-const describeState = ({ state, lead, danger }: TicketCase): string =>
-  [danger && words.danger, words.states[state], lead && named(openTicketsQuery.data.value?.names, lead)]
-    .filter(Boolean)
-    .join(' · ')
+const ticketsDangerFirst = computed(() => [...(openTicketsQuery.data.value?.items ?? [])].sort(dangersFirst))
+const describeState = ({ state, lead }: TicketCase): string =>
+  [words.states[state], lead && named(openTicketsQuery.data.value?.names, lead)].filter(Boolean).join(' · ')
 const formatDeadline = (dueAt: string) => (isPast(dueAt) ? t.wasDue : t.dueBy)(formatDateTime(dueAt))
 const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: true })
 </script>
@@ -72,7 +70,10 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
               <a :href="`/cases/${ticket.case_id}`">{{ inOneLanguage(ticket.excerpt ?? '') || ticket.number }}</a>
               <span :class="{ late: isPast(ticket.due_at) }">{{ ticket.due_at && formatDeadline(ticket.due_at) }}</span>
               <span class="soft">{{ [ticket.ticket, ticket.urgency].filter(Boolean).join(' · ') }}</span>
-              <span :class="ticket.danger ? 'late' : 'soft'">{{ describeState(ticket) }}</span>
+              <span class="soft">
+                <DangerLabel :certainty="certaintyIfDanger(ticket)" />
+                {{ describeState(ticket) }}
+              </span>
             </li>
           </ul>
         </Listing>

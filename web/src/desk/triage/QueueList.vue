@@ -4,6 +4,8 @@ import { t as confidentialWords } from '../../case/confidential/words'
 import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
 import { formatRelative } from '../../time/format'
+import { certaintyIfDanger } from '../../ui/danger/certainty'
+import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import { useKeys } from '../../ui/keys'
 import { named } from '../../words/words'
 import StatusLabel, { type Tone } from '../cases/StatusLabel.vue'
@@ -17,7 +19,7 @@ const props = defineProps<{
 }>()
 const { queue, selection } = useTriage()
 
-const TONES: Record<string, Tone> = { danger: 'danger', failed: 'error', unheard: 'error', question: 'neutral' }
+const TONES: Record<string, Tone> = { failed: 'error', unheard: 'error', question: 'neutral' }
 
 function formatDeadline(dueAt: string): string {
   const relativeTime = formatRelative(Date.parse(dueAt))
@@ -75,6 +77,7 @@ useKeys([
       >
         <span class="text">{{ report ? caseTitle(report.excerpt, report.category) : task?.title }}</span>
         <span class="soft meta">
+          <DangerLabel :certainty="certaintyIfDanger(report ?? task!)" />
           <template v-for="kind in kinds" :key="kind">
             <StatusLabel v-if="kind !== 'report'" :tone="TONES[kind] ?? 'waiting'">{{ t.kinds[kind] }}</StatusLabel>
           </template>

@@ -4,6 +4,7 @@ import { useCustomQuery, REST_OF_LIST_DELAY_MS } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TriagePage } from '../../api/types'
 import { decidedVersions, refusals, pendingDecisions } from '../../case/centre/triageDecisions'
+import { dangersFirst } from '../../ui/danger/certainty'
 import { toParameters, type TableFilters } from '../cases/address'
 import { prefetchDetails } from './details'
 import { buildRows, type QueueRow } from './rows'
@@ -78,7 +79,7 @@ export function useQueue(filters: Ref<TableFilters>) {
   const tasks = useTasks()
   const rows = computed(() => {
     // A filter hides the tasks, except those that may concern a danger.
-    const visibleTasks = tasks.value.filter(task => !searchKey.value || task.isDanger || task.kind === 'unheard')
+    const visibleTasks = tasks.value.filter(task => !searchKey.value || task.danger || task.kind === 'unheard')
     return buildRows(undecided.value, visibleTasks, id => refusals.has(id))
   })
   /** The open row. It stays open when a colleague handles it, so that a key press never hits a different case. */
@@ -108,7 +109,10 @@ export function useQueue(filters: Ref<TableFilters>) {
   /** Choose the report to open next. Prefer one whose decision failed, then one that no colleague has open. */
   function nextReportId(excludedIds: string[] = []): string | undefined {
     const reports = upcomingReports().filter(report => !excludedIds.includes(report.case_id))
-    const next = reports.find(report => refusals.has(report.case_id)) ?? reports.find(report => !report.held_by)
+    const free = reports.filter(report => !report.held_by)
+    // A more certain danger may have arrived above the open row.
+    if (free[0]?.danger) free.sort(dangersFirst)
+    const next = reports.find(report => refusals.has(report.case_id)) ?? free[0]
     return (next ?? reports[0])?.case_id
   }
 

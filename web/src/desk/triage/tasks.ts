@@ -48,7 +48,8 @@ function useOverdueTasks(): ComputedRef<Task[]> {
           dutyContact(order, names, dutyPhones.value?.phones),
           order.state === 'offered' ? t.unsigned : describeDue(earliestDuePart(order)?.due_at)?.text,
         ),
-        isDanger: !!order.danger,
+        danger: !!order.danger,
+        certain: order.certain,
       }))
   })
 }

@@ -10,7 +10,6 @@ const zh = {
   // The list
   cityUrgency: (said: string): string => `12345：${said}`,
   kinds: {
-    danger: '危及人身',
     failed: '没有办成',
     unheard: '语音待听',
     redaction: '等转办稿',
@@ -163,7 +162,6 @@ const en: typeof zh = {
 
   cityUrgency: said => `12345: ${said}`,
   kinds: {
-    danger: 'Danger to life',
     failed: 'Not done',
     unheard: 'Unheard recording',
     redaction: 'Needs its version',

@@ -9,6 +9,7 @@ import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
 import { hasRole } from '../../session/session'
 import { endOfDay } from '../../time/calendar'
+import { certaintyIfDanger } from '../../ui/danger/certainty'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { named, words } from '../../words/words'
 import { petitionRow } from '../petitions/rows'
@@ -90,7 +91,7 @@ const orderRows = computed<QueueRow[]>(() => {
     title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
     note: dutyContact(order, names, dutyPhones.value?.phones),
     due: deadlineLabel(order),
-    isDanger: order.danger,
+    certainty: certaintyIfDanger(order),
     status: [view.value !== 'supervised' && order.supervision && t.views.supervised, statusLabel(order)]
       .filter(Boolean)
       .join(' · '),

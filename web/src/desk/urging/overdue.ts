@@ -1,5 +1,6 @@
 import type { OrderPage, OrderView } from '../../api/types'
 import { dutyUnitCode } from '../../case/steering/marks'
+import { dangersFirst } from '../../ui/danger/certainty'
 import { named } from '../../words/words'
 
 /** One department's share of an order. */
@@ -16,7 +17,7 @@ export const earliestDuePart = ({ parts = [] }: OrderView): Part | undefined =>
 /** Merge pages of orders without duplicates. Dangers come first; otherwise the order is kept. */
 export function mergeOrderPages(pages: (OrderPage | null | undefined)[]): OrderView[] {
   const all = new Map(pages.flatMap(page => page?.items ?? []).map(order => [order.order_id, order]))
-  return [...all.values()].sort((a, b) => Number(!!b.danger) - Number(!!a.danger))
+  return [...all.values()].sort(dangersFirst)
 }
 
 /** Return the name and duty phone of the unit to call about an order. */

@@ -33,7 +33,7 @@ import { describeErrandState, lastUnsentStep } from './errand'
 // What a grid worker has to do today: places to check, households to visit, promises to keep.
 
 const checksQuery = hasRole('grid_worker') ? useListQuery(url('/desks/checks', { order: 'due' })) : null
-const dangersQuery = checksQuery && useListQuery(url('/cases', { live_danger: true }))
+const dangersQuery = checksQuery && useListQuery(url('/cases', { live_danger: true, order: 'due' }))
 const roundQuery = useQuery(() => '/round')
 const volunteering = useQuery(() => '/volunteers').data
 const applicantCount = computed(

@@ -13,7 +13,7 @@ const LockScreen = lazyPage(loadScreen)
 const preloadTimer = setTimeout(() => loadScreen().catch(() => {}), PRELOAD_MS)
 onUnmounted(() => clearTimeout(preloadTimer))
 
-const dangers = useIdleLock()
+const { dangers, certainty } = useIdleLock()
 watchEffect(onCleanup => {
   document.body.classList.toggle('locked', covered)
   onCleanup(() => document.body.classList.remove('locked'))
@@ -21,7 +21,7 @@ watchEffect(onCleanup => {
 </script>
 
 <template>
-  <LockScreen v-if="covered" :dangers="dangers" />
+  <LockScreen v-if="covered" :dangers="dangers" :certainty="certainty" />
 </template>
 
 <style>

@@ -2,11 +2,12 @@
 import { onMounted, onUnmounted, ref } from 'vue'
 import { hasRole } from '../../session/session'
 import SignIn from '../SignIn.vue'
+import type { Certainty } from '../../ui/danger/certainty'
 import LockedDangers from './LockedDangers.vue'
 import { t } from './words'
 
 /** Covers a locked desk. It cannot be closed, except by signing in. */
-defineProps<{ dangers: number | null }>()
+defineProps<{ dangers: number | null; certainty: Certainty }>()
 
 const dialog = ref<HTMLDialogElement>()
 const open = () => dialog.value?.open || dialog.value?.showModal()
@@ -27,7 +28,7 @@ onUnmounted(() => otherDialogs.disconnect())
     <SignIn unlocks>
       <h2>{{ t.locked }}</h2>
       <p class="soft">{{ t.lockedHow }}</p>
-      <LockedDangers v-if="hasRole('dispatcher')" :count="dangers" />
+      <LockedDangers v-if="hasRole('dispatcher')" :count="dangers" :certainty="certainty" />
     </SignIn>
   </dialog>
 </template>

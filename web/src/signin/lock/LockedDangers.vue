@@ -1,17 +1,23 @@
 <script setup lang="ts">
 import { useDangersInTitle } from '../../danger/title'
 import { t as dangerWords } from '../../danger/words'
+import type { Certainty } from '../../ui/danger/certainty'
 import { useAlarm } from './alarm'
 import { t } from './words'
 
-/** A locked dispatcher's alarm. It knows only how many dangers wait; null if the server does not say. */
-const { count } = defineProps<{ count: number | null }>()
+/** A locked dispatcher's alarm. It knows only how many dangers wait, and their look; null if the server does not say. */
+const { count, certainty } = defineProps<{ count: number | null; certainty: Certainty }>()
 const isMuted = useAlarm(() => !!count)
-useDangersInTitle(() => count ?? 0)
+useDangersInTitle(
+  () => count ?? 0,
+  () => certainty,
+)
 </script>
 
 <template>
-  <p v-if="count" class="card alarm" role="alert">{{ t.signInFor(dangerWords.dangers(count)) }}</p>
+  <p v-if="count" class="card alarm" :data-certainty="certainty" role="alert">
+    {{ t.signInFor(dangerWords.waiting[certainty](count)) }}
+  </p>
   <p v-else-if="count === null" class="fault" role="alert">{{ t.alarmUnavailable }}</p>
   <p v-else-if="!isMuted" class="soft">{{ t.alarmIsOn }}</p>
   <p v-if="isMuted" class="fault">{{ t.clickForSound }}</p>
@@ -19,7 +25,7 @@ useDangersInTitle(() => count ?? 0)
 
 <style scoped>
 .alarm {
-  background: var(--seal);
+  background: var(--danger);
   color: var(--paper);
   font-size: var(--size-l);
   font-weight: 650;

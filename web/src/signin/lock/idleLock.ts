@@ -7,16 +7,18 @@ import type { DeskLock } from '../../api/types'
 import { flushOutbox } from '../../outbox/outbox'
 import { eraseCopies } from '../../session/erasure'
 import { isLockDue, loadDeadline, saveDeadline } from '../../session/lockDeadline'
+import type { Certainty } from '../../ui/danger/certainty'
 
 const PATH = '/sessions/current/lock'
 const INPUT_EVENTS = ['keydown', 'input', 'pointerdown', 'pointermove', 'wheel']
 const CHECK_MS = 5000
 const REPORT_MS = 20_000
 
-/** Keep `isLocked` current. Return the number of dangers that wait behind the lock, null if it is unknown. */
-export function useIdleLock(): Ref<number | null> {
+/** Keep `isLocked` current. Return the number of dangers that wait behind the lock, null if unknown, and their look. */
+export function useIdleLock(): { dangers: Ref<number | null>; certainty: Ref<Certainty> } {
   const owner = callerId()
   const dangers = shallowRef<number | null>(0)
+  const certainty = shallowRef<Certainty>('certain')
   let lastRequestId = 0
   let lastResponseId = 0
   let reportedAt = Date.now()
@@ -27,6 +29,7 @@ export function useIdleLock(): Ref<number | null> {
     if (requestId < lastResponseId || callerId() !== owner) return
     lastResponseId = requestId
     dangers.value = lock && lock.dangers
+    certainty.value = lock?.only_possible ? 'possible' : 'certain'
     // Only the server unlocks.
     isLocked.value = lock ? lock.locks_in_s === 0 : isLocked.value || isLockDue(owner)
     if (!lock) return
@@ -68,5 +71,5 @@ export function useIdleLock(): Ref<number | null> {
     document.removeEventListener('visibilitychange', check)
     for (const name of INPUT_EVENTS) removeEventListener(name, reportActivity, { capture: true })
   })
-  return dangers
+  return { dangers, certainty }
 }

@@ -1,11 +1,13 @@
 <script setup lang="ts">
+import type { Certainty } from './certainty'
+
 /** A banner that links to cases of danger to life. Screen readers announce it when `text` is set. */
-defineProps<{ text: string; action: string; href: string }>()
+defineProps<{ text: string; action: string; href: string; certainty: Certainty }>()
 </script>
 
 <template>
   <div aria-live="assertive" class="unprinted">
-    <a v-if="text" :href="href">
+    <a v-if="text" :href="href" class="danger-box" :data-certainty="certainty">
       {{ text }} ·
       <u>{{ action }}</u>
     </a>
@@ -16,9 +18,7 @@ defineProps<{ text: string; action: string; href: string }>()
 a {
   display: block;
   padding: var(--gap-2) var(--gap-4);
-  border-left: 6px solid var(--seal);
-  background: var(--seal-pale);
-  color: var(--seal);
+  color: var(--danger);
   font-weight: 650;
   text-decoration: none;
 }

@@ -1,0 +1,116 @@
+import { expect, test, vi } from 'vitest'
+import { type Component, h, nextTick } from 'vue'
+import { refreshAll } from '../src/api/query'
+import type { CasePage, OrderPage, TriageItem } from '../src/api/types'
+import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
+import PendingDangers from '../src/danger/PendingDangers.vue'
+import CockpitDangers from '../src/desk/cockpit/Dangers.vue'
+import IncidentRows from '../src/desk/incidents/CaseRows.vue'
+import { toQueueRows } from '../src/desk/queue/cases'
+import QueueList from '../src/desk/triage/QueueList.vue'
+import { buildRows, type Task } from '../src/desk/triage/rows'
+import { provideTriage } from '../src/desk/triage/state'
+import { mergeOrderPages } from '../src/desk/urging/overdue'
+import PhoneRows from '../src/phone/CaseRows.vue'
+import GridDangers from '../src/phone/round/GridDangers.vue'
+import LockedDangers from '../src/signin/lock/LockedDangers.vue'
+import { highestCertainty } from '../src/ui/danger/certainty'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor, waitUntil } from './waiting'
+
+vi.mock('../src/case/centre/CallInDanger.vue', () => ({ __esModule: true, default: () => null }))
+vi.mock('../src/signin/lock/alarm', () => ({ useAlarm: () => false }))
+
+const AT = '2026-03-02T01:00:00Z'
+const danger = (id: string, certain: boolean) => ({
+  case_id: id,
+  order_id: id,
+  text: id,
+  excerpt: id,
+  danger: true,
+  certain,
+  state: 'reported',
+  step: 1,
+  version: 1,
+  reported_at: AT,
+  since: AT,
+})
+const [SHOCK, LEAK] = [danger('触电', true), danger('翻水', false)]
+
+function showWith(items: object[], component: Component, props: Record<string, unknown> = {}) {
+  const { received } = fakeServer(() => json({ items }))
+  const page = document.createElement('div')
+  mount(page, component, props)
+  return {
+    page,
+    received,
+    asked: () => page.querySelector('[data-danger]')?.getAttribute('data-danger'),
+    looks: () => [...page.querySelectorAll<HTMLElement>('[data-certainty]')].map(each => each.dataset.certainty),
+  }
+}
+
+test.each<[string, Component, (items: object[]) => Record<string, unknown>]>([
+  ['the alarm', DangerAlarm, () => ({})],
+  ["the dispatcher's banner", PendingDangers, () => ({})],
+  ["the grid worker's banner", GridDangers, () => ({})],
+  ['a locked desk', LockedDangers, items => ({ count: items.length, certainty: highestCertainty(items) })],
+  ['the cockpit', CockpitDangers, dangers => ({ dangers })],
+  ["an incident's page", IncidentRows, cases => ({ cases })],
+  ["a phone's list", PhoneRows, items => ({ page: { items } })],
+])('%s draws a possible danger unlike a certain one', async (_name, component, propsOf) => {
+  const possible = showWith([LEAK], component, propsOf([LEAK]))
+  await waitFor(() => expect(new Set(possible.looks())).toEqual(new Set(['possible'])))
+  expect(possible.page.textContent).toContain('待核实')
+  const both = showWith([SHOCK, LEAK], component, propsOf([SHOCK, LEAK]))
+  refreshAll()
+  await waitFor(() => expect(both.looks()[0]).toBe('certain'))
+})
+
+test("a desk's rows keep the certainty, and a danger from an earlier release counts as certain", () => {
+  const items = [LEAK, { ...SHOCK, certain: undefined }, { ...LEAK, danger: false }]
+  const rows = toQueueRows({ items } as unknown as CasePage)
+  expect(rows.map(row => row.certainty)).toEqual(['possible', 'certain', undefined])
+})
+
+test('an overdue certain danger stands before a possible one, and that before a denied one', () => {
+  const reports = [{ ...danger('没事', false), danger_denied: true }, LEAK] as unknown as TriageItem[]
+  const overdue: Task = { kind: 'overdue', caseId: '触电', title: '', detail: '', danger: true, certain: true }
+  expect(buildRows(reports, [overdue], () => false).map(row => row.key)).toEqual(['overdue 触电', '翻水', '没事'])
+  const pages = [{ items: [LEAK] }, { items: [SHOCK] }] as unknown as OrderPage[]
+  expect(mergeOrderPages(pages).map(order => order.order_id)).toEqual(['触电', '翻水'])
+})
+
+test('the next report is not a possible danger while a certain one waits above it', async () => {
+  let triage!: ReturnType<typeof provideTriage>
+  function setup() {
+    triage = provideTriage()
+    return () => h(QueueList, { keepsPageScroll: false })
+  }
+  const { looks } = showWith([SHOCK, LEAK, danger('异响', false)], { setup })
+  await waitUntil(() => triage.queue.currentReport)
+  triage.queue.open('翻水')
+  expect(triage.queue.nextReportId(['翻水'])).toBe('触电')
+  expect(new Set(looks())).toEqual(new Set(['certain', 'possible']))
+})
+
+test('the alarm does not open on a selected leak while an electrocution waits, but shows it on request', async () => {
+  const { page, asked } = showWith([SHOCK, LEAK], DangerAlarm, { selectedIds: ['翻水'] })
+  expect(await waitUntil(asked)).toBe('触电')
+  page.querySelector<HTMLElement>('.other-dangers button')!.click()
+  await nextTick()
+  expect(asked()).toBe('翻水')
+})
+
+test('a certain danger takes the place of a possible one, and a press meant for that does not dismiss it', async () => {
+  const items = [LEAK]
+  const { page, asked, received } = showWith(items, DangerAlarm)
+  await waitUntil(asked)
+  items.unshift(SHOCK)
+  refreshAll()
+  await waitFor(() => expect(asked()).toBe('触电'))
+  const dismiss = await waitUntil(() => page.querySelector<HTMLElement>('.main + button:not([disabled])'))
+  dismiss.click()
+  await waitUntil(() => page.querySelector('.which[role=alert]'))
+  expect(received.filter(({ method }) => method === 'POST')).toEqual([])
+})
