@@ -9,7 +9,7 @@ from pathlib import Path
 import click
 
 from bench.cells import running_cell
-from bench.texts import calls, letters
+from bench.texts import calls, form, letters
 from bench.texts.district import District, Row
 from chassis.data.engine import Database
 from demo.users import Users
@@ -47,6 +47,14 @@ def measure_letters(file: Path) -> None:
     with _new_district() as district:
         for line in letters.measure(district, _read(file)):
             click.echo(line)
+
+
+@main.command("form")
+@click.argument("files", type=_FILE, nargs=-1, required=True)
+def measure_form(files: tuple[Path, ...]) -> None:
+    """Texts have the codes that fit in `category`. Needs no cell, but run `./qiaotou web` once before."""
+    for line in form.measure([row for each in files for row in _read(each)]):
+        click.echo(line)
 
 
 def _read(path: Path) -> list[Row]:

@@ -5,10 +5,10 @@ import { preloadComponent } from '../lib/preload'
 import { entries } from '../outbox/outbox'
 import { categories } from '../session/session'
 import Sheet from '../ui/Sheet.vue'
-import { likelyCategories } from '../words/likely'
+import { clearCategory, likelyCategories } from '../words/likely'
 import { nameOf, words } from '../words/words'
 
-/** A report's optional category. The best match for its text is suggested, but only sent if it is accepted. */
+/** A report's optional category. A clear match for its text is offered, but only sent if it is accepted. */
 const props = defineProps<{ options: CategoryView[]; text: string }>()
 const selectedCode = defineModel<string | null>({ required: true })
 const Finder = preloadComponent(() => import('../ui/Finder.vue'))
@@ -16,11 +16,15 @@ const isChoosing = ref(false)
 
 const findOption = (code: unknown) => props.options.find(option => option.code === code)
 const matchCategories = (text: string) => likelyCategories(text, props.options)
-const suggestion = computed(() => findOption(matchCategories(props.text)[0]))
+const suggestion = computed(() => findOption(clearCategory(props.text, props.options)))
 
 /** Matches for the text come first, then the categories of the user's recent reports. */
 const items = computed(() => {
-  const preferredCodes = [...matchCategories(props.text), ...entries.value.map(({ body }) => body.category)]
+  const preferredCodes = [
+    suggestion.value?.code,
+    ...matchCategories(props.text),
+    ...entries.value.map(({ body }) => body.category),
+  ]
   const sorted = new Set([...preferredCodes.flatMap(code => findOption(code) ?? []), ...props.options])
   const groupName = ({ parent }: CategoryView) => nameOf(categories.value.find(({ code }) => code === parent))
   return [

@@ -50,3 +50,70 @@ export function rankCategories(text: string, categories: Category[]): string[] {
     .sort((one, other) => other.score - one.score)
     .map(({ code }) => code)
 }
+
+/**
+ * From this share up, a guess is right at least four times in five on real calls and letters; just below, it is not.
+ * Measure again when the words or the model change: docs/developer/benchmarks.md, "Real texts".
+ */
+export const LEAST_OFFERED_SHARE = 0.8
+
+// The model is that of a cell which has learned nothing: `from_samples` in services/intake/suggestion/linear.py.
+
+/** People name their matter early, so only so many characters are read. */
+const OPENING_SPAN = 300
+/** With this factor on cosines, a guess's share is about how often it is right. */
+const SHARPNESS = 25
+
+type Vector = Map<string, number>
+
+/** Count a text's letters and pairs of letters. */
+function countFeatures(text: string): Vector {
+  const counts: Vector = new Map()
+  for (const run of text
+    .slice(0, OPENING_SPAN)
+    .toLowerCase()
+    .match(/\p{L}+/gu) ?? []) {
+    const letters = [...run]
+    const pairs = letters.slice(1).map((letter, index) => letters[index] + letter)
+    for (const feature of [...letters, ...pairs]) counts.set(feature, (counts.get(feature) ?? 0) + 1)
+  }
+  return counts
+}
+
+/** Return the TF-IDF vector of the known features, scaled to length 1. */
+function weigh(counts: Vector, rarities: Vector): Vector {
+  const known = [...counts].filter(([feature]) => rarities.has(feature))
+  const values = known.map(([feature, times]) => (1 + Math.log(times)) * rarities.get(feature)!)
+  const length = Math.hypot(...values)
+  return new Map(known.map(([feature], index) => [feature, values[index]! / length]))
+}
+
+function buildModel(categories: Category[]): { rarities: Vector; samples: Vector[] } {
+  const counts = categories.map(({ code, name_zh }) =>
+    countFeatures([...new Set([name_zh, ...(PHRASES_BY_CATEGORY.get(code) ?? [])])].join(' ')),
+  )
+  const uses: Vector = new Map()
+  for (const feature of counts.flatMap(each => [...each.keys()])) uses.set(feature, (uses.get(feature) ?? 0) + 1)
+  const rarities = new Map([...uses].map(([feature, n]) => [feature, 1 + Math.log((1 + counts.length) / (1 + n))]))
+  return { rarities, samples: counts.map(each => weigh(each, rarities)) }
+}
+
+const models = new WeakMap<Category[], ReturnType<typeof buildModel>>()
+
+/** Return the likeliest category of a report with its share of the odds, or null if no word points to any. */
+export function guessCategory(text: string, categories: Category[]): { code: string; share: number } | null {
+  if (!models.has(categories)) models.set(categories, buildModel(categories))
+  const { rarities, samples } = models.get(categories)!
+  const typed = [...weigh(countFeatures(text), rarities)]
+  if (!typed.length) return null
+  const cosines = samples.map(sample => typed.reduce((sum, [key, value]) => sum + value * (sample.get(key) ?? 0), 0))
+  const best = Math.max(...cosines)
+  const odds = cosines.reduce((sum, cosine) => sum + Math.exp(SHARPNESS * (cosine - best)), 0)
+  return { code: categories[cosines.indexOf(best)]!.code, share: 1 / odds }
+}
+
+/** Return the code of the category that a report's form may offer unasked, if any. */
+export function suggestCategory(text: string, categories: Category[]): string | undefined {
+  const guess = guessCategory(text, categories)
+  return guess && guess.share >= LEAST_OFFERED_SHARE ? guess.code : undefined
+}
