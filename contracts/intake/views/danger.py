@@ -114,8 +114,8 @@ class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
         bool | UnsetType,
         described(
             "True for a danger to everybody nearby, which the community may read. False for a danger to a "
-            "person, which is private even if a public rule matches too. If absent, the built-in rule of this "
-            "name decides; without one, the danger is private unless a public rule matches too."
+            "person, which is private even if a public rule matches too. If absent, the built-in rule of "
+            "this name decides; without one, the danger is private unless a public rule matches too."
         ),
     ] = UNSET
 

@@ -54,8 +54,8 @@ class UnreadableRule(Refusal):
 class Recognition(NamedTuple):
     """The words that indicate a danger, and the matching rule; `rule` is None if the model found them.
 
-    It is `certain` if a rule matches in a short text, or if a long one also calls for help. `public` is false if
-    any matching rule says so, and None if none says.
+    It is `certain` if a rule matches in a short text, or if a long one also calls for help.
+    `public` is false if any matching rule says so, and None if none says.
     """
 
     words: str
