@@ -1,2 +1,0 @@
-import{Go as e,Ho as t,eo as n,io as r,lo as i,lr as a,pr as o,ro as s,xo as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=o(i({__name:`NumberWarning`,props:{texts:{}},setup(i){let o=i,l=n(()=>u(o.texts.join(`
-`)));return(n,i)=>l.value.length?(c(),r(`p`,d,e(t(a).hasNumber(l.value)),1)):s(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

@@ -1,1 +1,0 @@
-import{Hi as e,Vi as t,io as n,lo as r,xo as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=r({__name:`RedirectToTable`,setup(r){return t(a(e.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,t)=>(i(),n(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Vi as e,io as t,lo as n,xo as r}from"./common-5302.js";var i=n({__name:`ReportRedirect`,setup(n){return e(`/cockpit/review`,`replaceState`),(e,n)=>(r(),t(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Go as e,Ho as t,io as n,lo as r,so as i,to as a,xo as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=r({__name:`Representatives`,setup(r){return(r,d)=>(o(),n(`article`,l,[a(`h2`,null,e(t(s).register),1),a(`p`,u,e(t(s).registerHow),1),i(c)]))}});export{d as default};

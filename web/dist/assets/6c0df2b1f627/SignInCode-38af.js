@@ -1,1 +1,0 @@
-import{Go as e,Ho as t,io as n,lo as r,to as i,xo as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(a(),n(`p`,s,[i(`strong`,null,e(r.code?t(o).code(r.code):t(o).noCodes),1)]))}});export{c as default};

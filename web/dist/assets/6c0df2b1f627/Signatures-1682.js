@@ -1,1 +1,0 @@
-import{Co as e,Go as t,Za as n,io as r,lo as i,pr as a,xo as o}from"./common-5302.js";var s=a(i({__name:`Signatures`,props:{lines:{}},setup(i){return(a,s)=>(o(),r(`ul`,null,[(o(!0),r(n,null,e(i.lines,(e,n)=>(o(),r(`li`,{key:n},t(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

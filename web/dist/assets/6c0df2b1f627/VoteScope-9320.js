@@ -1,1 +1,0 @@
-import{Go as e,Ho as t,io as n,ka as r,lo as i,ro as a,xo as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=i({__name:`VoteScope`,props:{vote:{}},setup(i){return(l,u)=>{var d;return(d=i.vote.concerned)!=null&&d.length?(o(),n(`p`,c,e(t(s).concerned(i.vote.concerned.map(t(r)))),1)):a(``,!0)}}});export{l as t};

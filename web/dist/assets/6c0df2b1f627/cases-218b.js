@@ -1,1 +1,0 @@
-import{n as e}from"./deadlines-8e9c.js";import{Aa as t,S as n,wr as r}from"./common-5302.js";function i(i,a=()=>``){return((i==null?void 0:i.items)??[]).map(o=>({key:o.case_id,title:n(o.excerpt,o.category),note:[t(i==null?void 0:i.names,o.grid),r(Date.parse(o.reported_at))].join(` · `),due:e(o.due_at),isDanger:o.danger,status:a(o)}))}export{i as t};

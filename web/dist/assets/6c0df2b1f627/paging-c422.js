@@ -1,1 +1,0 @@
-import{eo as e,jo as t}from"./common-5302.js";var n=t=>({error:e(()=>{var e;return((e=t.find(e=>e.error.value))==null?void 0:e.error.value)??null}),async refresh(){await Promise.all(t.map(e=>e.refresh()))},hasMore:()=>t.some(e=>e.hasMore()),more:()=>t.filter(e=>e.hasMore()).forEach(e=>e.more())});function r(e,n){t(()=>{n()&&e.hasMore()&&e.more()})}export{r as n,n as t};
