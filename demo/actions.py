@@ -13,9 +13,10 @@ from contracts.department import (
 from contracts.dispatch.commands import StatementKind
 from demo.conference import Conference
 from demo.departments import Departments
+from demo.plans.case_builder import DISPATCHER
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import Slot
-from demo.users import API, Users
+from demo.users import API, Users, waits_for_reading
 
 # Requests about a case, by the last part of their path.
 _TO_CASE = {
@@ -87,6 +88,9 @@ class ActionExecutor:
             case ActionKind.REPORT:
                 receipt = self._post("/cases", self._request_body(action), action.by, key)
                 self._case_ids[case.key] = receipt["case_id"]
+                if waits_for_reading(action.body, receipt):
+                    chosen = {"category": action.body["category"]}
+                    self._post(f"{self._case_path(case)}/classification", chosen, DISPATCHER, f"{key}:read")
             case ActionKind.SPOT:
                 self._case_ids[case.key] = self._settle_on_spot(action, key)
             case ActionKind.MEDIATE_AT_DOOR:

@@ -4,6 +4,7 @@ import threading
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from contextlib import closing
+from typing import Any
 
 from demo.http_client import Client
 from demo.pictures import SIZE, content_of, file_name
@@ -96,3 +97,9 @@ class Users:
             key=user_and_name.replace(" ", ":"),
         )
         return str(media["media_id"])
+
+
+def waits_for_reading(report: Mapping[str, Any], receipt: Mapping[str, Any]) -> bool:
+    """Return whether a report only needs a dispatcher to confirm its category, because it names a post."""
+    is_delicate = receipt.get("danger") or receipt.get("confidential")
+    return receipt["state"] == "reported" and bool(report.get("category")) and not is_delicate

@@ -10,7 +10,7 @@ from demo.plans import texts
 from demo.plans.sample_case import Turn
 from demo.samples.journal import Journal
 from demo.samples.sessions import PATIENCE_S
-from demo.users import API, Users
+from demo.users import API, Users, waits_for_reading
 
 JSON = dict[str, Any]
 REPORTS = ("report", "describe", "confide", "spot")
@@ -82,7 +82,17 @@ class TurnTaker:
         token = self._users.token(self._case.login(self._case.reporter if role == "reporter" else role))
         post = partial(self._users.client.post, token=token, key=f"first:{key}")
         if step in REPORTS:
-            return str(post(f"{API}{path}", fixed | self._report(step))["case_id"])
+            report = fixed | self._report(step)
+            receipt = post(f"{API}{path}", report)
+            if waits_for_reading(report, receipt):
+                path, chosen = (
+                    f"{API}/cases/{receipt['case_id']}/classification",
+                    {"category": report["category"]},
+                )
+                self._users.client.post(
+                    path, chosen, token=self._users.token("dispatcher"), key=f"first:{key}:read"
+                )
+            return str(receipt["case_id"])
         ids = {"case": self._journal[self._case.key]}
         if path.startswith(_ORDER):
             ids["order"] = self._order_id(ids["case"], token, is_new=step == "sign")
