@@ -30,6 +30,19 @@ def inherit(case: Case, source: Case) -> Case:
     )
 
 
+def quoting(case: Case, source: Case) -> Case:
+    """Keep a danger at the centre if it quotes words that its `source` holds back from the community.
+
+    Its rescuer reads them, and the grid worker gets kind and place.
+    """
+    is_held = source.privacy.held is not None or (source.may_accuse_unread and not source.is_pressing)
+    if not is_held or case.is_personal_danger:
+        return case
+    own = case.privacy.inherited
+    inherited = replace(own, audience=narrowest(own.audience, Audience.CENTRE))
+    return replace(case, privacy=replace(case.privacy, inherited=inherited))
+
+
 def has_more_to_pass_on(case: Case, before: Case) -> bool:
     """Return whether a step has narrowed a case's audience, or named its accused."""
     if case.lasting_audience is CaseAudience.COMMUNITY:

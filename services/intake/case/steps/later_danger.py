@@ -11,7 +11,7 @@ from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
 from services.intake.case.case import Case, Outcome
 from services.intake.case.lifecycle import UNRESOLVED, By, State, Step
-from services.intake.case.steps import danger, guests, splitting
+from services.intake.case.steps import danger, guests, inheritance, splitting
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
 from services.intake.danger.recogniser import Recognition
 
@@ -37,7 +37,7 @@ def report(
     case = step.case
     second = second._replace(text=_with_first_report(second.text, case))
     new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
-    new = danger.flag_report(new, found, now=now)
+    new = inheritance.quoting(danger.flag_report(new, found, now=now), case)
     if case.beyond_limit:
         new = guests.held_for_dispatcher(new, Allowance.FLOODED, now=now)
     first = with_link(step, new)._replace(

@@ -11,7 +11,7 @@ from contracts.intake.views.danger import DangerStatus
 from services.intake.case.case import Actor, Case, Outcome, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
-from services.intake.case.steps import danger, later_danger, splitting
+from services.intake.case.steps import danger, inheritance, later_danger, splitting
 from services.intake.case.steps.classification import waits_for_dispatcher
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
 from services.intake.danger.recogniser import Recogniser, Recognition
@@ -68,7 +68,7 @@ def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: d
         alarm=replace(case.current_alarm, possible=False, denied=False),
         rescue_of=case.case_id,
     )
-    evidence = splitting.report_evidence(case)
+    new, evidence = inheritance.quoting(new, case), splitting.report_evidence(case)
     if case.is_complaint:
         # Kind and place, without the accusation.
         kind = case.current_alarm.kind or rescuer.name
