@@ -1,6 +1,5 @@
 """Command handlers for answers, additions and objections, whose words may tell of a danger to life."""
 
-from functools import partial
 from operator import attrgetter
 
 import msgspec
@@ -30,7 +29,7 @@ def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
     case = load_for_command(uow, command.case_id)
     found = _danger_in(command.text, uow, is_disputed=later_danger.is_disputed(case, uow.principal))
     step = corrections.add_text(case, command, uow.principal, recognised=found, now=uow.now)
-    _tell_rescuer(case, command, uow)
+    _tell_rescuer(case, command, found, uow)
     return _save_words(step, found, step.case.additions[-1].text, command.evidence, uow)
 
 
@@ -38,7 +37,7 @@ def answer_question(command: AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
     """上报人补充: record the reporter's answer."""
     case, found = load_for_command(uow, command.case_id), _danger_in(command.text, uow)
     step = triage.answer_question(case, command, uow.principal, recognised=found, now=uow.now)
-    _tell_rescuer(case, command, uow)
+    _tell_rescuer(case, command, found, uow)
     return _save_words(step, found, command.text, command.evidence, uow)
 
 
@@ -60,15 +59,27 @@ def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Reco
     return (found or Recognition(""))._replace(certain=True) if is_disputed else found
 
 
-def _tell_rescuer(case: Case, said: AddText | AnswerQuestion, uow: UnitOfWork) -> None:
+def _tell_rescuer(
+    case: Case, said: AddText | AnswerQuestion, found: Recognition | None, uow: UnitOfWork
+) -> None:
     if case.is_complaint:
         return
     addition = AddText(
         command_id=said.command_id, case_id=said.case_id, text=said.text, evidence=said.evidence
     )
-    rescues.pass_on(
-        case, partial(corrections.add_text, command=addition, principal=uow.principal, now=uow.now), uow
-    )
+
+    def add(rescue: Case) -> Outcome:
+        return _screened(corrections.add_text(rescue, addition, uow.principal, now=uow.now), found, uow)
+
+    rescues.pass_on(case, add, uow)
+
+
+def _screened(step: Outcome, found: Recognition | None, uow: UnitOfWork) -> Outcome:
+    """Hold a step's words if they tell of a danger to a person, and their case is none."""
+    if found is None or not found.words or found.public or step.case.is_personal_danger:
+        return step
+    before = load_for_command(uow, step.case.case_id)
+    return step._replace(case=screening.screen_step(step, before, tells_of_person=True))
 
 
 def save_objection(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
@@ -93,9 +104,7 @@ def _save_danger(
     def covers(case: Case) -> bool:
         return later_danger.is_live(case) and not case.danger_denied
 
-    if found.words and not found.public and not step.case.is_personal_danger:
-        before = load_for_command(uow, step.case.case_id)
-        step = step._replace(case=screening.screen_step(step, before, tells_of_person=True))
+    step = _screened(step, found, uow)
     siblings = (load_for_command(uow, each) for each in step.case.split_with)
     if covers(_main_case(step.case, uow)):
         receipt = save(step, uow)
