@@ -79,9 +79,13 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
 
 
 def after_reading(case: Case) -> dict[str, object]:
-    """Return the field changes for a report that is now known, with all that was added to it."""
-    is_waiting = case.privacy.unread or case.privacy.held is not None
-    return {"privacy": replace(case.privacy, unread=False, held=None)} if is_waiting else {}
+    """Return the field changes for a report that is now known, with the added words that waited for that.
+
+    Words that are held only as a danger to a person stay so: a category does not make them public.
+    """
+    held = case.privacy.held
+    privacy = replace(case.privacy, unread=False, held=None if held is None or held.name_post else held)
+    return {} if privacy == case.privacy else {"privacy": privacy}
 
 
 def _extended(held: HeldWords, step: Outcome, before: Case, said: list[Entry], *, waits: bool) -> HeldWords:
