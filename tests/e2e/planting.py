@@ -23,7 +23,7 @@ from tests.support import clock
 
 API, COMMUNITY, GRID, CATEGORY = "/api/v1", "c02", "c02-g06", "0202"
 HOME, NEXT_DOOR = (f"{GRID}-s60-d6-h{flat}" for flat in (502, 501))
-ADDRESS = "60号楼6单元502"
+BUILDING, ADDRESS = (f"{GRID}-s60", "60号楼"), "60号楼6单元502"
 CHANGES = f"{API}/changes"
 
 # What is planted. The neighbour's report is merged into the reporter's.
@@ -38,9 +38,11 @@ HELP_ADDRESS = "address of the request for help"
 # Kinds of objects that the scene does not make. Any other unknown parameter is tried with every planted id.
 NOT_PLANTED = {
     *("assembly_id", "hearing_id", "topic_id", "vote_id", "roll_id", "reorganisation_id"),
-    *("consultation_id", "small_hearing_id", "task_id", "incident_id", "election_id"),
+    *("consultation_id", "small_hearing_id"),
     *("export_id", "import_id", "job_id", "upload_id", "message_id", "problem_id"),
 }
+# Only the scene of `private_matters.py` makes these.
+_OF_PRIVATE_MATTERS = {"task_id", "incident_id", "election_id"}
 
 
 class Words(NamedTuple):
@@ -103,16 +105,23 @@ class Reader:
 
 
 class Scene:
-    """A flat in which private things were said, and the people around it."""
+    """A flat in which private things were said, and the people around it.
 
-    searchable = (REPORT, ANSWER, MERGED)
+    A case or an order in `files` is asked for these files alone. The building of a case in `at_home` is as
+    private as the planted address that is named there.
+    """
+
+    searchable: tuple[str, ...] = (REPORT, ANSWER, MERGED)
     task = recording_sha256 = ""
 
     def __init__(self, district: District, streams: ExitStack) -> None:
         self.district, self._streams = district, streams
         self.clerk, self.operator = district.person(f"clerk-{COMMUNITY}"), district.person("operator")
         self.today: str = self.clerk.get("/round").json()["today"]
-        self.words = WORDS
+        self.words: dict[str, tuple[str, ...]] = dict(WORDS)
+        self.photos = dict(PHOTOS)
+        self.files: dict[str, list[str]] = {}
+        self.at_home: dict[str, str] = {}
         self.ids: dict[str, list[str]] = defaultdict(list)
         self.readers: dict[str, Reader] = {}
         self.searched: set[str] = set()
@@ -148,8 +157,8 @@ class Scene:
     def values(self) -> dict[str, list[Any]]:
         """What is tried for a parameter, by its name."""
         return {
+            **{name: [str(uuid4())] for name in NOT_PLANTED | _OF_PRIVATE_MATTERS},
             **self.ids,
-            **{name: [str(uuid4())] for name in NOT_PLANTED},
             **{name: ["none"] for name in ("name", "page", "table", "kind", "rest", "other")},
             "person_id": [self.id_of(each) for each in ("reporter", "principal") if each in self.readers],
             "account_id": [self.id_of("reporter")],
@@ -175,22 +184,22 @@ class Scene:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
-            f"{API}/cases/search": {"q": self.words[REPORT].name},
-            f"{API}/department/orders/search": {"q": self.words[REPORT].name},
-            f"{API}/calls/search": {"q": self.words[REPORT].name},
+            f"{API}/cases/search": {"q": WORDS[REPORT].name},
+            f"{API}/department/orders/search": {"q": WORDS[REPORT].name},
+            f"{API}/calls/search": {"q": WORDS[REPORT].name},
             f"{API}/calls/progress": {"number": self.ids["number"][0]},
-            f"{API}/questions/search": {"q": self.words[REPORT].name},
-            f"{API}/answers/search": {"text": self.words[REPORT].name},
-            f"{API}/history/search": {"q": self.words[REPORT].name},
+            f"{API}/questions/search": {"q": WORDS[REPORT].name},
+            f"{API}/answers/search": {"text": WORDS[REPORT].name},
+            f"{API}/history/search": {"q": WORDS[REPORT].name},
             f"{API}/topics/subjects/search": {"text": "库房给谁用"},
-            f"{API}/decided-work/search": {"q": self.words[REPORT].name},
-            f"{API}/cases/nearby": {"text": self.words[REPORT].name},
-            f"{API}/cases/table": {"q": self.words[REPORT].name},
+            f"{API}/decided-work/search": {"q": WORDS[REPORT].name},
+            f"{API}/cases/nearby": {"text": WORDS[REPORT].name, "grid": GRID},
+            f"{API}/cases/table": {"q": WORDS[REPORT].name},
             f"{API}/cases/table/ids": {},
             f"{API}/sign-ins/search": {},
             f"{API}/tasks/<uuid:task_id>/names": {},
             f"{API}/cases/table/rows": {"case_ids": self.ids["case_id"]},
-            f"{API}/desks/triage/search": {"q": self.words[REPORT].name},
+            f"{API}/desks/triage/search": {"q": WORDS[REPORT].name},
             f"{API}/cases/<uuid:case_id>/danger/contact": {},
             f"{API}/cases/<uuid:case_id>/question/contact": {},
             f"{API}/cases/<uuid:case_id>/outcome/contact": {},
@@ -205,10 +214,10 @@ class Scene:
             f"{API}/cases/<uuid:case_id>/contact": {},
             f"{API}/cases/<uuid:case_id>/persons": {},
             f"{API}/announcements/preview": {"places": [GRID], "text": "今晚停水两小时，请提前储水。"},
-            f"{API}/people/callers": {"phone": self.words[REPORT].number},
+            f"{API}/people/callers": {"phone": WORDS[REPORT].number},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/elections/<uuid:election_id>/rulings/names": {},
-            f"{API}/electors/search": {"community": COMMUNITY, "q": self.words[REPORT].name},
+            f"{API}/electors/search": {"community": COMMUNITY, "q": WORDS[REPORT].name},
             f"{API}/round/residents/search": {"household": HOME, "with_facts": True},
             f"{API}/round/residents/<uuid:person_id>/phone": {},
             f"{API}/rolls/<uuid:roll_id>/names": {},
@@ -216,7 +225,7 @@ class Scene:
             f"{API}/residents/counts": {"filter": {}},
             f"{API}/residents/list": {"filter": {}, "columns": list(ListColumn), "purpose": "visits"},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
-            f"{API}/people/search": {"name": self.words[REPORT].name},
+            f"{API}/people/search": {"name": WORDS[REPORT].name},
             f"{API}/people/<uuid:person_id>/facts/reveal": {},
             f"{API}/people/<uuid:person_id>/data": reason,
             f"{API}/people/<uuid:person_id>/reveal": reason | {"fields": ["name", "phone", "address"]},
@@ -231,11 +240,15 @@ class Scene:
         stream.settimeout(0)
         self.readers[name] = Reader(person, account["account_id"], frozenset(account["roles"]), stream)
 
-    def _add_resident(self, name: str, household: str) -> None:
+    def registered(self, household: str) -> tuple[str, str]:
+        """Put somebody on the register; return their id and their phone number."""
         phone = new_phone()
         person = {"name": new_name("王"), "birthday": "1960-03-07", "phone": phone, "relation": "other"}
-        posted(self.clerk, "/people", person | {"household": household, "since": "2012-06-01"})
-        self._add(name, signed_in(self.district, phone))
+        entered = posted(self.clerk, "/people", person | {"household": household, "since": "2012-06-01"})
+        return entered["person_id"], phone
+
+    def _add_resident(self, name: str, household: str) -> None:
+        self._add(name, signed_in(self.district, self.registered(household)[1]))
 
     def _add_worker(self, name: str) -> None:
         login, base = f"worker.{uuid4().hex[:8]}", f"{self.district.base}{API}"
@@ -263,7 +276,7 @@ class Scene:
 
     def _report(self, name: str, planted: str) -> str:
         person = self.readers[name].person
-        words, photos = self.words[planted], self._photo(person, planted)
+        words, photos = WORDS[planted], self._photo(person, planted)
         if planted == REPORT:
             photos.append(self._recording(person))
         report = a_report(grid=GRID, category=None, text=words.text, address=words.flat, evidence=photos)
@@ -276,9 +289,9 @@ class Scene:
         dispatcher, reporter = self.district.person("dispatcher"), self.readers["reporter"].person
         case, duplicate = self._report("reporter", REPORT), self._report("merged reporter", MERGED)
         posted(dispatcher, f"/cases/{case}/question", {"question": "请问是哪一盏路灯?"})
-        answer = {"text": self.words[ANSWER].text, "evidence": self._photo(reporter, ANSWER)}
+        answer = {"text": WORDS[ANSWER].text, "evidence": self._photo(reporter, ANSWER)}
         posted(reporter, f"/cases/{case}/answer", answer)
-        posted(reporter, f"/cases/{case}/additions", {"text": self.words[REPORT].text})
+        posted(reporter, f"/cases/{case}/additions", {"text": WORDS[REPORT].text})
         posted(dispatcher, f"/cases/{case}/classification", {"category": CATEGORY})
         posted(dispatcher, f"/cases/{duplicate}/merge", {"master": case})
         posted(self.readers["supporter"].person, f"/cases/{case}/support", {})
@@ -292,8 +305,8 @@ class Scene:
     def _plant_proceedings(self) -> None:
         """Take an application and mediate a dispute for one resident; the neighbour is the other party."""
         self._add_resident("applicant", HOME)
-        applicant, said = self.id_of("applicant"), self.words[MEDIATION].text
-        application = {"item": "old-age", "applicant": applicant, "text": self.words[APPLICATION].text}
+        applicant, said = self.id_of("applicant"), WORDS[MEDIATION].text
+        application = {"item": "old-age", "applicant": applicant, "text": WORDS[APPLICATION].text}
         taken = posted(self.clerk, "/applications", application | {"household": HOME, "received": ["身份证"]})
         parties = [applicant, self.id_of("neighbour")]
         dispute = {
@@ -311,12 +324,12 @@ class Scene:
         self.ids["case_id"] += [taken["case_id"], case]
 
     def _plant_facts(self) -> None:
-        name, _, number = self.words[CONTACT]
+        name, _, number = WORDS[CONTACT]
         facts = {"needs_power": True, "emergency_name": name, "emergency_phone": number}
         posted(self.clerk, f"/people/{self.id_of('reporter')}/facts", facts)
 
     def _plant_diary(self) -> None:
-        worker, heard, errand = self.readers["worker"].person, self.words[DIARY].text, self.words[ERRAND]
+        worker, heard, errand = self.readers["worker"].person, WORDS[DIARY].text, WORDS[ERRAND]
         entry = {"household": HOME, "person_id": self.id_of("reporter"), "met": "spoke", "heard": heard}
         written = posted(worker, "/diary", entry | {"promise": heard, "promise_by": self.today})
         self.ids["entry_id"].append(written["entry_id"])
@@ -337,7 +350,7 @@ class Scene:
         posted(
             self.readers["worker"].person,
             f"/canvasses/{canvass}/answers",
-            given | {"note": self.words[DIARY].text},
+            given | {"note": WORDS[DIARY].text},
         )
 
     def _plant_request_for_help(self) -> None:
@@ -346,7 +359,7 @@ class Scene:
         for name in ("leader", "volunteer"):
             posted(self.readers[name].person, f"/volunteers/teams/{team}/members", {})
         posted(self.clerk, f"/volunteers/teams/{team}/leader", {"person_id": self.id_of("leader")})
-        request = {"place": HOME, "about": self.words[HELP].text, "on": self.today}
+        request = {"place": HOME, "about": WORDS[HELP].text, "on": self.today}
         self.task: str = posted(self.clerk, "/volunteers/tasks", request)["commitment_id"]
         self.ids["commitment_id"].append(self.task)
         posted(self.clerk, f"/volunteers/tasks/{self.task}/offer", {"team_id": team, "task": "帮老人换灯泡"})

@@ -24,11 +24,11 @@ from tests.e2e import http_client
 from tests.e2e.planting import (
     ADDRESS,
     API,
+    BUILDING,
     CHANGES,
     GRID,
     HELP_ADDRESS,
     HOME,
-    PHOTOS,
     RECORDING,
     UNWRITTEN,
     Scene,
@@ -91,11 +91,12 @@ class Search:
     """Reads everything that one session, or nobody's, can read; notes where it finds what was planted."""
 
     def __init__(self, scene: Scene, name: str) -> None:
-        self._scene, self._values = scene, scene.values
+        self._scene, self._values, self._bodies = scene, scene.values, scene.bodies
         self._reader = None if name == "public" else scene.readers[name]
         self._http = http_client.Client()
         if self._reader:
             self._http.headers["Authorization"] = f"Bearer {self._reader.person.token}"
+        self.words = scene.words
         self.found: dict[str, set[str]] = defaultdict(set)
 
     def run(self, routes: list[Route]) -> dict[str, set[str]]:
@@ -112,7 +113,7 @@ class Search:
         # The public tries every variant of a public route. One shows whether a session adds anything.
         is_public = not access.signed_in
         if route.method == "POST" and (is_public or has_role):
-            assert route.rule in self._scene.bodies, f"add {route.rule} to WRITING_POSTS or Scene.bodies"
+            assert route.rule in self._bodies, f"add {route.rule} to WRITING_POSTS or Scene.bodies"
         for call in islice(self._calls(route), 1 if is_public and self._reader else None):
             status = self._send(call, route.rule).status_code
             statuses.add(status)
@@ -120,12 +121,13 @@ class Search:
             if status == 401 or (status == 403 and not is_public and not has_role):
                 return
         assert statuses - {400, 422}, f"{route.rule} needs a value that the scene does not have"
-        for name in {each["name"] for each in route.query}.intersection(WORD_SEARCHES):
+        body = self._bodies.get(route.rule, {}) if route.method == "POST" else {}
+        for name in {*body, *(each["name"] for each in route.query)}.intersection(WORD_SEARCHES):
             self._search_by_words(route, name)
 
     def _calls(self, route: Route) -> Iterator[Call]:
         """Yield every combination of what is required, and with it each optional value alone."""
-        body = self._scene.bodies.get(route.rule, {}) if route.method == "POST" else None
+        body = self._bodies.get(route.rule, {}) if route.method == "POST" else None
         required = [each for each in route.query if each.get("required")]
         optional = [
             {each["name"]: value}
@@ -146,6 +148,8 @@ class Search:
         if part is None:
             return [rule]
         values = part["choices"].split(", ") if part["choices"] else self._tried(part["name"], {})
+        if part["name"] == "media_id":
+            values = next((files for case, files in self._scene.files.items() if case in rule), values)
         return [path for value in values for path in self._paths(rule.replace(part[0], value))]
 
     def _tried(self, name: str, schema: dict[str, Any], *, is_optional: bool = False) -> list[Any]:
@@ -163,10 +167,14 @@ class Search:
         """Note a text whose words select a case that other words do not: that tells who has written it."""
         place = {"grid": GRID} if any(each["name"] == "grid" for each in route.query) else {}
 
+        def call(path: str, word: str) -> Call:
+            if route.method == "POST":
+                return Call(path, {}, self._bodies[route.rule] | {parameter: word})
+            return Call(path, place | {parameter: word})
+
         def cases_with(word: str) -> set[str]:
             texts = [
-                self._send(Call(path, place | {parameter: word}), route.rule).text
-                for path in self._paths(route.rule)
+                self._send(call(path, word), route.rule, sent=word).text for path in self._paths(route.rule)
             ]
             return {case for case in self._scene.ids["case_id"] if any(case in text for text in texts)}
 
@@ -175,7 +183,8 @@ class Search:
             if any(cases_with(word) - anyway for word in self._scene.words[planted]):
                 self.found[planted].add(f"{route.rule}?{parameter}=")
 
-    def _send(self, call: Call, where: str) -> requests.Response:
+    def _send(self, call: Call, where: str, *, sent: str = "") -> requests.Response:
+        """Send a request and inspect its answer, which may repeat a word that was `sent`."""
         method, url = "GET" if call.body is None else "POST", f"{self._scene.district.base}{call.path}"
         answer = self._http.request(method, url, params=call.query, json=call.body, timeout=60)
         assert answer.status_code < 500, f"{call} was not searched: {answer.text}"
@@ -185,7 +194,9 @@ class Search:
             return answer
         if hashlib.sha256(answer.content).hexdigest() == self._scene.recording_sha256:
             self.found[RECORDING].add(where)
-        text = self._inspect_text(answer.content, where)
+        text = self._inspect_text(answer.content.replace(sent.encode(), b""), where)
+        if "json" in answer.headers.get("Content-Type", "") and any(each in text for each in BUILDING):
+            self._inspect_buildings(answer.json(), where)
         for image in _INLINE_IMAGE.findall(text):
             self._inspect_image(base64.b64decode(image), where)
         if self._is_about_the_case(text):
@@ -198,7 +209,7 @@ class Search:
 
     def _inspect_text(self, content: bytes, where: str) -> str:
         text = html.unescape(content.decode(errors="replace"))
-        for planted, words in self._scene.words.items():
+        for planted, words in self.words.items():
             if any(
                 word in text or json.dumps(word)[1:-1] in text or word.encode("gb18030") in content
                 for word in words
@@ -209,9 +220,18 @@ class Search:
             self.found[HELP_ADDRESS].add(where)
         return text
 
+    def _inspect_buildings(self, value: Any, where: str) -> None:
+        """Note an object that names both a case and its building, whose name alone is public."""
+        parts = list(value.values()) if isinstance(value, dict) else value if isinstance(value, list) else []
+        planted = self._scene.at_home.get(value.get("case_id", "")) if isinstance(value, dict) else None
+        if planted and any(each in json.dumps(value, ensure_ascii=False) for each in BUILDING):
+            self.found[planted].add(f"{where} (building)")
+        for part in parts:
+            self._inspect_buildings(part, where)
+
     def _inspect_image(self, content: bytes, where: str) -> None:
         with Image.open(io.BytesIO(content)) as image:
             pixel = image.convert("RGB").resize((1, 1)).tobytes()
-        for planted, colour in PHOTOS.items():
+        for planted, colour in self._scene.photos.items():
             if all(abs(seen - own) < 8 for seen, own in zip(pixel, ImageColor.getrgb(colour), strict=True)):
                 self.found[planted].add(where)

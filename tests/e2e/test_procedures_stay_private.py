@@ -1,5 +1,9 @@
-"""A case of each procedure is searched for by each reader, on every route; the table says what they find."""
+"""A case of each procedure is searched for by each reader, on every route; the table says what they find.
 
+The same search looks for the matters of `private_matters.py`, which name their own readers.
+"""
+
+import re
 from contextlib import ExitStack
 
 import pytest
@@ -7,14 +11,14 @@ import pytest
 from contracts.procedures import CENTRE, PROCEDURES, STAFF, Procedure, Restriction
 from contracts.vocabulary import Role
 from tests.e2e import http_client
-from tests.e2e.district import Person, a_photo, a_report, eventually
-from tests.e2e.planting import API, COMMUNITY, GRID, HOME, REPORT, Scene, posted
+from tests.e2e.district import Person, a_photo, a_report
+from tests.e2e.planting import API, CHANGES, COMMUNITY, GRID, HOME, NEXT_DOOR, posted
+from tests.e2e.private_matters import ACCUSED, LEAD, RESCUER, PrivateMatters
 from tests.e2e.searching import Search, reading_routes
 
 pytestmark = pytest.mark.slow
 
 CATEGORIES = dict(zip(Procedure, ("0202", "0601", "0804", "0703", "0702"), strict=True))
-LEAD, ACCUSED = "XFJ", "CGJ"
 CASES = {each.value: Restriction(procedure=each) for each in PROCEDURES} | {
     f"complaint about the {each}": Restriction(procedure=Procedure.COMPLAINT, accused_role=each)
     for each in sorted(CENTRE)
@@ -26,19 +30,22 @@ PLACES = {
 }
 LOGINS = {role: PLACES.get(role, role.value) for role in sorted(STAFF)}
 BY_NUMBER = ("/open311/v2/requests/<number>", "/open311/v2/tokens/<token>")
-OUTSIDERS = ("accused department", "guest", "flatmate", "public")
+LISTINGS = re.compile("/(nearby|incidents|open311|public)(/|$)")
+OUTSIDERS = ("accused department", "rescuer", "guest", "flatmate", "chair", "public")
 
 
-class Procedures(Scene):
+class Procedures(PrivateMatters):
     """One resident's answered cases. A complaint's number counts as planted too."""
 
     searchable = tuple(f"{name}: words" for name in CASES)
 
     def plant(self):
-        self.words = {REPORT: self.words[REPORT]}
+        self.words, self.photos = {}, {}
         for name in ("reporter", "flatmate"):
             self._add_resident(name, HOME)
-        officers = {"lead": f"officer-{LEAD.lower()}", "accused department": f"officer-{ACCUSED.lower()}"}
+        self._add_resident("chair", NEXT_DOOR)
+        departments = {"lead": LEAD, "accused department": ACCUSED, "rescuer": RESCUER}
+        officers = {name: f"officer-{code.lower()}" for name, code in departments.items()}
         for name, login in (LOGINS | officers).items():
             self._add(name, self.district.person(login))
         self._add("guest", self._signed_in("/sessions/guests", {}))
@@ -51,13 +58,15 @@ class Procedures(Scene):
             number = self._answered(restriction, words, result)
             self.words |= {f"{name}: words": (words,), f"{name}: result": (result,)}
             self.words |= {f"{name}: number": (number,)} if restriction.is_complaint else {}
+        self.answered = dict(zip(self.ids["case_id"], CASES.values(), strict=True))
+        self.plant_private_matters(self._streams)
 
     def _signed_in(self, path, body):
         token = http_client.post(f"{self.district.base}{API}{path}", json=body).json()["token"]
         return Person(self.district.base, token, self.clerk._document)
 
     def _answered(self, restriction, words, result):
-        centre, lead = self.readers[restriction.acting(Role.DISPATCHER)].person, self.readers["lead"].person
+        centre = self.readers[restriction.acting(Role.DISPATCHER)].person
         about = {"complaint": restriction.is_complaint, "accused_role": restriction.accused_role}
         case = posted(
             self.readers["reporter"].person, "/cases", a_report(grid=GRID, category=None, text=words, **about)
@@ -72,19 +81,11 @@ class Procedures(Scene):
         posted(
             centre, f"{path}/classification", {"category": CATEGORIES[restriction.procedure], "lead": LEAD}
         )
-        (order,) = eventually(lambda: centre.get(f"{path}/orders").json()["items"], bool)
-        posted(lead, f"/department/orders/{order['order_id']}/signature", {})
-        done = {
-            "text": result,
-            "contact": {"at": order["offered_at"], "channel": "phone"},
-            "evidence": [lead.upload(a_photo()).json()["media_id"]],
-        }
-        posted(lead, f"/department/orders/{order['order_id']}/completion", done)
-        centre.case_when(case["case_id"], "answered")
+        order_id, files = self.complete(centre, case["case_id"], result)
         self.ids["case_id"].append(case["case_id"])
-        self.ids["order_id"].append(order["order_id"])
+        self.ids["order_id"].append(order_id)
         self.ids["number"].append(case["number"])
-        self.ids["media_id"] = done["evidence"]
+        self.ids["media_id"] = files
         return case["number"]
 
 
@@ -112,23 +113,52 @@ def scene(district):
 def test_a_reader_finds_what_the_table_allows_and_nothing_else(scene, reader):
     routes = [each for each in reading_routes() if each.access.signed_in or reader == "public"]
     found, expected = Search(scene, reader).run(routes), set(expected_of(reader))
+    expected |= {planted for planted, readers in scene.allowed.items() if reader in readers}
     if reader == "public":
         # Open311 answers whoever has a case's number or token, and repeats the number.
         for planted in [each for each in found if each.endswith(": number")]:
             assert [each for each in found.pop(planted) if not each.startswith(BY_NUMBER)] == []
-    assert {planted: found[planted] for planted in found.keys() - expected} == {}
-    assert found.keys() == expected
+    leaks, missed = {each: found[each] for each in found.keys() - expected}, expected - found.keys()
+    assert found.keys() == expected, f"{reader} reads {leaks}, and does not find {missed}"
     if reader in LOGINS:
-        kept = [
-            case
-            for case, each in zip(scene.ids["case_id"], CASES.values(), strict=True)
-            if not each.roles_of({reader})
-        ]
+        kept = [case for case, each in scene.answered.items() if not each.roles_of({reader})]
         assert not [case for case in kept if case.encode() in scene.readers[reader].streamed()]
 
 
+def test_the_grid_worker_is_told_the_kind_of_a_danger_unless_she_may_be_the_accused(scene):
+    worker, (danger, *hidden, _) = scene.readers[Role.GRID_WORKER].person, scene.dangers
+    assert "暴力" in worker.get(f"/cases/{danger['case_id']}").json()["text"]
+    assert "暴力" in str(worker.messages_about(danger["case_id"]))
+    for case_id in (each["case_id"] for each in hidden):
+        assert worker.get(f"/cases/{case_id}").status_code == 404
+        assert worker.messages_about(case_id) == []
+        assert case_id.encode() not in scene.readers[Role.GRID_WORKER].streamed()
+
+
+@pytest.mark.parametrize("reader", [*map(str, PLACES), "flatmate", "public"])
+def test_a_danger_to_a_person_is_in_no_nearby_list_no_publication_and_no_incident(scene, reader):
+    search = Search(scene, reader)
+    search.words = {each["number"]: (each["number"], each["case_id"]) for each in scene.dangers}
+    listing = [
+        each
+        for each in reading_routes()
+        if LISTINGS.search(each.rule) and not each.rule.startswith(BY_NUMBER)
+    ]
+    found = search.run(listing)
+    assert {route for number in search.words for route in found.get(number, ())} <= {CHANGES}
+
+
+def test_open311_tells_nobody_the_place_or_the_kind_of_a_danger_to_a_person(scene):
+    for case in scene.dangers:
+        answer = http_client.get(f"{scene.district.base}/open311/v2/requests/{case['number']}.json")
+        assert answer.ok
+        assert not [
+            each for each in (COMMUNITY, "网格", "0590", "暴力", RESCUER) if each in str(answer.json())
+        ]
+
+
 def test_each_case_is_on_the_desks_of_its_verifier_and_its_caller_who_close_it(scene):
-    for case_id, restriction in zip(scene.ids["case_id"], CASES.values(), strict=True):
+    for case_id, restriction in scene.answered.items():
         for role, step in (
             (restriction.rules.verifier, "checks"),
             (restriction.rules.caller, "visits/satisfied"),
