@@ -89,9 +89,9 @@ def test_a_changed_number_opens_earlier_confidential_reports_only_once_it_is_con
     person_id, dispatcher = registered(district, phone=old), district.person("dispatcher")
 
     def reported(who, **more):
-        return who.post("/cases", a_report(grid=GRID, text=text, category=None, **more)).json()["case_id"]
+        return who.post("/cases", a_report(grid=GRID, text=text, **more)).json()["case_id"]
 
-    before, main = signed_in(district, old), reported(district.person("resident"))
+    before, main = signed_in(district, old), reported(district.person("resident"), category=None)
     plain, hidden, merged = (reported(before, confidential=each) for each in (False, True, True))
     assert dispatcher.post(f"/cases/{merged}/merge", {"master": main}).status_code == 200
     eventually(lambda: "case.merged" in before.get("/messages").text, bool)
@@ -106,7 +106,7 @@ def test_a_changed_number_opens_earlier_confidential_reports_only_once_it_is_con
     eventually(lambda: later in known("/messages"), bool)
     for path in ("/cases", "/me/data", "/messages"):
         assert known(path) == {plain, later}, path
-    assert after.get("/messages").json()["unread"] == 2
+    eventually(lambda: after.get("/messages").json()["unread"], lambda unread: unread == 3)
     assert hidden not in after.get("/cases", q=text.split()[1]).text
     assert hidden not in after.post("/cases/nearby", {"grid": GRID, "text": text}).text
     for path in (main, hidden, f"{hidden}/timeline", f"{hidden}/orders", f"{hidden}/evidence"):

@@ -10,6 +10,7 @@ from contracts.intake.hotline_queries import FindProgress
 from contracts.intake.views.hotline import FoundProgress, ProgressOfCase
 from contracts.vocabulary import Role
 from services.intake.case import reads
+from services.intake.case.case import Case
 from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.time_limits import current_deadline
 
@@ -17,16 +18,16 @@ _NUMBERED = "WHERE number = %(number)s"
 
 
 def find_progress(database: Database, principal: Principal, query: FindProgress) -> FoundProgress:
-    """Return how a case stands; a confidential one is answered like an unknown number. Raises: Forbidden."""
+    """Return how a case stands; a secret one is answered like an unknown number. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE):
         raise Forbidden
     with database.reading() as connection:
         found = CaseStore.read(connection, _NUMBERED, {"number": query.number.replace("\0", "")})
-        if not found or found[0].confidential:
+        if not found or _is_secret(found[0]):
             return FoundProgress(case=None)
         case = found[0]
         main = reads.case_of(connection, reads.main_of(connection, case) or case.case_id)
-        shown = case if main is None or main.confidential else main
+        shown = case if main is None or _is_secret(main) else main
         wait = WaitStore.find(connection, [shown.case_id]).get(shown.case_id)
     due = current_deadline(shown.state, wait, due_at=shown.due_at, provisional=shown.due_provisional)
     return FoundProgress(
@@ -39,6 +40,10 @@ def find_progress(database: Database, principal: Principal, query: FindProgress)
             incident_id=shown.current_incident or UNSET,
         )
     )
+
+
+def _is_secret(case: Case) -> bool:
+    return case.confidential or case.restriction.is_hidden
 
 
 QUERIES = (answer(FindProgress, find_progress),)

@@ -10,8 +10,10 @@ from msgspec.structs import replace
 from contracts.intake import queries as q
 from contracts.intake.commands import cases as asks
 from contracts.intake.commands.corrections import AddText, CorrectCategory
+from contracts.intake.hotline_queries import FindProgress
 from contracts.vocabulary import VIOLENCE, WRONGDOING, Kind, Urgency
 from services.intake.case.queries import find_calls, list_cases
+from services.intake.hotline.progress import find_progress
 from services.intake.publication.queries import published_cases
 from tests.integration.intake.district import (
     CLERK,
@@ -131,6 +133,15 @@ def test_no_list_of_local_staff_has_a_complaints_rescue(intake):
     case = reported(intake, text=f"网格员带人上门，{BEATEN}", complaint=True, danger=True)
     assert listed(intake, DISPATCHER) == {case.case_id, view(intake, case, DISPATCHER).rescue_id}
     assert [listed(intake, who) for who in LOCAL] == [set()] * 3
+
+
+def test_the_hotline_finds_no_hidden_danger_by_its_number(intake):
+    cases = (reported(intake, text=text, category=VIOLENCE) for text in (BEATEN, f"主任在场，{BEATEN}"))
+    found = (
+        find_progress(intake.database, somebody("hotline"), FindProgress(number=each.number))
+        for each in cases
+    )
+    assert [each.case is not None for each in found] == [True, False]
 
 
 @pytest.mark.parametrize("is_later", [False, True])

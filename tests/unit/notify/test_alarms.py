@@ -5,6 +5,7 @@ from uuid import uuid4
 import pytest
 
 from contracts.intake import events as intake
+from contracts.procedures import CaseAudience, Restriction
 from contracts.vocabulary import Name, Role
 from services.notify.message.message import notes
 from services.notify.reference.relations import Relation
@@ -12,7 +13,7 @@ from services.notify.reference.repository import Category
 from services.notify.texts.rendering import name_of_case
 from services.notify.texts.subject import CaseSubject, subject_after
 from services.notify.texts.templates import Template
-from tests.unit.notify.builders import CASE, DISTRICT, NUMBER, OFFICER, REPORTER, an_event
+from tests.unit.notify.builders import CASE, DISTRICT, NUMBER, OFFICER, REPORTER, WORKER, an_event
 
 HEAD, DEPUTY = uuid4(), uuid4()
 
@@ -42,3 +43,12 @@ def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
     heating = Category("0303", "供暖不热", "heating")
     assert name_of_case(Template.DANGER, subject, heating, number=NUMBER).zh == "一网格 中毒 尾号0123"
     assert name_of_case(Template.CLOSED, subject, heating, number=NUMBER).zh == "一网格 供暖不热"
+
+
+@pytest.mark.parametrize(
+    ("audience", "is_secret"), [(CaseAudience.CENTRE, False), (CaseAudience.HIDDEN, True)]
+)
+def test_a_hidden_danger_wakes_no_grid_worker_and_is_named_only_by_its_number(audience, is_secret):
+    fields = {"danger": True, "confidential": False, "restriction": Restriction(audience=audience)}
+    assert subject_after(an_event(intake.CaseReported, **fields)).confidential is is_secret
+    assert (WORKER in told(intake.CaseReported, **fields)) is not is_secret
