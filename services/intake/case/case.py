@@ -57,7 +57,7 @@ from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authori
 from services.intake.case.errors import JoinedByReport, MainCaseOfIncident, OwnMatter
 from services.intake.case.four_eyes import Interests
 from services.intake.case.lifecycle import VERIFIERS, By, Row, State, Step
-from services.intake.case.privacy import Privacy
+from services.intake.case.privacy.values import Privacy
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
@@ -415,7 +415,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def verifiers(self) -> tuple[By, ...]:
-        """The roles that may check the result."""
+        """The roles that may check the result, by which time the centre has read the report."""
+        if self.privacy.unread:
+            return msgspec.structs.replace(
+                self, privacy=msgspec.structs.replace(self.privacy, unread=False)
+            ).verifiers
         return four_eyes.verifiers(self.restriction, self.urgency, self.interests)
 
     @property

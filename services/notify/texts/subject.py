@@ -44,7 +44,7 @@ def subject_after(event: CaseEvent) -> SubjectChange | None:
     place = (event.case_id, event.building or None, event.grid)
     reported_at = event.at if isinstance(event, intake.CaseReported | intake.CaseSettled) else None
     kind = (event.danger_kind or None) if isinstance(event, intake.WordsEvent) else None
-    if event.category == WRONGDOING or (event.restriction and event.restriction.is_hidden):
+    if getattr(event, "category", None) == WRONGDOING or (event.restriction and event.restriction.is_hidden):
         return SubjectChange(event.case_id, None, event.grid, confidential=True, reported_at=reported_at)
     if isinstance(event, intake.CaseReported | intake.CaseConfidentialityChanged):
         return SubjectChange(*place, event.confidential, reported_at, kind)

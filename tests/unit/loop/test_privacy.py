@@ -20,8 +20,8 @@ from contracts.procedures import CaseAudience
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.dispatch.work_order.work_order import department_in
 from services.intake.case.disclosure import HELD_BACK, department_disclosure, disclosure_for, visible_copy
+from services.intake.case.privacy.posts import names_post
 from services.intake.case.repository import Timeline
-from services.intake.case.steps.screening import names_post
 from services.intake.case.views import timeline_view
 from services.intake.reference.repository import DepartmentStore
 from services.intake.reference.values import Department

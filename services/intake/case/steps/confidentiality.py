@@ -23,7 +23,7 @@ from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
 from services.intake.case.errors import MainCaseOfIncident
 from services.intake.case.lifecycle import By, Step
-from services.intake.case.privacy import Inheritance
+from services.intake.case.privacy.values import Inheritance
 
 _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _DISPATCHER = frozenset({By.DISPATCHER})

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from contracts.procedures import CaseAudience, narrowest
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import By
-from services.intake.case.privacy import Inheritance
+from services.intake.case.privacy.values import Inheritance
 
 
 def inherit(case: Case, source: Case) -> Case:
@@ -39,7 +39,7 @@ def quoting(case: Case, source: Case) -> Case:
     if not is_held or case.is_personal_danger:
         return case
     own = case.privacy.inherited
-    inherited = replace(own, audience=narrowest(own.audience, Audience.CENTRE))
+    inherited = replace(own, audience=narrowest(own.audience, CaseAudience.CENTRE))
     return replace(case, privacy=replace(case.privacy, inherited=inherited))
 
 

@@ -34,7 +34,7 @@ from services.intake.case.case import (
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
-from services.intake.case.privacy import Privacy
+from services.intake.case.privacy.values import Privacy
 from services.intake.case.steps import complaints, danger, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed

@@ -1,10 +1,5 @@
 """中心先看: what residents, guests and callers say reaches the centre before local staff. Pure."""
 
-import json
-import re
-import unicodedata
-from importlib.resources import files
-
 from msgspec.structs import replace
 
 from contracts.intake.views.cases import Channel
@@ -12,21 +7,11 @@ from contracts.vocabulary import Urgency
 from services.intake.case.authority import REPORTERS_STEPS
 from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.lifecycle import UNRESOLVED, By, Step
-from services.intake.case.privacy import HeldWords
+from services.intake.case.privacy.posts import names_post
+from services.intake.case.privacy.values import HeldWords
 
-_POSTS = re.compile(
-    "|".join(json.loads(files("services.intake.case").joinpath("posts.json").read_bytes()).values())
-)
-# People put these inside a word, by accident or to get past a filter.
-_FILLERS = re.compile("(?<=[\u4e00-\u9fff])[\\s*·._\\-\u200b-\u200d]+(?=[\u4e00-\u9fff])")
 _WORDS = ("text", "answer", "reason")
 _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}
-
-
-def names_post(text: str) -> bool:
-    """Return whether a text names a post or a body in the community, whatever it says of them."""
-    plain = unicodedata.normalize("NFKC", text).lower()
-    return any(_POSTS.search(each) for each in (plain, _FILLERS.sub("", plain)))
 
 
 def is_from_public(case: Case) -> bool:

@@ -13,7 +13,7 @@ from services.intake.case import validation
 from services.intake.case.case import Accusation, Case, CaseId, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
-from services.intake.case.privacy import Privacy
+from services.intake.case.privacy.values import Privacy
 from services.intake.case.steps import danger, screening
 from services.intake.case.steps.inheritance import inherit
 from services.intake.case.steps.reporting import record_report

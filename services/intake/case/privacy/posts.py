@@ -1,0 +1,17 @@
+"""Finds the posts and bodies of a community in a text. `posts.json` has a pattern for each group. Pure."""
+
+import json
+import re
+import unicodedata
+from importlib.resources import files
+
+_GROUPS = json.loads(files("services.intake.case.privacy").joinpath("posts.json").read_bytes())
+_POSTS = re.compile("|".join(_GROUPS.values()))
+# People put these inside a word, by accident or to get past a filter.
+_FILLERS = re.compile(r"(?<=[\u4e00-\u9fff])[\s*·._\-\u200b-\u200d]+(?=[\u4e00-\u9fff])")
+
+
+def names_post(text: str) -> bool:
+    """Return whether a text names a post or a body in the community, whatever it says of them."""
+    plain = unicodedata.normalize("NFKC", text).lower()
+    return any(_POSTS.search(each) for each in (plain, _FILLERS.sub("", plain)))
