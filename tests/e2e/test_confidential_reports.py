@@ -81,7 +81,7 @@ def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_vers
 def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_report(
     district: District, sit_down: SitDown
 ) -> None:
-    (number,), text = heads_of("c02-g01", at_most=1), "楼前的路灯不亮，请不要告诉社区是谁说的。"
+    (number,), text = heads_of("c02-g01", at_most=1), "楼前的路灯不亮，请不要告诉别人是谁说的。"
     reporter = signed_in(district, number)
     case_id = reporter.post("/cases", a_report(grid="c02-g01", text=text)).json()["case_id"]
     Trail(district).checked(case_id)

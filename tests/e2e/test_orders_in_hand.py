@@ -54,6 +54,9 @@ def test_the_reporter_of_a_danger_can_be_rung_on_record_while_it_lasts(trail: Tr
     assert ring("dispatcher") == "no_live_danger"
     trail.take("dispatcher", case_id, "danger/confirmation")
     asking = ("dispatcher", worker, "worker-c05-g01", CLERK)
+    # A danger of unknown kind is private until the dispatcher says otherwise.
+    assert ring(worker) == "phone_withheld"
+    trail.take("dispatcher", case_id, "confidentiality/lifting")
     assert [ring(each) for each in asking] == [PHONE, PHONE, "not_found", "forbidden"]
     records = trail.person("inspector").get(f"/people/{caller['caller']}/reveals").json()["items"]
     assert [each["reason"] for each in records] == [f"生命危险案件 {trail.case(case_id)['number']}"] * 2

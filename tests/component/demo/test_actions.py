@@ -39,6 +39,7 @@ class FakeCell:
         made = str(uuid5(SPACE, key))
         return {
             "case_id": made,
+            "state": "classified",
             "caller": made,
             "result_id": made,
             "statement_id": made,
