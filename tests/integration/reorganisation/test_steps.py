@@ -209,8 +209,8 @@ def test_what_is_not_handed_over_after_thirty_days_is_shown_and_keeps_it_unsettl
 
 
 def test_an_open_case_moves_once_and_a_finished_one_stays_with_the_heir_to_read_it(town):
-    moving, finished = town.report("east-1"), town.report("east-1", category="0202")
-    town.does("resident", WithdrawCase, case_id=finished)
+    moving, finished = town.report("east-1"), town.report("east-1", by="worker-east-1")
+    town.does("worker-east-1", WithdrawCase, case_id=finished)
     town.reorganise(plan(moved={"east-1": "north"}, ended={"east": "west"}))
     town.wait(1)
 
@@ -223,7 +223,7 @@ def test_an_open_case_moves_once_and_a_finished_one_stays_with_the_heir_to_read_
         key: [each.step for each in town.ask(GetTimeline(case_id=key), "dispatcher").entries]
         for key in (moving, finished)
     }
-    assert steps == {moving: ["report", "move"], finished: ["report", "classify", "withdraw"]}
+    assert steps == {moving: ["report", "move"], finished: ["report", "withdraw"]}
     assert town.ask(GetReorganised()).inherited == {"west": ("east",)}
     heir = replace(town.who("clerk-west"), scope={"community": "west", INHERITED: "east"})
     assert (found("clerk-north"), found(heir), found(heir, q="路灯")) == ({moving}, {finished}, {finished})

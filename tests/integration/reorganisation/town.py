@@ -249,14 +249,14 @@ class Town:
         self.does(f"clerk-{code}", SaveListing, listing_id=key, name=f"{code}办公室", premises=_ROOMS)
         return key
 
-    def report(self, code, **more):
+    def report(self, code, by="resident"):
         said = {
             "text": "楼前的路灯三天不亮了，请来看看。",
             "occurred_at": first_moment(self.today),
             "channel": Channel.APP,
             "separate": True,
         }
-        return UUID(self.does("resident", ReportCase, case_id=uuid4(), grid=code, **said, **more)["case_id"])
+        return UUID(self.does(by, ReportCase, case_id=uuid4(), grid=code, **said)["case_id"])
 
     def settle(self, code):
         """Let the worker of a grid settle a matter on the spot, which closes its case."""
