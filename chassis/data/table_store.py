@@ -52,8 +52,18 @@ class _TableMapping(Generic[V]):
 
     @classmethod
     def read(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> list[V]:
-        """Return the values of the rows selected by `clause`, e.g. `WHERE …` or `JOIN …`."""
+        """Return the values of the rows selected by a fixed `clause`, e.g. `WHERE …` or `JOIN …`."""
         return [cls.from_row(row) for row in cls._rows(connection, clause, parameters)]
+
+    @classmethod
+    def select(cls) -> sa.Select[*tuple[Any, ...]]:
+        """Start a query for this table's values. Add conditions to it, and run it with `fetch`."""
+        return sa.select(cls.table)
+
+    @classmethod
+    def fetch(cls, connection: Connection, query: sa.Select[*tuple[Any, ...]]) -> list[V]:
+        """Run a query that was started with `select`, and return its values."""
+        return [cls.from_row(dict(zip(cls._columns, row, strict=True))) for row in connection.execute(query)]
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
