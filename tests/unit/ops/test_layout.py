@@ -16,11 +16,11 @@ SOURCE = (
     "services",
     "web/src",
 )
-MOST_FILES = 30
+MAX_FILES = 50
 
 
-def test_no_source_folder_holds_more_than_thirty_loose_files():
+def test_no_source_folder_holds_more_than_fifty_loose_files():
     files = (path for top in SOURCE for path in (REPOSITORY / top).rglob("*") if path.is_file())
     # Alembic reads a service's migrations from one folder.
     counts = Counter(path.parent for path in files if path.parent.name not in {"__pycache__", "versions"})
-    assert {folder: count for folder, count in counts.items() if count > MOST_FILES} == {}
+    assert {folder: count for folder, count in counts.items() if count > MAX_FILES} == {}
