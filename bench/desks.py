@@ -27,7 +27,6 @@ from bench.memory import ExportFigures
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.working_calendar import Calendar
 from demo.http_client import Client
 from ops.cell import Cell
@@ -159,7 +158,7 @@ def _empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
 def _save_in_transaction(
     database: Database, records: list[Any], save: Callable[[Any, UnitOfWork], object]
 ) -> None:
-    with database.writing(Context(principal=the_system(), correlation_id="bench")) as uow:
+    with database.writing(Context.for_system()) as uow:
         for record in records:
             save(record, uow)
 

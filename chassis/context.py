@@ -1,13 +1,13 @@
-"""The context of a request: its caller, correlation id and deadline. Pure."""
+"""The context of a request: its caller, correlation id and deadline."""
 
 from collections.abc import Mapping
 from typing import Any
 
 import msgspec
 
-from chassis.principal import Principal
+from chassis.principal import Principal, the_system
 from chassis.refusal import Forbidden, MalformedRequest
-from contracts.envelope import UNREADABLE
+from contracts.envelope import UNREADABLE, uuid7
 from contracts.nesting import depth_checked
 
 _PRINCIPAL = "nameko.principal"
@@ -21,6 +21,15 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
     principal: Principal | None = None
     correlation_id: str
     deadline: float | None = None
+
+    @classmethod
+    def for_system(cls, *, correlation_id: str | None = None, deadline: float | None = None) -> "Context":
+        """Return the context of work that no user asked for. It gets a new correlation id by default."""
+        return cls(
+            principal=the_system(),
+            correlation_id=str(uuid7()) if correlation_id is None else correlation_id,
+            deadline=deadline,
+        )
 
     def required(self) -> Principal:
         """Return the authenticated caller. Raises: Forbidden if the request is anonymous."""

@@ -22,7 +22,6 @@ from bench.generated.reports import Reports
 from bench.lists.questions import KINDS, USERS, Kind
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import the_system
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import PageOrder
 from demo.http_client import Client
@@ -136,7 +135,7 @@ def load(url: str, number: int) -> None:
     """Write cases as intake does, in batches, and update PostgreSQL's statistics."""
     database = Database(url, source="intake")
     reports = iter(Reports(number, reference_data.read(), until=datetime.now(UTC)))
-    context = Context(principal=the_system(), correlation_id="bench")
+    context = Context.for_system()
     with closing(database):
         with database.engine.begin() as connection:
             connection.execute(sa.text(f"TRUNCATE {_TABLES}"))

@@ -12,7 +12,6 @@ from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing import parking, replay
 from chassis.processing.crash_guard import CrashGuard
 from chassis.processing.faults import is_conflict, is_contention, is_infrastructure_error, is_too_slow
@@ -185,7 +184,7 @@ class EventProcessor:
             self._apply(database, [each])
 
     def _run_transaction(self, database: Database, incoming: list[IncomingEvent]) -> None:
-        context = Context(correlation_id="", principal=the_system())
+        context = Context.for_system(correlation_id="")
         with database.transaction(context, opening=preload_queries(incoming)) as uow:
             inbox = Inbox(uow, self.service, self._decode_waiting)
             ready = inbox.in_order(incoming)
@@ -220,7 +219,7 @@ class EventProcessor:
     def _handle(self, incoming: IncomingEvent, uow: UnitOfWork) -> None:
         """Call the handler of one event, if it has one. Raises: _EventFailedError, infrastructure errors."""
         uow.cause = incoming.event.id
-        uow.context = Context(correlation_id=incoming.event.correlationid, principal=the_system())
+        uow.context = Context.for_system(correlation_id=incoming.event.correlationid)
         route = self.routes.get(incoming.event.type)
         if route is None:
             return

@@ -14,10 +14,8 @@ import structlog
 from msgspec.structs import replace
 
 from chassis.context import Context
-from chassis.principal import the_system
 from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import EraseInOrders
-from contracts.envelope import uuid7
 from contracts.intake import erasure
 from contracts.intake.erasure_queries import (
     EraseInCase,
@@ -103,7 +101,7 @@ class Eraser:
 
 def ask_as_system(rpc: Rpc, query: Query[T]) -> T:
     """Send a query that no user may send, and allow it the time to scan a table."""
-    context = Context(principal=the_system(), correlation_id=str(uuid7()), deadline=time.time() + _TIMEOUT_S)
+    context = Context.for_system(deadline=time.time() + _TIMEOUT_S)
     return rpc.query(query, context=context, timeout_s=_TIMEOUT_S)
 
 

@@ -17,9 +17,7 @@ from chassis.config import Settings
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from contracts.department import CellRestored
-from contracts.envelope import uuid7
 from services.dispatch.work_order.decision import offer_message
 from services.dispatch.work_order.persistence import to_department
 from services.dispatch.work_order.repository import Orders
@@ -31,7 +29,7 @@ def notify_departments(
     database: Database, departments: Sequence[str], *, known_until: datetime | None
 ) -> int:
     """Notify each department of the restore and resend its open orders; return how many orders."""
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     orders = 0
     for department in departments:
         with database.writing(context) as uow:

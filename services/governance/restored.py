@@ -10,8 +10,6 @@ from uuid import UUID
 from chassis.config import Settings
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.governance.vote import results
 from services.governance.vote.ballots import BallotShuffles
 from services.governance.vote.lifecycle import By
@@ -23,7 +21,7 @@ SOURCE = "governance"
 
 def void_vote(database: Database, vote_id: UUID) -> None:
     """Void a vote as the backup has it, without the timed steps that have become due since."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         vote = uow.store(Votes).get(vote_id)
         step = None if vote is None else results.void_for_lost_ballots(vote, now=uow.now)
         if step is not None:

@@ -18,8 +18,6 @@ from chassis.context import Context
 from chassis.data.clock import ClockIsFixedError, refuse_moved_clock
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.registry import amendments, demo
 from services.registry.accounts.repository import delete_credentials
 from services.registry.amendments import Amendments
@@ -91,7 +89,7 @@ def seed(database: Database, *, mode: str, amended: Amendments = AS_REVIEWED) ->
 @contextmanager
 def seeding(database: Database, amended: Amendments) -> Iterator[UnitOfWork]:
     """Lock the reference data in a unit of work, and end the sign-ins of removed departments."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
         yield uow
         # Those without a queue were dealt with before, and may have been brought back in the browser since.

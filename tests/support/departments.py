@@ -14,7 +14,6 @@ import amqp
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import the_system
 from chassis.rpc_client import RpcClient
 from contracts.department import OrderOffered, ReplyAccepted, SignOrder
 from contracts.dispatch.queries import CountReferences
@@ -136,7 +135,7 @@ class DispatchService:
                 connection.channel().queue_purge(queue)
 
     def _query(self) -> None:
-        context = Context(principal=the_system(), correlation_id="a test")
+        context = Context.for_system()
         self._client.query(CountReferences(), context=context, timeout_s=30)
 
     def _offered(self, case_id: UUID) -> str:

@@ -14,9 +14,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import first_moment
-from chassis.principal import the_system
 from contracts.dispatch.events import SupervisionChange
-from contracts.envelope import uuid7
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import Supervisions
@@ -57,7 +55,7 @@ LIMIT 100 FOR UPDATE OF o, s SKIP LOCKED
 
 def send_due(database: Database) -> None:
     """Send one batch of reminders. Orders that another process has locked are left for the next run."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         days = _days(uow)
         for case_id in uow.connection.scalars(_DUE_WITHOUT_ORDER, days).all():
             _remind_centre(case_id, uow, today=days["today"])

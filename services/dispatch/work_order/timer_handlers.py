@@ -6,9 +6,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.principal import the_system
 from chassis.processing.faults import is_infrastructure_error
-from contracts.envelope import uuid7
 from contracts.vocabulary import Card
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.deadline.deadline import Clock
@@ -45,7 +43,7 @@ def run_due_batch(database: Database) -> int:
 
     Orders that another process has locked are left to it.
     """
-    with database.transaction(Context(principal=the_system(), correlation_id="")) as uow:
+    with database.transaction(Context.for_system(correlation_id="")) as uow:
         orders = uow.store(Orders).lock_due(before=uow.now, limit=_BATCH)
         clock = clock_of(uow)
         for order in orders:
@@ -56,7 +54,7 @@ def run_due_batch(database: Database) -> int:
 
 def _run_isolated(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
     """Run the timers of one order; a failure is rolled back and does not block other orders."""
-    uow.context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    uow.context = Context.for_system()
     try:
         _run_timers(order, uow, clock)
     except Exception as error:

@@ -3,8 +3,6 @@
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.governance.hearing import automatic, reads
 from services.governance.hearing.handlers import take_automatic_steps
 from services.governance.hearing.repository import Hearings
@@ -26,7 +24,7 @@ def run_all(database: Database) -> None:
             if automatic.next_step(each, reads.registrations(connection, each.id), now=now)
         ]
     for hearing_id in due:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             hearing = uow.store(Hearings).get(hearing_id)
             assert hearing is not None, "hearings are never deleted"
             take_automatic_steps(hearing, uow)

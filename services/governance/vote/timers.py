@@ -7,8 +7,6 @@ from sqlalchemy import text
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.governance.events import VoteNotCounted
 from services.governance.vote import automatic
 from services.governance.vote.persistence import load
@@ -62,7 +60,7 @@ def _apply_timed_steps(database: Database, vote_id: UUID) -> None:
 
     Each has a transaction of its own, since a count reads what the step before has stored.
     """
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     with database.writing(context) as uow:
         goes_on = load(vote_id, uow).automatic
     while goes_on:
@@ -83,7 +81,7 @@ def sweep_boxes(database: Database) -> None:
 
 def remind_all(database: Database) -> None:
     """Remind the committee once of each vote that closed a day ago and is still uncounted."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         for vote_id, community, closed_at, members in uow.connection.execute(_REMIND).all():
             presiding = tuple(UUID(each["person_id"]) for each in members) or UNSET
             event = VoteNotCounted(

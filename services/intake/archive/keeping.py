@@ -3,8 +3,6 @@
 from chassis.context import Context
 from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.intake.archive import log, repository
 from services.intake.archive.log import Head
 from services.intake.reference.repository import district_code
@@ -20,7 +18,7 @@ def append_all_seals(database: Database, key: SigningKey) -> None:
 
 def append_seals(database: Database, key: SigningKey) -> int:
     """Add one batch of seals and sign the new head; return how many there were."""
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     with database.writing(context) as uow:
         if not repository.try_lock(uow.connection):
             return 0

@@ -6,8 +6,6 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.intake.case.case import Case, Outcome
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
@@ -49,7 +47,7 @@ def escalate_all(database: Database) -> None:
             return
         levels, now = current_list(connection).levels, cell_now(connection)
     if due := [case.case_id for case in waiting if escalation.climb(case, levels, now=now)]:
-        with database.writing(_system_context()) as uow:
+        with database.writing(Context.for_system()) as uow:
             for case in uow.store(CaseStore).lock_unlocked(list(due)):
                 if outcome := escalation.climb(case, levels, now=uow.now):
                     save(outcome, uow)
@@ -57,7 +55,7 @@ def escalate_all(database: Database) -> None:
 
 def _for_overdue(database: Database, column: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
     while True:
-        with database.writing(_system_context()) as uow:
+        with database.writing(Context.for_system()) as uow:
             cases = uow.store(CaseStore).lock_where(
                 _OVERDUE.format(column), {"now": uow.now, "limit": _BATCH}
             )
@@ -65,7 +63,3 @@ def _for_overdue(database: Database, column: str, step: Callable[[Case, UnitOfWo
                 save(step(case, uow), uow)
         if len(cases) < _BATCH:
             return
-
-
-def _system_context() -> Context:
-    return Context(principal=the_system(), correlation_id=str(uuid7()))

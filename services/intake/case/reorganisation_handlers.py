@@ -11,8 +11,6 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.intake.events import CaseMoved
 from services.intake.case.case import Actor, Case, Outcome, record_event
 from services.intake.case.lifecycle import By, Step
@@ -46,7 +44,7 @@ def move_all(database: Database) -> None:
         changes = grid_changes(connection)
     moved = _BATCH if changes else 0
     while moved == _BATCH:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
             goes_to = destinations(changes, places.get, local_day(uow.now))

@@ -10,8 +10,6 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 
 # Ids are no cursor: they commit out of order. Transaction ids below the oldest running one are all
 # settled, so nothing can appear behind a cursor that stops there.
@@ -58,7 +56,7 @@ class TimelineReader:
 
     def _read_window(self, database: Database, take: Callable[[UnitOfWork, Window], bool], most: int) -> bool:
         """Pass the next window to `take` in one transaction; return whether more entries may follow."""
-        context = Context(principal=the_system(), correlation_id=str(uuid7()))
+        context = Context.for_system()
         with database.writing(context) as uow:
             window = self._next_window(uow.connection, most)
             if window is None:

@@ -9,9 +9,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from chassis.principal import the_system
 from chassis.refusal import Refusal
-from contracts.envelope import uuid7
 from services.intake.case.case import Case
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.guards import REOPENING_PERIOD
@@ -34,7 +32,7 @@ def archive_all_due(database: Database) -> None:
 
 def archive_batch(database: Database) -> int:
     """Archive one batch of cases that have been closed for fifteen days; return how many."""
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         cases = uow.store(CaseStore).lock_archivable(closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH)
         uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
         return sum(_try_archive(case, uow) for case in cases)
@@ -48,7 +46,7 @@ def enforce_all_limits(database: Database) -> None:
 
 def enforce_limits(database: Database) -> int:
     """Issue cards and cancel cases for one batch; return how many cases changed."""
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         waits = uow.store(WaitStore)
         waiting = uow.store(CaseStore).lock_unlocked(waits.reminders_due(limit=_BATCH))
         # The time limits can change until the cases are locked.
@@ -63,7 +61,7 @@ def adopt_all_orphans(database: Database) -> None:
 
 
 def _adopt_orphans(database: Database) -> int:
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         cases, waits = uow.store(CaseStore), uow.store(WaitStore)
         untimed = cases.lock_without_time_limit(limit=_BATCH)
         for case in untimed:
@@ -77,10 +75,6 @@ def _adopt_orphans(database: Database) -> int:
             number, ended = leave_master(case, uow)
             save(restoring.release(case, master_number=number, ended=ended, now=uow.now), uow)
         return max(len(untimed), len(unassigned), len(stranded))
-
-
-def _system_context() -> Context:
-    return Context(principal=the_system(), correlation_id=str(uuid7()))
 
 
 def _try_archive(case: Case, uow: UnitOfWork) -> bool:

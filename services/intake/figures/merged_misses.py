@@ -14,8 +14,6 @@ from uuid import UUID
 from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.intake.case import reads
 from services.intake.case.case import Actor, Case, Entry, Outcome, followed_by, record_event
 from services.intake.case.lifecycle import STILL_OPEN, By, State, Step
@@ -52,7 +50,7 @@ class _Miss(NamedTuple):
 
 def carry_over(database: Database) -> None:
     """Record on open main cases, once for each department, the limits that their merged reports missed."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         late_report: dict[UUID, UUID] = dict(
             direct.rows(uow.connection, _NOT_CARRIED, {"no_place": NO_PLACE})
         )

@@ -9,8 +9,6 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.intake.case.case import Entry
 from services.intake.case.timeline_feed import Window, changed_case_ids
 from services.intake.figures import repository
@@ -52,14 +50,14 @@ def _count_outdated(database: Database) -> None:
             ids = repository.outdated(connection, limit=_BATCH)
         if not ids:
             return
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             repository.lock(uow.connection)
             _count(uow.connection, ids)
 
 
 def rebuild(database: Database) -> None:
     """Delete all figures and recompute them from the timeline; each batch is atomic for readers."""
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     with database.writing(context) as uow:
         repository.reset(uow.connection)
     project_all(database)

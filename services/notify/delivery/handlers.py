@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing.events import on
 from contracts.envelope import uuid7
 from contracts.notify.events import Notice, NoticesDue
@@ -43,7 +42,7 @@ def hand_over(database: Database) -> int:
     """Ask registry to send all due deliveries; return the number of messages."""
     total = 0
     while True:
-        context = Context(principal=the_system(), correlation_id=str(uuid7()))
+        context = Context.for_system()
         with database.writing(context) as uow:
             due = repository.lock_due(uow.connection, now=uow.now, limit=AT_ONCE)
             is_full = len(due) == AT_ONCE

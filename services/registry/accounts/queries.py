@@ -6,10 +6,9 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import NotFound
-from contracts.envelope import uuid7
 from contracts.registry.queries.accounts import CheckPassword, GetAccount, GetLoginOwner, ListDemoLogins
 from contracts.registry.views.accounts import AccountView, DemoLogin, DemoLogins
 from contracts.vocabulary import Role
@@ -94,7 +93,7 @@ def _resident_view(connection: Connection, view: AccountView, password_hash: str
 
 def forget_old_failures(database: Database) -> None:
     """Delete the failed sign-ins that are older than the rate-limit window."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         repository.delete_old_failures(uow.connection, window=attempts.WINDOW)
 
 

@@ -10,11 +10,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.processing.commands import command
 from chassis.refusal import Conflict, NotFound
 from contracts.appointments import Appointment
-from contracts.envelope import uuid7
 from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
 from contracts.registry.views.accounts import AccountAction, StaffAccount
 from services.registry.accounts import identity_repository, invitation_repository, staff, staff_reads
@@ -91,7 +89,7 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
 
 def publish_appointment_changes(database: Database) -> None:
     """Update and publish the accounts whose appointments have started or ended."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         today = local_day(uow.now)
         appointed = AccountStore.read(uow.connection, "WHERE closed_at IS NULL AND appointments <> '[]'", {})
         changed = [each.value.account_id for each in appointed if each.value.on(today) != each.value]

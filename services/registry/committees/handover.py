@@ -7,10 +7,9 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account, the_system
+from chassis.principal import own_account
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, NotFound
-from contracts.envelope import uuid7
 from contracts.registry.commands.committees import LONGEST_NOTE, RecordHandoverItem
 from contracts.registry.events import CommitteeNews
 from contracts.registry.views.committees import CommitteeHandover, CommitteeReceipt
@@ -48,7 +47,7 @@ def record_item(message: RecordHandoverItem, uow: UnitOfWork) -> CommitteeReceip
 
 def remind(database: Database) -> None:
     """Send each reminder that has become due, once."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         store = uow.store(Committees)
         store.lock()
         found = [each for each in repository.all_committees(uow.connection) if each.terms]

@@ -20,8 +20,6 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.retention import period_of
 from services.quiet_hours import is_day
 from services.registry import metrics
@@ -87,7 +85,7 @@ def mark_overdue(database: Database) -> None:
     queued on one channel only goes to its other channels now.
     """
     while True:
-        with database.writing(_system_context()) as uow:
+        with database.writing(Context.for_system()) as uow:
             due = repository.claim_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
             send_by_fallback([each for each in due if each is not None], uow)
         if len(due) < _FALLBACKS_AT_ONCE:
@@ -107,7 +105,7 @@ def measure_failures(database: Database) -> None:
 
 def forget_old(database: Database) -> None:
     """Delete the records of deliveries that were finished a month ago, and addresses of closed accounts."""
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         contact_repository.delete_for_closed_accounts(uow.connection)
         repository.delete_old(uow.connection, window=KEPT)
 
@@ -181,7 +179,7 @@ def _record_outcomes(
         if taken.notice and outcome.state in (State.FAILED, State.EXPIRED)
     ]
     if failed:
-        with database.writing(_system_context()) as uow:
+        with database.writing(Context.for_system()) as uow:
             repository.record(uow.connection, results)
             unreached = [one.notice for one, end, _ in results if one.notice and end.reason == NOT_FOLLOWED]
             send_by_fallback(failed, uow, unreached=unreached)
@@ -271,7 +269,3 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     if settings.webhook is not None:
         found[WebhookMessage] = Webhook(settings.webhook)
     return found
-
-
-def _system_context() -> Context:
-    return Context(principal=the_system(), correlation_id=str(uuid7()))

@@ -13,8 +13,6 @@ from chassis.crypto.period_keys import UNREADABLE_AFTER
 from chassis.data.engine import Database
 from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.registry.events import PersonDeleted
 from services.registry.accounts.handlers import define_account
@@ -123,7 +121,7 @@ def reapply_deletions(database: Database) -> None:
     periods = person_settings().vault.periods
     if periods is None:
         return
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         known = {
             row[0]: row[1] for row in uow.connection.execute(_DELETED, {"listed": list(periods.deleted)})
         }

@@ -10,8 +10,6 @@ from chassis.context import Context
 from chassis.crypto.sealing import ColumnRef, Vault
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
 
@@ -25,7 +23,7 @@ def reseal(database: Database) -> int:
     Once none is left, the keys that are no longer needed are destroyed.
     """
     vault = person_settings().vault
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         period = vault.follow(uow.now)
         number = _reseal_batch(uow, limit=AT_A_TIME)
     if number:

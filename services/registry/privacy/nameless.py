@@ -13,8 +13,6 @@ from chassis.context import Context
 from chassis.crypto.sealing import ColumnRef
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from services.registry.accounts import second_factor
 from services.registry.accounts.repository import AccountStore
 from services.registry.privacy.deletion import NOBODY, Deletion, record_deletion
@@ -57,7 +55,7 @@ _REPLACEMENTS: tuple[tuple[str, str, str, Callable[[], str]], ...] = (
 def remove_unreadable(database: Database) -> int:
     """Remove all data whose key was destroyed; return how many persons and callers are nameless by it."""
     oldest = person_settings().vault.oldest_header
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     with database.writing(context) as uow:
         for statement in _REMOVALS:
             uow.connection.execute(sa.text(statement), {"oldest": oldest})

@@ -15,7 +15,7 @@ from chassis.context import Context
 from chassis.crypto.transit import seal_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound, Refusal
@@ -77,7 +77,7 @@ def run_queued(database: Database) -> None:
 
 def run_next(database: Database) -> bool:
     """Run the oldest queued job; return whether there was one."""
-    with database.writing(Context(principal=the_system(), correlation_id="")) as uow:
+    with database.writing(Context.for_system(correlation_id="")) as uow:
         job = repository.claim_next(uow.connection)
         if job is None:
             return False

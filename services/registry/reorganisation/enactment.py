@@ -10,8 +10,6 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.registry.views.accounts import AccountAction
 from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
@@ -43,7 +41,7 @@ def enact_due(database: Database) -> None:
             return
     # Its plan was checked against the reference data of its day.
     reference.apply_due(database)
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
         found = _next_due(uow.store(Reorganisations).all(), local_day(uow.now))
         if found is None:

@@ -8,7 +8,6 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, NotFound
 from chassis.tables.values import name_of
@@ -115,7 +114,7 @@ def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateR
 
 def remind_of_overdue(database: Database) -> None:
     """Tell the service centres once of each update that is overdue."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         for each in uow.store(RegisterUpdates).lock_where(_OVERDUE, {"now": uow.now}):
             _publish(each, UpdateNews.OVERDUE, uow)
             _save(replace(each, reminded_at=uow.now), uow)

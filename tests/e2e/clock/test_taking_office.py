@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 
 from chassis.context import Context
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.governance.views.elections import Post
 from tests.e2e.committee import printed
@@ -61,7 +60,7 @@ def put_in_office(district, people):
         patient_database(district.database("governance"), source="governance", pool_size=1),
         uuid4(),
     )
-    with database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with database.writing(Context.for_system()) as uow:
         event = CommitteeElected(
             election_id=key,
             community="c02",

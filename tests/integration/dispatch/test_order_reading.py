@@ -5,7 +5,7 @@ import pytest
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import (
     FindFilesInOrders,
@@ -74,7 +74,7 @@ def test_the_file_of_a_result_leads_to_its_case(database: Database) -> None:
     complete_one(database)
     (file,) = queries.get_order(database, DISPATCHER, GetOrder(order_id=ORDER)).evidence
     query = FindFilesInOrders(media_ids=(file.media_id, an_id("another file")))
-    found = files_in_orders(database, Context(principal=the_system(), correlation_id="t"), query)
+    found = files_in_orders(database, Context.for_system(), query)
     assert [(each.media_id, each.case_id) for each in found.results] == [(file.media_id, an_id("case"))]
 
 

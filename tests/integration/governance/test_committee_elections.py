@@ -8,7 +8,6 @@ from sqlalchemy import text
 
 from chassis.context import Context
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from contracts.governance.commands import boxes, representatives, votes
 from contracts.governance.commands import committee_elections as commands
 from contracts.governance.commands.elections import WithdrawCandidate
@@ -310,7 +309,7 @@ def test_the_committee_records_whom_an_assembly_has_chosen_and_needs_a_later_one
     undecided = msgspec.structs.replace(
         held, id=uuid4(), agenda=(msgspec.structs.replace(point, passed=False),)
     )
-    with database.writing(Context(principal=the_system(), correlation_id="")) as uow:
+    with database.writing(Context.for_system(correlation_id="")) as uow:
         for each in (held, undecided):
             uow.store(Assemblies).put(each.id, each)
     assert "passed nothing" in election.form(database, by=COMMITTEE, assembly_id=undecided.id)["detail"]

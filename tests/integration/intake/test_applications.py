@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from chassis.context import Context
-from chassis.principal import Principal, own_account, the_system
+from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.application_queries import GetCatalogue, ListApplications
 from contracts.intake.commands.applications import (
@@ -194,7 +194,7 @@ def test_export_and_deletion_find_a_person_in_somebody_elses_case(intake: Intake
     erasure = ErasePerson(
         person=DeletedPerson(person_id=APPLICANT, deleted_at=stored(intake, case).reported_at)
     )
-    system = Context(principal=the_system(), correlation_id="t")
+    system = Context.for_system()
     assert erase_person(intake.database, system, erasure), "it waits for the open case"
     receipt(do(intake, CLERK, WithdrawCase, case_id=case.case_id))
     assert not erase_person(intake.database, system, erasure)

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.crypto import period_keys
-from chassis.principal import the_system
 from chassis.refusal import Forbidden
 from contracts.dispatch.queries import EraseInOrders
 from contracts.intake.commands.cases import ArchiveCase, SplitCase
@@ -53,7 +52,7 @@ from tests.support.patience import patient_database
 NAME, PHONE = "欧阳素琴", "13912345678"
 TEXT = f"{NAME}家门口的楼道灯坏了，电话139 1234 5678。"
 ERASED = "████家门口的楼道灯坏了，电话█████████████。"
-SYSTEM = Context(principal=the_system(), correlation_id="t")
+SYSTEM = Context.for_system()
 SERVICES = {"intake": intake_service, "dispatch": dispatch_service, "registry": registry_service}
 
 

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
 from contracts.intake.commands.cases import MarkConfidential
@@ -215,7 +214,7 @@ def test_an_incident_follows_its_order_and_its_grid(intake):
     main = opened(intake)
     intake.tell("dispatch", an_order(WorkOrderOffered, main, uuid4(), department="ZJJ"))
     assert take(intake, PostIncidentUpdate, main, OFFICER, text="好了") == "forbidden"
-    with intake.database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with intake.database.writing(Context.for_system()) as uow:
         change = GridChange(
             day=local_day(uow.now),
             grid="c01-g01",

@@ -9,7 +9,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import FindCalls, GetCase, ListCases
@@ -61,7 +61,7 @@ def found(intake: Intake, principal: Principal, q: str, **filters: Any) -> list[
 
 def keep(intake: Intake, *cases: Case) -> None:
     """Write cases as they stand, whatever their life was."""
-    with intake.database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with intake.database.writing(Context.for_system()) as uow:
         for case in cases:
             uow.store(CaseStore).put(case.case_id, case)
 

@@ -15,7 +15,7 @@ from chassis.crypto.period_keys import PERIOD, UNREADABLE_AFTER
 from chassis.crypto.sealing import ColumnRef, UnsealableError
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from contracts.vocabulary import Role
 from ops.cell import DATABASES, Cell
 from ops.cli import main
@@ -96,7 +96,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
             assert (reseal(registry), holders(registry)) == (0, [asked.person_id])
             Backup(cell, QUIET).make(out, copy)
 
-            with registry.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+            with registry.writing(Context.for_system()) as uow:
                 delete_person(uow, asked.person_id, at=uow.now)
             reapply_deletions(registry)
             let_pass(registry, PERIOD)

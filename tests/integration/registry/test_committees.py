@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.clock import set_offset
-from chassis.principal import SHARED_PHONE, UNCONFIRMED, WINDOW, Principal, the_system
+from chassis.principal import SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
 from contracts.appointments import Appointment
 from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.registry.commands.accounts import InviteAccount
@@ -375,7 +375,7 @@ def test_a_deleted_person_leaves_no_name_in_a_post(c02):
     c02.elect(director=[0])
     c02.supervise(4, 5, 6)
     c02.invite(0)
-    with c02.database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with c02.database.writing(Context.for_system()) as uow:
         for each in (0, 4):
             delete_person(uow, c02.people[each], at=uow.now)
     assert (c02.unit().officers, c02.unit().supervisors.names) == ((), NAMES[5:7])

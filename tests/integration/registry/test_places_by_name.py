@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from chassis.context import Context
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound, Refusal
 from contracts.registry.commands.reference import (
     DefineCategory,
@@ -46,7 +46,7 @@ def empty(database):
     be_on(database, TODAY)
     names = {"name_zh": "河东区", "name_en": "Hedong", "fictional": False}
     district = Place(code="410102", tier=Tier.DISTRICT, parent=None, valid_from=date(2012, 6, 1), **names)
-    with database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with database.writing(Context.for_system()) as uow:
         uow.store(PlaceStore).define(district.code, district, district.event(), subject="place")
     return database
 
@@ -200,7 +200,7 @@ def misspelt(empty):
     group = Group(
         code="c01-g01-b02-rg", community="c01", valid_from=TODAY, households=("c01-g01-b02-d1-h101",), **names
     )
-    with empty.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with empty.writing(Context.for_system()) as uow:
         uow.store(Communities).append(group)
     return empty
 

@@ -14,7 +14,6 @@ from sqlalchemy.exc import IntegrityError
 from chassis.context import Context
 from chassis.data.clock import ClockIsFixedError, set_offset
 from chassis.data.engine import Database
-from chassis.principal import the_system
 from chassis.refusal import NotFound
 from contracts.envelope import decode_data
 from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
@@ -78,7 +77,7 @@ def test_nobody_signs_in_for_a_removed_department_and_it_stays_on_record(staffed
 
 
 def test_a_production_cell_ends_the_sign_ins_of_a_removed_department_too(founded: Database) -> None:
-    with founded.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with founded.writing(Context.for_system()) as uow:
         uow.connection.execute(
             sa.text(
                 "INSERT INTO account (account_id, display_name, roles, department, emitted) "
@@ -110,7 +109,7 @@ def test_a_production_cell_never_starts_with_a_moved_clock(database: Database) -
 
 
 def define(database: Database, data: ReferenceData) -> SeedCounts:
-    with database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with database.writing(Context.for_system()) as uow:
         return seed.define(data, uow)
 
 

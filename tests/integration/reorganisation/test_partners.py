@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from chassis.context import Context
-from chassis.principal import SHARED_PHONE, the_system
+from chassis.principal import SHARED_PHONE
 from chassis.refusal import Refusal
 from contracts.registry.commands import agreements, party
 from contracts.registry.commands.rounds import EndCommitment
@@ -92,7 +92,7 @@ def test_a_renewal_replaces_an_agreement_once_it_is_signed_and_both_go_to_the_he
     owed = public(town, "west").items[1].pledges[0].commitment_id
     town.does("clerk-west", agreements.SettlePledge, agreement_id=first, commitment_id=owed)
     town.wait(1096 + 60)
-    with town.databases["registry"].writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with town.databases["registry"].writing(Context.for_system()) as uow:
         now = uow.now
     retention.delete_old(town.databases["registry"], now=now)
     assert [(each.agreement_id, len(each.pledges)) for each in public(town, "west").items] == [(second, 3)]
@@ -151,7 +151,7 @@ def test_an_offer_that_is_declined_leaves_no_trace_and_neither_does_a_deleted_pe
     led.does(SECRETARY, party.EndOffer, offer_id=key)
     assert str(key).encode() not in everything(led.databases["registry"])
     an_offer(led, member)
-    with led.databases["registry"].writing(Context(principal=the_system(), correlation_id="t")) as uow:
+    with led.databases["registry"].writing(Context.for_system()) as uow:
         delete_person(uow, UUID(member.subject), at=uow.now)
     assert led.rows("registry", "SELECT * FROM party_offer") == []
 

@@ -11,7 +11,7 @@ from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.clock import set_offset
 from chassis.local_time import first_moment
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from contracts.governance.commands.funds import GrantBudget
 from contracts.governance.queries import ListBalances
 from contracts.intake.commands.cases import ReportCase, SettleOnSpot
@@ -115,7 +115,7 @@ class Town:
         departments = [each for each in _DATA.departments if each.code in {"CGJ", "COM", "SFJ"}]
         categories = [each for each in _DATA.categories if each.code in {"12", "1201"}]
         data = _DATA._replace(places=_places(), departments=departments, categories=categories, years=[])
-        with databases["registry"].writing(Context(principal=the_system(), correlation_id="t")) as uow:
+        with databases["registry"].writing(Context.for_system()) as uow:
             seed.define(data, uow)
             define_accounts([_at_home(each) for each in demo_accounts(data.places, departments)], uow)
         self.deliver()

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from chassis.context import Context
-from chassis.principal import SYSTEM, Principal, the_system
+from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Forbidden, MalformedRequest
 
 WORKER = Principal(subject="a1", roles=frozenset({"grid_worker"}), scope={"grid": "c01-g01"})
@@ -16,8 +16,12 @@ def test_a_principal_has_any_of_the_roles_asked_for() -> None:
     assert not WORKER.has()
 
 
-def test_the_system_is_a_principal_too() -> None:
-    assert the_system().has(SYSTEM)
+def test_each_context_of_the_system_has_a_new_correlation_id_unless_it_is_given_one() -> None:
+    first, second = Context.for_system(), Context.for_system()
+
+    assert first.required().has(SYSTEM)
+    assert first.correlation_id != second.correlation_id
+    assert Context.for_system(correlation_id="").correlation_id == ""
 
 
 @pytest.mark.parametrize(

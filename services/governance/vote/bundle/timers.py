@@ -10,9 +10,7 @@ from chassis.context import Context
 from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing.faults import is_infrastructure_error
-from contracts.envelope import uuid7
 from contracts.governance.views.votes import EarlierCount, VoteCorrection
 from services.governance.reference.repository import district_code
 from services.governance.roll.repository import Entries
@@ -44,7 +42,7 @@ def sign_all(database: Database, key: SigningKey) -> int:
 
 def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
     try:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             vote = uow.store(Votes).get(vote_id)
             assert vote is not None, "a vote is never removed"
             repository.save(uow.connection, _build_signed_files(vote, uow, key))

@@ -14,10 +14,9 @@ from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import first_moment, local_day
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.envelope import uuid7
 from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, LateCase, Workload
@@ -214,7 +213,7 @@ QUERIES = (answer(GetWorkload, workload),)
 
 def publish_weekly_summary(database: Database) -> None:
     """Publish last week's summary once, from Monday morning on, unless the week had no activity."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         day = local_day(uow.now - _MORNING)
         monday = day - timedelta(days=day.weekday()) - A_WEEK
         if uow.connection.scalar(_FIRST, {"monday": monday}) is None:

@@ -8,11 +8,9 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.masking import masked
-from chassis.principal import the_system
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.envelope import uuid7
 from contracts.intake.commands.outcomes import AnswerOutcome, ShareResult
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
 from contracts.intake.views.cases import CaseReceipt
@@ -66,7 +64,7 @@ def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
 def tick(database: Database) -> None:
     """Ask every reporter whose main case or incident has ended, in batches."""
     while True:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             asked = _ask_batch(uow)
         if asked < _BATCH:
             return

@@ -9,9 +9,7 @@ from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing.commands import command
-from contracts.envelope import uuid7
 from contracts.intake.commands.corrections import LeaveIncident
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
@@ -75,7 +73,7 @@ def tick(database: Database) -> None:
 def _apply(database: Database, incident: Incident, select: str, decide: _Decision) -> None:
     ids = _case_ids(database, incident, select)
     for start in range(0, len(ids), _BATCH):
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             cases = uow.store(CaseStore).lock_unlocked(ids[start : start + _BATCH])
             uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
             for case in cases:

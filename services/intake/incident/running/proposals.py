@@ -13,7 +13,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import SYSTEM, Principal, the_system
+from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Forbidden
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentNews
@@ -76,7 +76,7 @@ def propose_all(database: Database) -> None:
     new = bursts.keys() - proposed.keys()
     if not (new or lapsed):
         return
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         locked = uow.store(steps.CurrentIncidents).all()
         if locked != current:
             return  # The next run judges what has changed meanwhile.

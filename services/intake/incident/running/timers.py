@@ -12,8 +12,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import SYSTEM, the_system
-from contracts.envelope import uuid7
+from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
 from services.intake.case.case import Case
@@ -51,7 +50,7 @@ def advance_all(database: Database) -> None:
 
 
 def _advance(database: Database, incident_id: UUID, changes: Sequence[GridChange]) -> None:
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         main, incident = uow.store(CaseStore).get(incident_id), uow.store(IncidentStore).get(incident_id)
         if incident is None or incident.ended_at is not None:
             return

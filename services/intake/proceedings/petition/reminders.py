@@ -6,8 +6,6 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.intake.commands.petitions import AcceptPetition
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
@@ -29,7 +27,7 @@ _UNACCEPTED = f"""WHERE case_id IN (
 
 def remind_of_notices(database: Database) -> None:
     """Issue each card that is due, once."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         given = {
             "procedure": Procedure.PETITION.value,
             "before": uow.now - _REMIND_AFTER,

@@ -12,8 +12,6 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
-from contracts.envelope import uuid7
 from contracts.intake.views.automatic import AutomaticSetting
 from services.intake.case.case import Case, Outcome
 from services.intake.case.incidents.joining import incident_for
@@ -48,7 +46,7 @@ def _new_reports(connection: Connection, setting: AutomaticSetting, now: datetim
 
 
 def _judge_batch(database: Database) -> int:
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         setting = uow.store(Settings).lock_latest()
         if setting is None or not setting.enabled:
             return 0

@@ -12,11 +12,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.processing.queries import answer_anyone, answer_in_context
 from chassis.refusal import Refusal, Unavailable
 from chassis.tables.values import is_phone
-from contracts.envelope import uuid7
 from contracts.registry.queries.sessions import GetCodeDelivery, ListPhoneHolders, RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
@@ -229,7 +227,7 @@ def _holders_of(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[UU
 
 def forget_old_codes(database: Database) -> None:
     """Delete the codes that are past their retention period."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 

@@ -6,7 +6,6 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
 from contracts.envelope import uuid7
 from contracts.registry.commands.sessions import SignOutPerson
@@ -55,7 +54,7 @@ def account_for(person: Person, standing: SignInEligibility) -> Account:
 def review_accounts(database: Database) -> None:
     """Update the accounts of all persons who are queued for review."""
     while True:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             reviews = repository.take_reviews(uow.connection, limit=REVIEWS_AT_ONCE)
             if not reviews:
                 return
@@ -67,7 +66,7 @@ def review_absent(database: Database) -> None:
 
     Being on a roll lets such a person sign in, but only for a limited time.
     """
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         repository.review_absent(uow.connection)
 
 

@@ -5,10 +5,8 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, Invalid
-from contracts.envelope import uuid7
 from contracts.notify.events import Notice
 from contracts.procedures import CENTRE
 from contracts.registry.commands.sessions import ConfirmPhone
@@ -54,7 +52,7 @@ def confirm_phone(message: ConfirmPhone, uow: UnitOfWork) -> PhoneConfirmed:
 def tell_old_numbers(database: Database) -> None:
     """Queue a message to each number that was replaced or removed, and forget the number."""
     while True:
-        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        with database.writing(Context.for_system()) as uow:
             changes = uow.store(PhoneChangeStore)
             found = changes.lock_where(_TO_TELL, {})
             if not found:

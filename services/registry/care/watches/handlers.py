@@ -11,10 +11,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid
-from contracts.envelope import uuid7
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.events import WatchChange
 from contracts.registry.views.rounds import CommitmentKind as Kind
@@ -143,7 +141,7 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
 
 def raise_alarms(database: Database) -> None:
     """Escalate every watch whose alarm time has passed."""
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         for commitment in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
             moved = watch.alarm(commitment, now=uow.now, case_id=uuid4())
             save(moved, uow)
@@ -152,7 +150,7 @@ def raise_alarms(database: Database) -> None:
 
 def apply_deaths_and_moves(database: Database) -> None:
     """End the watches over people who have died or moved, and remove neighbours who have done so."""
-    with database.writing(_system_context()) as uow:
+    with database.writing(Context.for_system()) as uow:
         store = uow.store(Commitments)
         for commitment in store.lock_where(_PERSON_GONE, {}):
             has_died = uow.connection.scalar(_HAS_DIED, {"person_id": commitment.person_id})
@@ -163,10 +161,6 @@ def apply_deaths_and_moves(database: Database) -> None:
             if gone := {*watch.terms(commitment).neighbours} - {*neighbours_of(uow.connection, commitment)}:
                 save(watch.remove_helpers(commitment, gone), uow)
                 report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)
-
-
-def _system_context() -> Context:
-    return Context(principal=the_system(), correlation_id=str(uuid7()))
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.processing.events import EventRoute, on
 from chassis.working_calendar import OFFICE_HOURS
 from contracts.envelope import uuid7
@@ -118,7 +117,7 @@ def publish_reach_changes(database: Database) -> int:
     """Publish changes in the channels on which people can be reached; return how many people changed."""
     total = 0
     while True:
-        context = Context(principal=the_system(), correlation_id=str(uuid7()))
+        context = Context.for_system()
         with database.writing(context) as uow:
             persons = record_reach_changes(uow.connection, _usable_channels(), limit=PERSONS_AT_ONCE)
             if persons:

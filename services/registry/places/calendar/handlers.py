@@ -6,9 +6,7 @@ from chassis.config import Settings
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import the_system
 from chassis.working_calendar import Year
-from contracts.envelope import uuid7
 from contracts.registry.events import CalendarPublished
 from services.registry import metrics
 from services.registry.places.calendar.repository import YearStore, unpublished_years
@@ -43,7 +41,7 @@ def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
     An official calendar is never replaced by a provisional calendar.
     """
     given = list(years)
-    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    context = Context.for_system()
     with database.writing(context) as uow:
         lock_definitions(uow.connection)
         uow.store(YearStore).prefetch(each.year for each in given)

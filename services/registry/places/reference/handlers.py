@@ -11,13 +11,12 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import SYSTEM, the_system
+from chassis.principal import SYSTEM
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, Invalid, NotFound
 from chassis.tables.reader import Table
 from chassis.working_calendar import Year
 from chassis.yielding import iter_yielding
-from contracts.envelope import uuid7
 from contracts.registry.commands import reference as asks
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
@@ -246,7 +245,7 @@ def apply_due(database: Database) -> int:
     with database.reading() as connection:
         if not is_due(connection):
             return 0
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+    with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
         today = local_day(uow.now)
         versions = uow.store(Versions).all()

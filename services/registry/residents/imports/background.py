@@ -15,7 +15,7 @@ from chassis.crypto.transit import Recipient, UnreadableFileError, seal_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
@@ -99,7 +99,7 @@ def run_queued(database: Database) -> None:
 
 def run_next(database: Database) -> bool:
     """Run the oldest queued import; return whether there was one."""
-    with database.transaction(Context(principal=the_system(), correlation_id="")) as uow:
+    with database.transaction(Context.for_system(correlation_id="")) as uow:
         if not repository.try_lock_imports(uow.connection):
             return False
         job = jobs.claim_next(uow.connection)
