@@ -21,19 +21,15 @@ from services.governance import metrics, own_statements, titles
 from services.governance.assembly import handlers as assembly_handlers
 from services.governance.assembly import queries as assembly_queries
 from services.governance.assembly import register_handlers
-from services.governance.boxes import handlers as box_handlers
-from services.governance.boxes import queries as box_queries
-from services.governance.committee_election import handlers as committee_election_handlers
-from services.governance.committee_election import queries as committee_election_queries
 from services.governance.community_report import handlers as report_handlers
 from services.governance.community_report import queries as report_queries
 from services.governance.consultation import handlers as consultation_handlers
 from services.governance.consultation import queries as consultation_queries
 from services.governance.decided_work import handlers as work_handlers
 from services.governance.decided_work import queries as work_queries
+from services.governance.election import candidate_handlers, mandate_queries, seating
 from services.governance.election import handlers as election_handlers
 from services.governance.election import queries as election_queries
-from services.governance.election import seating
 from services.governance.funds import handlers as fund_handlers
 from services.governance.funds import queries as fund_queries
 from services.governance.funds import supervisors
@@ -54,7 +50,14 @@ from services.governance.task import queries as task_queries
 from services.governance.topic import handlers as topic_handlers
 from services.governance.topic import news as topic_news
 from services.governance.topic import queries as topic_queries
-from services.governance.vote import casting_handlers, paper_handlers, paper_queries, result_handlers
+from services.governance.vote import (
+    box_handlers,
+    box_queries,
+    casting_handlers,
+    paper_handlers,
+    paper_queries,
+    result_handlers,
+)
 from services.governance.vote import handlers as vote_handlers
 from services.governance.vote import queries as vote_queries
 from services.governance.vote import timers as vote_timers
@@ -81,10 +84,10 @@ COMMANDS = CommandProcessor(
         *paper_handlers.COMMANDS,
         *late_paper_handlers.COMMANDS,
         *result_handlers.COMMANDS,
-        *election_handlers.COMMANDS,
+        *candidate_handlers.COMMANDS,
         *seating.COMMANDS,
         *box_handlers.COMMANDS,
-        *committee_election_handlers.COMMANDS,
+        *election_handlers.COMMANDS,
         *fund_handlers.COMMANDS,
         *parked.COMMANDS,
     ),
@@ -119,9 +122,9 @@ QUERIES = QueryProcessor(
         *own_statements.QUERIES,
         *titles.QUERIES,
         *paper_queries.QUERIES,
-        *election_queries.QUERIES,
+        *mandate_queries.QUERIES,
         *box_queries.QUERIES,
-        *committee_election_queries.QUERIES,
+        *election_queries.QUERIES,
         *reference_queries.QUERIES,
         *fund_queries.QUERIES,
         *reorganisation_handlers.QUERIES,

@@ -16,10 +16,9 @@ from contracts.governance.views.elections import NominatedBy
 from contracts.registry.events import PlaceDefined, Tier
 from contracts.registry.views.electors import PublishedPerson
 from contracts.vocabulary import Evidence, MediaKind, Post
-from services.governance.boxes import queries as box_queries
-from services.governance.committee_election import queries
+from services.governance.election import queries
 from services.governance.service import EVENTS
-from services.governance.vote import timers
+from services.governance.vote import box_queries, timers
 from tests.support import electing
 from tests.support.messages import an_event
 from tests.support.voting import ask, hear_roll, now, pass_time

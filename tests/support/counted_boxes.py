@@ -9,8 +9,8 @@ from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box.polling import Box, BoxReading, Polling
-from services.governance.vote.box.subtotals import subtotals
+from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.boxes import Box, BoxReading, Polling
 from services.governance.vote.bundle.content import bundle_content, with_boxes
 from services.governance.vote.counting import count_ballots
 from tests.support import ballots

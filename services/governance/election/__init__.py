@@ -1,1 +1,1 @@
-"""Elections 选举 of a residents' committee: candidates and voting by mandate."""
+"""Elections 选举 of a residents' committee: the election committee, rounds, candidates and mandates."""

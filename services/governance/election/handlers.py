@@ -1,102 +1,240 @@
-"""Command handlers for candidates and mandates."""
+"""Command handlers for an election: its committee, its rounds, and the winners' taking office."""
 
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
-from contracts.governance.commands.elections import (
-    GiveMandate,
-    NameCandidates,
-    RevokeMandate,
-    WithdrawCandidate,
-)
-from contracts.governance.views.votes import VoteReceipt
-from services.governance.election import mandates, naming
-from services.governance.roll.repository import Entries
-from services.governance.vote.box.repository import outdate_lists
-from services.governance.vote.mandate_repository import (
-    MandateStore,
-    RevokedMandates,
-    electors_among,
-    has_voted,
-    sharing_with,
-)
-from services.governance.vote.persistence import load, load_for_command, save
-from services.governance.vote.repository import Votes
-from services.governance.vote.vote import Vote
+from chassis.refusal import Conflict, Forbidden, Invalid
+from contracts.governance.commands import committee_elections as commands
+from contracts.governance.commands.votes import RequestRoll
+from contracts.governance.events import CommitteeElected, ElectedMember
+from contracts.governance.views.assemblies import Seat
+from contracts.governance.views.committee_elections import ElectionReceipt
+from contracts.vocabulary import Role, RollKind
+from services.governance.assembly import register as registers
+from services.governance.assembly.errors import NoRepresentatives
+from services.governance.assembly.register_handlers import register_of, save_register
+from services.governance.assembly.repository import Assemblies
+from services.governance.authority import authorize
+from services.governance.election import election as elections
+from services.governance.election import rounds
+from services.governance.election.candidate_handlers import accounts_on_roll
+from services.governance.election.election import LONGEST_REASON, Election
+from services.governance.election.persistence import actor_in, load, save
+from services.governance.election.repository import Elections
+from services.governance.reference.reorganisations import has_representatives, is_active, refuse_if_ended
+from services.governance.vote import handlers as vote_handlers
+from services.governance.vote import persistence as votes
+from services.governance.vote.box_repository import Pollings
+from services.governance.vote.boxes import unopened_copy
+from services.governance.vote.errors import PleaseConfirm
+from services.governance.vote.mandate_repository import MandateStore
+from services.governance.vote.roll_guards import FEWEST_ELECTORS
+from services.governance.vote.vote import SHORTEST, Nominee, Vote
+from services.refusals import UnknownPlace
+from services.wording import fit_text
 
 
-def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
-    """公布候选人: publish the candidates.
+def form_election_committee(message: commands.FormElectionCommittee, uow: UnitOfWork) -> ElectionReceipt:
+    """推选居民选举委员会: begin an election. Raises: Forbidden, UnknownPlace, Conflict, Invalid."""
+    authorize(uow.principal, message.community, Role.COMMITTEE, Role.DISPATCHER)
+    is_own = message.community == uow.principal.scope.get("community")
+    if not is_own and not is_active(uow.connection, message.community):
+        raise UnknownPlace(place=message.community)
+    refuse_if_ended(message.community, uow)
+    last = uow.store(Elections).latest_of(message.community)
+    if last is not None and not last.is_over:
+        raise Conflict("this community has an election already; open that one", election_id=str(last.id))
+    new = Election(id=message.election_id, community=message.community, formed_at=uow.now, chosen_at=uow.now)
+    _check_choice(new, message, uow, after=None if last is None else last.chosen_at)
+    return save(elections.choose(new, message, candidates=(), now=uow.now), message, uow)
 
-    Raises: UnknownVote, and the refusals of `naming.name_candidates`.
+
+def replace_election_committee(
+    message: commands.ReplaceElectionCommittee, uow: UnitOfWork
+) -> ElectionReceipt:
+    """改选: seat another election committee. Raises: NotFound, Conflict, Forbidden, Invalid."""
+    election, held = load(message, uow)
+    authorize(uow.principal, election.community, Role.COMMITTEE, Role.DISPATCHER)
+    if held and not uow.principal.has(Role.DISPATCHER):
+        raise Forbidden("the election has been called; ask the district to record the new members")
+    _check_choice(election, message, uow, after=election.chosen_at)
+    chosen = elections.choose(election, message, candidates=rounds.candidates_of(held), now=uow.now)
+    return save(chosen, message, uow)
+
+
+def _check_choice(
+    election: Election, message: commands.ChooseCommittee, uow: UnitOfWork, *, after: datetime | None
+) -> None:
+    """The outgoing committee only records what an assembly has chosen; the district needs none."""
+    is_district, assembly_id = uow.principal.has(Role.DISPATCHER), message.assembly_id
+    if assembly_id is not None or not is_district:
+        assembly = None if assembly_id is None else uow.store(Assemblies).get(assembly_id)
+        elections.check_assembly(assembly, election.community, after=None if is_district else after)
+
+
+def leave_election_committee(message: commands.LeaveElectionCommittee, uow: UnitOfWork) -> ElectionReceipt:
+    """退出居民选举委员会: a member leaves. Raises: NotFound, Conflict, Forbidden."""
+    election, _ = load(message, uow)
+    return save(elections.leave(election, message, uow.principal, now=uow.now), message, uow)
+
+
+def declare_relatives(message: commands.DeclareRelatives, uow: UnitOfWork) -> ElectionReceipt:
+    """申报近亲属: set a member's relatives. Raises: NotFound, Conflict, Forbidden, Invalid."""
+    election, held = load(message, uow)
+    declared = elections.declare_relatives(
+        election, message, uow.principal, candidates=rounds.candidates_of(held), now=uow.now
+    )
+    return save(declared, message, uow)
+
+
+def call_election(message: commands.CallElection, uow: UnitOfWork) -> ElectionReceipt:
+    """确定选举办法: begin the first round and request its roll.
+
+    Raises: NotFound, Conflict, Forbidden, Invalid, NoRepresentatives.
     """
-    vote = load_for_command(command, uow)
-    earlier = vote.run_off_of or vote.repeats
-    named = naming.name_candidates(
+    election, held = _load_as_member(message, uow)
+    if rounds.is_running(held) or rounds.winners(held):
+        raise Conflict("the election is called already; correct its round, or void it first")
+    step = rounds.first_round(election, message, uow.principal, now=uow.now)
+    vote = step.vote
+    assert vote.rule is not None, "a round has its rule"
+    if message.day <= local_day(uow.now + timedelta(days=vote.rule.roll_days)):
+        raise Invalid(
+            "the roll is published twenty days before the election; choose a later day", field="day"
+        )
+    if vote.roll_kind is RollKind.REPRESENTATIVES:
+        vote = replace(vote, representatives=_representatives(election.community, uow))
+    votes.save(step._replace(vote=vote), uow)
+    vote_handlers.request_roll(
+        RequestRoll(command_id=message.command_id, vote_id=vote.id, as_of=message.day), uow
+    )
+    called = replace(election, rounds=(*election.rounds, vote.id), is_by_election=message.is_by_election)
+    return save(called, message, uow)
+
+
+def _representatives(community: str, uow: UnitOfWork) -> tuple[UUID, ...]:
+    """Return who votes in an election by representatives. Raises: NoRepresentatives, Invalid."""
+    if not has_representatives(uow.connection, community):
+        raise NoRepresentatives
+    found = tuple(
+        each.person_id for each in register_of(community, uow).members if each.seat is Seat.REPRESENTATIVE
+    )
+    if len(found) < FEWEST_ELECTORS:
+        raise Invalid("fewer than ten representatives are registered; complete their register", field="form")
+    return found
+
+
+def change_posts(message: commands.ChangePosts, uow: UnitOfWork) -> ElectionReceipt:
+    """更正职数: correct the title and the seats. Raises: NotFound, Conflict, Forbidden, Invalid."""
+    election, held = _load_as_member(message, uow)
+    votes.save_unstepped(rounds.change_posts(_last_round(held), message), uow, action=message.method)
+    return save(replace(election, is_by_election=message.is_by_election), message, uow)
+
+
+def nominate_candidates(message: commands.NominateCandidates, uow: UnitOfWork) -> ElectionReceipt:
+    """公布候选人: name the candidates. Raises: NotFound, and the refusals of `rounds.nominate`."""
+    election, held = _load_as_member(message, uow)
+    vote = _last_round(held)
+    step = rounds.nominate(
         vote,
-        command,
+        message,
         uow.principal,
         electors=accounts_on_roll(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
-        election=None if earlier is None else load(earlier, uow),
         now=uow.now,
     )
-    return save(named, uow)
+    elections.refuse_interested(election, rounds.candidates_of([step.vote]))
+    votes.save(step, uow)
+    return save(election, message, uow)
 
 
-def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
-    """登记委托: record a mandate. Raises: UnknownVote, and the refusals of `mandates.give_mandate`."""
-    vote = load_for_command(command, uow)
-    given = uow.store(MandateStore).get(vote.id) or ()
-    both = (command.giver, command.holder)
-    electors = () if vote.roll_id is None else electors_among(uow.connection, vote.roll_id, both)
-    step, mandate = mandates.give_mandate(
-        vote, command, uow.principal, given=given, electors=electors, now=uow.now
+def begin_next_round(message: commands.BeginNextRound, uow: UnitOfWork) -> ElectionReceipt:
+    """另行选举: begin the round that is due. Raises: NotFound, Conflict, Forbidden, NoRunOff."""
+    election, held = _load_as_member(message, uow)
+    step = rounds.next_round(election, held, uow.principal, now=uow.now)
+    elections.refuse_interested(election, rounds.candidates_of([step.vote]))
+    votes.save(step, uow)
+    earlier = next(each for each in held if each.id in (step.vote.run_off_of, step.vote.repeats))
+    boxes = uow.store(Pollings).of(earlier)
+    if boxes is not None:
+        uow.store(Pollings).put(step.vote.id, unopened_copy(boxes, step.vote.id))
+    return save(replace(election, rounds=(*election.rounds, step.vote.id)), message, uow)
+
+
+def take_office(message: commands.TakeOffice, uow: UnitOfWork) -> ElectionReceipt:
+    """就职: put the winners in office. Raises: NotFound, Conflict, Forbidden, PleaseConfirm."""
+    election, held = load(message, uow)
+    elections.require_member_or_district(election, uow.principal)
+    won = rounds.winners(held)
+    if rounds.is_running(held) or not won:
+        raise Conflict("the winners take office when every round is certified")
+    if rounds.round_due(held) is not None and not message.confirmed:
+        raise PleaseConfirm(
+            "seats are still empty; hold the run-off, or confirm that they stay so", field="confirmed"
+        )
+    _seat_in_assembly(election, won, uow)
+    event = CommitteeElected(
+        election_id=election.id,
+        community=election.community,
+        members=tuple(ElectedMember(person_id=each.account, post=each.post) for each in won),
+        presiding=tuple(each.person_id for each in election.sitting),
+        is_by_election=election.is_by_election,
+        first_day=local_day(uow.now),
+        at=uow.now,
     )
-    uow.store(MandateStore).put(vote.id, (*given, mandate))
-    outdate_lists(vote, uow)
-    return save(step, uow)
+    uow.outbox.event(event, subject=f"elected:{election.id}", sequence=1, ordering_key=str(election.id))
+    return save(elections.end(election, took_office_on=event.first_day), message, uow)
 
 
-def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
-    """撤回委托: revoke a mandate. Raises: UnknownVote, and the refusals of `mandates.revoke_mandate`."""
-    vote = load_for_command(command, uow)
-    step = mandates.revoke_mandate(
-        vote,
-        command,
-        uow.principal,
-        given=uow.store(MandateStore).get(vote.id) or (),
-        used=has_voted(uow.connection, vote.id, command.giver),
-        household=() if vote.roll_id is None else sharing_with(uow.connection, vote.roll_id, command.giver),
-        now=uow.now,
+def _seat_in_assembly(election: Election, won: Sequence[Nominee], uow: UnitOfWork) -> None:
+    """The committee's members sit in the representative assembly (article 28). Raises: Forbidden."""
+    register = register_of(election.community, uow)
+    if not election.is_by_election:
+        register = registers.end_committee(register, now=uow.now)
+    seated = registers.add(
+        register, (each.account for each in won), Seat.COMMITTEE, now=uow.now, vote_id=election.rounds[-1]
     )
-    uow.store(RevokedMandates).append((vote.id, command.giver))
-    outdate_lists(vote, uow)
-    return save(step, uow)
+    save_register(seated, uow, step="add_elected", by=actor_in(election, uow))
 
 
-def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteReceipt:
-    """候选人退出: withdraw a candidate.
-
-    Raises: UnknownVote, and the refusals of `naming.withdraw_candidate`.
-    """
-    return save(
-        naming.withdraw_candidate(load_for_command(command, uow), command, uow.principal, now=uow.now), uow
-    )
-
-
-def accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
-    """Return all electors on a vote's roll."""
-    entries = [] if vote.roll_id is None else uow.store(Entries).all_of(vote.roll_id)
-    return frozenset(account for entry in entries for account in entry.electors)
+def call_off_election(message: commands.CallOffElection, uow: UnitOfWork) -> ElectionReceipt:
+    """终止选举: end an election without a new committee. Raises: NotFound, Conflict, Forbidden."""
+    election, held = load(message, uow)
+    authorize(uow.principal, election.community, Role.DISPATCHER)
+    if rounds.is_running(held):
+        raise Conflict("a round is running; void it first")
+    reason = fit_text(message.reason, "reason", SHORTEST, LONGEST_REASON)
+    return save(elections.end(election, called_off_for=reason), message, uow)
 
 
-_OF_VOTE = (Votes, lambda command: command.vote_id)
+def _load_as_member(message: commands.ElectionCommand, uow: UnitOfWork) -> tuple[Election, list[Vote]]:
+    election, held = load(message, uow)
+    elections.require_member(election, uow.principal)
+    refuse_if_ended(election.community, uow)
+    return election, held
+
+
+def _last_round(held: Sequence[Vote]) -> Vote:
+    if not held:
+        raise Conflict("call the election first")
+    return held[-1]
+
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(NameCandidates, name_candidates, loads=(_OF_VOTE,)),
-    command(GiveMandate, give_mandate, loads=(_OF_VOTE,)),
-    command(RevokeMandate, revoke_mandate, loads=(_OF_VOTE,)),
-    command(WithdrawCandidate, withdraw_candidate, loads=(_OF_VOTE,)),
+    command(commands.FormElectionCommittee, form_election_committee),
+    command(commands.ReplaceElectionCommittee, replace_election_committee),
+    command(commands.LeaveElectionCommittee, leave_election_committee),
+    command(commands.DeclareRelatives, declare_relatives),
+    command(commands.CallElection, call_election),
+    command(commands.ChangePosts, change_posts),
+    command(commands.NominateCandidates, nominate_candidates),
+    command(commands.BeginNextRound, begin_next_round),
+    command(commands.TakeOffice, take_office),
+    command(commands.CallOffElection, call_off_election),
 )

@@ -1,21 +1,129 @@
-"""The public query for an election's mandates."""
+"""Query handlers for elections."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from msgspec.structs import asdict
+from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from chassis.processing.queries import answer_anyone
-from contracts.governance.queries import ListMandates
-from contracts.governance.views.elections import Mandates
-from services.governance.vote import reads
-from services.governance.vote.errors import UnknownVote
-from services.governance.vote.mandate_repository import public_list
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import Forbidden, NotFound
+from contracts.governance import election_queries as queries
+from contracts.governance.views import committee_elections as views
+from contracts.vocabulary import Role
+from services.governance.authority import account_of
+from services.governance.election import repository, rounds
+from services.governance.election.election import Election
+from services.governance.vote.repository import Votes
+from services.governance.vote.vote import Vote, is_among
 
 
-def mandates(database: Database, query: ListMandates) -> Mandates:
-    """Return the public list of a vote's mandates 委托投票名单. Raises: UnknownVote."""
-    vote_id = query.vote_id
-    with database.reading() as connection:
-        if reads.vote(connection, vote_id) is None:
-            raise UnknownVote
-        return Mandates(vote_id=vote_id, items=public_list(connection, vote_id))
+def list_elections(database: Database, query: queries.ListElections) -> views.Elections:
+    """Return the latest elections."""
+    with database.snapshot() as connection:
+        return _listing(connection, repository.latest(connection, query.community))
 
 
-QUERIES = (answer_anyone(ListMandates, mandates),)
+def own_elections(database: Database, principal: Principal, _: queries.ListOwnElections) -> views.Elections:
+    """Return the elections over which the caller presides or has presided. Raises: Forbidden."""
+    with database.snapshot() as connection:
+        return _listing(connection, repository.of_member(connection, account_of(principal)))
+
+
+def get_election(database: Database, query: queries.GetElection) -> views.ElectionView:
+    """Return an election as it is published. Raises: NotFound."""
+    return _view(*_read(database, query.election_id))
+
+
+def election_desk(
+    database: Database, principal: Principal, query: queries.GetElectionDesk
+) -> views.ElectionDesk:
+    """Return an election with the persons that its steps name. Raises: NotFound, Forbidden."""
+    election, held = _read(database, query.election_id)
+    presides = is_among(election.presiding, principal)
+    sees_relatives = presides or principal.has(Role.DISPATCHER, Role.INSPECTOR)
+    is_staff = principal.has(Role.COMMITTEE, Role.CLERK) and election.community in principal.communities
+    has_presided = any(each.person_id == principal.account for each in election.sitting)
+    if not (sees_relatives or is_staff or has_presided):
+        raise Forbidden("only the election committee may do this")
+    return views.ElectionDesk(
+        **asdict(_view(election, held)),
+        presides=presides,
+        is_chair=presides and election.sitting[0].person_id == principal.account,
+        seats=tuple(
+            views.CommitteeSeat(
+                person_id=each.person_id,
+                name=each.name,
+                is_chair=each is election.sitting[0],
+                relatives=each.relatives if sees_relatives else (),
+                has_declared=each.has_declared,
+            )
+            for each in election.sitting
+        ),
+        candidates=tuple(
+            views.NamedCandidate(
+                person_id=each.account,
+                name=each.name,
+                post=each.post,
+                nominated_by=each.nominated_by.value,
+                nominators=each.nominators,
+            )
+            for each in (held[-1].nominees if held else ())
+        ),
+    )
+
+
+def _read(database: Database, election_id: UUID) -> tuple[Election, list[Vote]]:
+    with database.snapshot() as connection:
+        election = repository.Elections.find(connection, [election_id]).get(election_id)
+        if election is None:
+            raise NotFound
+        found = Votes.find(connection, election.rounds)
+    return election, [found[each] for each in election.rounds]
+
+
+def _listing(connection: Connection, elections: Sequence[Election]) -> views.Elections:
+    found = Votes.find(connection, [vote_id for each in elections for vote_id in each.rounds])
+    return views.Elections(
+        items=tuple(_view(each, [found[one] for one in each.rounds]) for each in elections)
+    )
+
+
+def _view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
+    chair = next(iter(election.sitting), None)
+    return views.ElectionView(
+        election_id=election.id,
+        community=election.community,
+        stage=rounds.stage_of(election, held),
+        formed_at=election.formed_at,
+        assembly_id=election.assembly_id,
+        members=tuple(
+            views.PresidingMember(
+                name=each.name, is_chair=each is chair, left_at=each.left_at, reason=each.reason
+            )
+            for each in sorted(election.members, key=lambda each: each.left_at is not None)
+        ),
+        is_by_election=election.is_by_election,
+        rounds=tuple(
+            views.ElectionRound(
+                vote_id=each.id, title=each.title, subject=each.subject.value, state=each.state.value
+            )
+            for each in held
+        ),
+        winners=tuple(views.Winner(post=each.post, name=each.name) for each in rounds.winners(held)),
+        warnings=rounds.warnings_of(election, held),
+        next_round=None if election.is_over else rounds.round_due(held),
+        took_office_on=election.took_office_on,
+        called_off_for=election.called_off_for,
+        version=election.version,
+    )
+
+
+QUERIES = (
+    answer_anyone(queries.ListElections, list_elections),
+    answer(queries.ListOwnElections, own_elections),
+    answer_anyone(queries.GetElection, get_election),
+    answer(queries.GetElectionDesk, election_desk),
+)

@@ -18,7 +18,7 @@ from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
 from services.governance.rule.deciding import decide, is_valid
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box.sheets import add_sheets, with_write_ins
+from services.governance.vote.box_sheets import add_sheets, with_write_ins
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.tally import Tally, Total, tally
 from services.governance.vote.vote import (

@@ -27,7 +27,7 @@ from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, require_decidable, require_in_community
 from services.governance.vote import drafting, reads, results
 from services.governance.vote import vote as vote_steps
-from services.governance.vote.box.repository import Pollings, outdate_lists
+from services.governance.vote.box_repository import Pollings, outdate_lists
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.persistence import (

@@ -46,7 +46,7 @@ from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
 from services.governance.vote.actions import VoteContext, actions_of, next_step
-from services.governance.vote.box.repository import polling_of
+from services.governance.vote.box_repository import polling_of
 from services.governance.vote.drafting import doubted_subjects, subjects_of
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State

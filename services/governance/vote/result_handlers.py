@@ -28,8 +28,8 @@ from services.governance.vote.ballots import (
     PaperRecounts,
     ballots_of,
 )
-from services.governance.vote.box.polling import reopen
-from services.governance.vote.box.repository import Pollings
+from services.governance.vote.box_repository import Pollings
+from services.governance.vote.boxes import reopen
 from services.governance.vote.bundle import repository
 from services.governance.vote.errors import BoxesMissing
 from services.governance.vote.lifecycle import FINAL, By, State

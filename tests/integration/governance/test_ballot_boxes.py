@@ -7,8 +7,8 @@ from contracts.governance.commands import boxes, votes
 from contracts.governance.election_queries import GetListedEntitlements
 from contracts.governance.queries import ListEntitlements, ListVoteActions
 from contracts.vocabulary import Post
-from services.governance.boxes import queries
 from services.governance.errors import TooEarly
+from services.governance.vote import box_queries
 from services.governance.vote import queries as vote_queries
 from tests.support import committee_election as election
 from tests.support import electing, voting
@@ -20,7 +20,7 @@ TEN = (6, 4, 7, 3, 8, 5, 5, 1)
 
 
 def signing_list(database, box):
-    return queries.listed_entitlements(database, CLERK, GetListedEntitlements(vote_id=FIRST, box=box))
+    return box_queries.listed_entitlements(database, CLERK, GetListedEntitlements(vote_id=FIRST, box=box))
 
 
 @pytest.fixture

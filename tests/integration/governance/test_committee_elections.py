@@ -20,7 +20,7 @@ from contracts.vocabulary import Post
 from services.governance.assembly import queries as assembly_queries
 from services.governance.assembly.assembly import AgendaPoint, Assembly
 from services.governance.assembly.repository import Assemblies
-from services.governance.committee_election import queries
+from services.governance.election import queries
 from services.governance.vote import queries as vote_queries
 from tests.contract.samples import committee_elections as samples
 from tests.support import committee_election as election

@@ -19,10 +19,10 @@ from contracts.intake.events import CaseEscalated
 from contracts.registry.events import DepartmentDefined
 from services.governance import record as record_tables
 from services.governance.assembly import repository as assembly_tables
-from services.governance.committee_election import repository as committee_election_tables
 from services.governance.community_report import repository as report_tables
 from services.governance.consultation import repository as consultation_tables
 from services.governance.decided_work import repository as work_tables
+from services.governance.election import repository as committee_election_tables
 from services.governance.funds import supervisors as supervisor_tables
 from services.governance.hearing import models as hearing_tables
 from services.governance.ledger import repository as fund_tables

@@ -14,7 +14,7 @@ from contracts.governance.commands.elections import RevokeMandate, WithdrawCandi
 from contracts.governance.queries import ListEntitlements, ListMandates
 from contracts.governance.views.elections import MandateView
 from contracts.governance.views.rules import Subject
-from services.governance.election.queries import mandates
+from services.governance.election.mandate_queries import mandates
 from services.governance.vote import queries
 from services.governance.vote.errors import UnknownVote
 from tests.support.electing import cast, count, freeze, lead, mandate, name, notice, open_vote, seen

@@ -14,9 +14,9 @@ from contracts.governance.views.rules import Subject
 from contracts.vocabulary import Post
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box.polling import Box, BoxReading, Polling
-from services.governance.vote.box.sheets import check_arithmetic
-from services.governance.vote.box.subtotals import subtotals
+from services.governance.vote.box_sheets import check_arithmetic
+from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.boxes import Box, BoxReading, Polling
 from services.governance.vote.counting import count_ballots, run_off_ballot
 from services.governance.vote.errors import TotalsDoNotAddUp
 from services.governance.vote.vote import Nominee

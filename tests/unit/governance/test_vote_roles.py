@@ -19,8 +19,8 @@ from contracts.governance.commands.elections import (
 )
 from contracts.governance.views.rules import Outcome, Subject
 from contracts.governance.views.votes import About
-from services.governance.committee_election import rounds
-from services.governance.committee_election.election import Election
+from services.governance.election import rounds
+from services.governance.election.election import Election
 from services.governance.election.mandates import give_mandate, revoke_mandate
 from services.governance.election.naming import name_candidates, withdraw_candidate
 from services.governance.roll.repository import Entries, Rolls

@@ -15,8 +15,8 @@ from contracts.governance.views.votes import Audience, BallotMode, VoteCorrectio
 from contracts.registry.events import RollEntry
 from services.governance.roll.roll import Roll
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box.polling import Polling
-from services.governance.vote.box.sheets import add_sheets
+from services.governance.vote.box_sheets import add_sheets
+from services.governance.vote.boxes import Polling
 from services.governance.vote.bundle.format import (
     BoxTotals,
     BundleContent,

@@ -18,8 +18,8 @@ from services.governance.vote import reads
 from services.governance.vote import repository as vote_repository
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.ballots import ballots_of
-from services.governance.vote.box.repository import Pollings, list_sizes
-from services.governance.vote.box.subtotals import subtotals
+from services.governance.vote.box_repository import Pollings, list_sizes
+from services.governance.vote.box_subtotals import subtotals
 from services.governance.vote.bundle import repository
 from services.governance.vote.bundle.content import File, bundle_content, files, with_boxes
 from services.governance.vote.bundle.format import bundle, root_of, sorted_leaves

@@ -14,13 +14,11 @@ from chassis.refusal import Conflict
 from contracts.governance.election_queries import GetCountDesk, GetListedEntitlements, ListBoxes
 from contracts.governance.views import boxes as views
 from services.governance.authority import account_of
-from services.governance.boxes import access
 from services.governance.roll.repository import Rolls
-from services.governance.vote import counting, reads
+from services.governance.vote import box_access, box_repository, box_sheets, counting, reads
 from services.governance.vote.ballots import ballots_of
-from services.governance.vote.box import repository, sheets
-from services.governance.vote.box.polling import Box, Polling, can_plan, lists_from
-from services.governance.vote.box.subtotals import subtotals
+from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.boxes import Box, Polling, can_plan, lists_from
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.guards import not_before
 from services.governance.vote.lifecycle import FINAL, State
@@ -53,10 +51,10 @@ def count_desk(database: Database, principal: Principal, query: GetCountDesk) ->
     """Return a vote's boxes with their sheets. Raises: UnknownVote, Forbidden."""
     with database.snapshot() as connection:
         (vote, polling, sizes), now = _read(connection, query.vote_id), cell_now(connection)
-        access.require_reader(vote, principal)
+        box_access.require_reader(vote, principal)
         is_leader = leads(vote, principal)
         preview = _preview(connection, vote, polling) if is_leader and polling is not None else None
-    is_counter, printable_from = access.counts(vote, principal) and vote.has_boxes, lists_from(vote)
+    is_counter, printable_from = box_access.counts(vote, principal) and vote.has_boxes, lists_from(vote)
     return views.CountDesk(
         vote_id=vote.id,
         edition=0 if polling is None else polling.edition,
@@ -64,8 +62,8 @@ def count_desk(database: Database, principal: Principal, query: GetCountDesk) ->
         lists_from=printable_from,
         may_plan=is_leader and can_plan(vote, now),
         may_print=is_counter and vote.state not in FINAL and (printable_from or now) <= now,
-        may_enter=is_counter and vote.state in access.COUNTING,
-        may_recount=is_leader and vote.has_boxes and vote.state in access.RECOUNTABLE,
+        may_enter=is_counter and vote.state in box_access.COUNTING,
+        may_recount=is_leader and vote.has_boxes and vote.state in box_access.RECOUNTABLE,
         write_ins=() if polling is None else _write_ins(polling),
         preview=preview,
     )
@@ -77,14 +75,16 @@ def listed_entitlements(
     """Return who is on a box's signing list. Raises: UnknownVote, Forbidden, Conflict, TooEarly."""
     with database.snapshot() as connection:
         vote, polling, _ = _read(connection, query.vote_id)
-        access.require_counter(vote, principal)
+        box_access.require_counter(vote, principal)
         printable_from = lists_from(vote)
         if polling is None or printable_from is None or vote.state in FINAL:
             raise Conflict("signing lists are printed after the notice, until the vote is final")
         not_before(printable_from, cell_now(connection))
-        roll = repository.entitlements_on(connection, polling.roll_id)
-        listed = polling.list_of(polling.box(query.box), roll, repository.voted_online(connection, vote.id))
-        proxies = repository.proxies(connection, polling)
+        roll = box_repository.entitlements_on(connection, polling.roll_id)
+        listed = polling.list_of(
+            polling.box(query.box), roll, box_repository.voted_online(connection, vote.id)
+        )
+        proxies = box_repository.proxies(connection, polling)
     return views.ListedEntitlements(
         roll_id=polling.roll_id,
         edition=polling.edition,
@@ -98,8 +98,8 @@ def _read(connection: Connection, vote_id: UUID) -> tuple[Vote, Polling | None, 
     vote = reads.vote(connection, vote_id)
     if vote is None:
         raise UnknownVote
-    polling = repository.polling_of(connection, vote)
-    return vote, polling, {} if polling is None else repository.list_sizes(connection, polling)
+    polling = box_repository.polling_of(connection, vote)
+    return vote, polling, {} if polling is None else box_repository.list_sizes(connection, polling)
 
 
 def _box_view(box: Box, sizes: Mapping[int, int]) -> views.BoxView:
@@ -120,7 +120,7 @@ def _box_counts(polling: Polling, sizes: Mapping[int, int], account: UUID) -> tu
             **asdict(_box_view(box, sizes)),
             named=box.named,
             at_most=sum(sizes[each] for each in polling.counted_with(box)),
-            differences=sheets.disputed_figures(box),
+            differences=box_sheets.disputed_figures(box),
             mine=box.reading.latest[account].figures if account in box.reading.latest else None,
             figures=box.reading.settled,
             evidence=() if box.reading.settled is None else box.reading.evidence,

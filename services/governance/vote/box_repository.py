@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from services.governance.vote.box.polling import Polling, lists_from
+from services.governance.vote.boxes import Polling, lists_from
 from services.governance.vote.models import polling
 from services.governance.vote.vote import Vote
 

@@ -7,12 +7,17 @@ from contracts.governance.commands import boxes as commands
 from contracts.governance.views.boxes import BoxReceipt, BoxStage
 from contracts.governance.views.votes import VoteReceipt
 from services.governance.authority import account_of
-from services.governance.boxes import access
-from services.governance.vote import counting, result_handlers, results
-from services.governance.vote.box import polling as plans
-from services.governance.vote.box import repository, sheets
-from services.governance.vote.box.polling import Entry, Polling
-from services.governance.vote.box.repository import Pollings
+from services.governance.vote import (
+    box_access,
+    box_repository,
+    box_sheets,
+    boxes,
+    counting,
+    result_handlers,
+    results,
+)
+from services.governance.vote.box_repository import Pollings
+from services.governance.vote.boxes import Entry, Polling
 from services.governance.vote.lifecycle import By, State
 from services.governance.vote.persistence import load, load_for_command, save, save_unstepped
 from services.governance.vote.repository import Votes
@@ -21,14 +26,14 @@ from services.wording import fit_text
 
 
 def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
-    """设置票箱: set a vote's boxes. Raises: UnknownVote, Forbidden, and the refusals of `polling.plan`."""
+    """设置票箱: set a vote's boxes. Raises: UnknownVote, Forbidden, and the refusals of `boxes.plan`."""
     vote, store = load_for_command(message, uow), uow.store(Pollings)
-    access.require_leader(vote, uow.principal)
-    before, roll = store.get(vote.id), repository.entitlements_on(uow.connection, vote.roll_id)
+    box_access.require_leader(vote, uow.principal)
+    before, roll = store.get(vote.id), box_repository.entitlements_on(uow.connection, vote.roll_id)
     edition = 1 if before is None else before.edition + 1
-    planned = plans.plan(vote, message, roll, edition=edition, now=uow.now)
+    planned = boxes.plan(vote, message, roll, edition=edition, now=uow.now)
     if before is not None:
-        plans.check_late_change(vote, before, planned, now=uow.now)
+        boxes.check_late_change(vote, before, planned, now=uow.now)
     store.put(vote.id, planned)
     return save_unstepped(vote, uow, action="plan_boxes")
 
@@ -36,8 +41,8 @@ def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
 def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxReceipt:
     """录入票箱: enter a tally sheet. Raises: UnknownVote, Forbidden, Conflict, and those of `sheets`."""
     vote, polling = _load_for_count(message, uow)
-    box, figures = polling.box(message.box), sheets.figures_of(vote, message)
-    sheets.refuse_seated(figures, _earlier_winners(vote, uow))
+    box, figures = polling.box(message.box), box_sheets.figures_of(vote, message)
+    box_sheets.refuse_seated(figures, _earlier_winners(vote, uow))
     entry = Entry(
         by=account_of(uow.principal),
         at=uow.now,
@@ -45,9 +50,9 @@ def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxRe
         figures=figures,
         evidence=message.evidence,
     )
-    sizes = repository.list_sizes(uow.connection, polling)
-    sheets.check_arithmetic(vote, figures, listed=sum(sizes[each] for each in polling.counted_with(box)))
-    entered = sheets.enter(polling, box, entry, needs_leader=vote.election_id is not None)
+    sizes = box_repository.list_sizes(uow.connection, polling)
+    box_sheets.check_arithmetic(vote, figures, listed=sum(sizes[each] for each in polling.counted_with(box)))
+    entered = box_sheets.enter(polling, box, entry, needs_leader=vote.election_id is not None)
     if vote.state is State.CLOSED:
         save(counting.begin_count_of_boxes(vote, now=uow.now), uow, by=By.SYSTEM)
     return _save(polling.with_box(entered), message.box, uow)
@@ -64,7 +69,7 @@ def _earlier_winners(vote: Vote, uow: UnitOfWork) -> tuple[Nominee, ...]:
 def mix_boxes(message: commands.MixBoxes, uow: UnitOfWork) -> BoxReceipt:
     """并箱: record that two boxes are counted together. Raises: UnknownVote, Forbidden, Conflict."""
     vote, polling = _load_for_count(message, uow)
-    mixed = plans.mix(polling, message.box, message.into)
+    mixed = boxes.mix(polling, message.box, message.into)
     save_unstepped(vote, uow, action="mix_boxes")
     return _save(mixed, message.box, uow)
 
@@ -72,14 +77,14 @@ def mix_boxes(message: commands.MixBoxes, uow: UnitOfWork) -> BoxReceipt:
 def recount_box(message: commands.RecountBox, uow: UnitOfWork) -> BoxReceipt:
     """重新计票: count a box again. Raises: UnknownVote, Forbidden, Conflict, IllegalTransition."""
     vote = load(message.vote_id, uow)
-    access.require_leader(vote, uow.principal)
+    box_access.require_leader(vote, uow.principal)
     polling, reason = _polling_of(vote, uow), fit_text(message.reason, "reason", SHORTEST, LONGEST_TEXT)
     box = polling.box(message.box)
     if box.stage in (BoxStage.SEALED, BoxStage.MIXED):
         raise Conflict("this box has no totals to replace; enter its sheet")
     if vote.state is not State.COUNTING:
         result_handlers.withdraw_count(vote, reason, uow)
-    reopened = plans.reopen(box, by=account_of(uow.principal), reason=reason, now=uow.now)
+    reopened = boxes.reopen(box, by=account_of(uow.principal), reason=reason, now=uow.now)
     return _save(polling.with_box(reopened), message.box, uow)
 
 
@@ -99,9 +104,9 @@ def announce_result(message: commands.AnnounceResult, uow: UnitOfWork) -> VoteRe
 
 def _load_for_count(message: commands.BoxCommand, uow: UnitOfWork) -> tuple[Vote, Polling]:
     vote = load(message.vote_id, uow)
-    access.require_counter(vote, uow.principal)
+    box_access.require_counter(vote, uow.principal)
     polling = _polling_of(vote, uow)
-    if vote.state not in access.COUNTING:
+    if vote.state not in box_access.COUNTING:
         raise Conflict("ballot boxes are counted after voting has closed, until the result is announced")
     return vote, polling
 
@@ -117,7 +122,7 @@ def _save(polling: Polling, number: int, uow: UnitOfWork) -> BoxReceipt:
     uow.store(Pollings).put(polling.vote_id, polling)
     box = polling.box(number)
     return BoxReceipt(
-        vote_id=polling.vote_id, box=number, stage=box.stage, differences=sheets.disputed_figures(box)
+        vote_id=polling.vote_id, box=number, stage=box.stage, differences=box_sheets.disputed_figures(box)
     )
 
 

@@ -19,8 +19,8 @@ from contracts.governance.views.elections import NominatedBy, Office, PostSeats
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import Post, RollKind
-from services.governance.committee_election.election import FEWEST_MEMBERS, Election, named
 from services.governance.election.candidates import FEWEST_NOMINATORS
+from services.governance.election.election import FEWEST_MEMBERS, Election, named
 from services.governance.rule.rules import rule_hash, rule_of
 from services.governance.vote.counting import run_off_ballot, run_off_rule
 from services.governance.vote.election_guards import MOST_SEATS

@@ -7,8 +7,8 @@ ten papers is therefore added to another.
 from collections.abc import Mapping, Sequence
 
 from contracts.governance.views.boxes import Subtotal
-from services.governance.vote.box.polling import Box, Polling
-from services.governance.vote.box.sheets import FEWEST_PAPERS, votes_of
+from services.governance.vote.box_sheets import FEWEST_PAPERS, votes_of
+from services.governance.vote.boxes import Box, Polling
 from services.governance.vote.vote import Vote
 
 _SUMMED = ("online", "listed", "issued", "returned", "invalid", "blank")

@@ -11,8 +11,8 @@ from contracts.governance.events import ElectionCommitteeChanged
 from contracts.governance.views.committee_elections import ElectionReceipt
 from contracts.vocabulary import Role
 from services.governance.authority import Actor, account_of
-from services.governance.committee_election.election import Election
-from services.governance.committee_election.repository import Elections
+from services.governance.election.election import Election
+from services.governance.election.repository import Elections
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.vote import persistence as votes

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TIMESTAMP
 
 from chassis.data.table_store import TableStore
-from services.governance.committee_election.election import Election
+from services.governance.election.election import Election
 
 metadata = sa.MetaData()
 _RUNNING = "took_office_on IS NULL AND called_off_for IS NULL"

@@ -10,7 +10,7 @@ from contracts.governance.commands.boxes import EnterBoxTotals
 from contracts.governance.views.boxes import BoxStage, SheetFigures, WriteInVotes
 from contracts.governance.views.elections import NominatedBy
 from contracts.vocabulary import Post
-from services.governance.vote.box.polling import Box, BoxReading, Entry, Polling
+from services.governance.vote.boxes import Box, BoxReading, Entry, Polling
 from services.governance.vote.errors import BoxTooSmall, TotalsDoNotAddUp
 from services.governance.vote.tally import Tally, Total
 from services.governance.vote.vote import Nominee, Vote

@@ -1,0 +1,102 @@
+"""Command handlers for candidates and mandates."""
+
+from uuid import UUID
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import CommandRoute, command
+from contracts.governance.commands.elections import (
+    GiveMandate,
+    NameCandidates,
+    RevokeMandate,
+    WithdrawCandidate,
+)
+from contracts.governance.views.votes import VoteReceipt
+from services.governance.election import mandates, naming
+from services.governance.roll.repository import Entries
+from services.governance.vote.box_repository import outdate_lists
+from services.governance.vote.mandate_repository import (
+    MandateStore,
+    RevokedMandates,
+    electors_among,
+    has_voted,
+    sharing_with,
+)
+from services.governance.vote.persistence import load, load_for_command, save
+from services.governance.vote.repository import Votes
+from services.governance.vote.vote import Vote
+
+
+def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
+    """公布候选人: publish the candidates.
+
+    Raises: UnknownVote, and the refusals of `naming.name_candidates`.
+    """
+    vote = load_for_command(command, uow)
+    earlier = vote.run_off_of or vote.repeats
+    named = naming.name_candidates(
+        vote,
+        command,
+        uow.principal,
+        electors=accounts_on_roll(vote, uow),
+        holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
+        election=None if earlier is None else load(earlier, uow),
+        now=uow.now,
+    )
+    return save(named, uow)
+
+
+def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
+    """登记委托: record a mandate. Raises: UnknownVote, and the refusals of `mandates.give_mandate`."""
+    vote = load_for_command(command, uow)
+    given = uow.store(MandateStore).get(vote.id) or ()
+    both = (command.giver, command.holder)
+    electors = () if vote.roll_id is None else electors_among(uow.connection, vote.roll_id, both)
+    step, mandate = mandates.give_mandate(
+        vote, command, uow.principal, given=given, electors=electors, now=uow.now
+    )
+    uow.store(MandateStore).put(vote.id, (*given, mandate))
+    outdate_lists(vote, uow)
+    return save(step, uow)
+
+
+def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
+    """撤回委托: revoke a mandate. Raises: UnknownVote, and the refusals of `mandates.revoke_mandate`."""
+    vote = load_for_command(command, uow)
+    step = mandates.revoke_mandate(
+        vote,
+        command,
+        uow.principal,
+        given=uow.store(MandateStore).get(vote.id) or (),
+        used=has_voted(uow.connection, vote.id, command.giver),
+        household=() if vote.roll_id is None else sharing_with(uow.connection, vote.roll_id, command.giver),
+        now=uow.now,
+    )
+    uow.store(RevokedMandates).append((vote.id, command.giver))
+    outdate_lists(vote, uow)
+    return save(step, uow)
+
+
+def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteReceipt:
+    """候选人退出: withdraw a candidate.
+
+    Raises: UnknownVote, and the refusals of `naming.withdraw_candidate`.
+    """
+    return save(
+        naming.withdraw_candidate(load_for_command(command, uow), command, uow.principal, now=uow.now), uow
+    )
+
+
+def accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
+    """Return all electors on a vote's roll."""
+    entries = [] if vote.roll_id is None else uow.store(Entries).all_of(vote.roll_id)
+    return frozenset(account for entry in entries for account in entry.electors)
+
+
+_OF_VOTE = (Votes, lambda command: command.vote_id)
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(NameCandidates, name_candidates, loads=(_OF_VOTE,)),
+    command(GiveMandate, give_mandate, loads=(_OF_VOTE,)),
+    command(RevokeMandate, revoke_mandate, loads=(_OF_VOTE,)),
+    command(WithdrawCandidate, withdraw_candidate, loads=(_OF_VOTE,)),
+)
