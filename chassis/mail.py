@@ -13,7 +13,7 @@ from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 from uuid import UUID
 
-from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS
+from contracts.limits import EMAIL_ADDRESS, MAX_ADDRESS_LENGTH
 
 SMTP_URL, SENDER = "QIAOTOU_SMTP_URL", "QIAOTOU_MAIL_FROM"
 _PORTS = {"smtps": 465, "smtp": 587}
@@ -41,7 +41,7 @@ class MailSettings(NamedTuple):
 
 def is_address(text: str) -> bool:
     """Return whether `text` is an e-mail address that a message can be sent to."""
-    return len(text) <= LONGEST_ADDRESS and EMAIL_ADDRESS.fullmatch(text) is not None
+    return len(text) <= MAX_ADDRESS_LENGTH and EMAIL_ADDRESS.fullmatch(text) is not None
 
 
 def mail_settings(environ: Mapping[str, str]) -> MailSettings | None:

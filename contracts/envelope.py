@@ -21,7 +21,7 @@ CONTENT_TYPE = "application/cloudevents+json"
 BATCH_CONTENT_TYPE = "application/cloudevents-batch+json"
 ORDERING_KEY_HEADER = "ordering-key"
 # The limit of a column, an index and an AMQP short string: a longer name could not even be parked.
-LONGEST_NAME = 255
+MAX_NAME_LENGTH = 255
 _LAST_SEQUENCE = 2**63 - 1
 # The type Integer of CloudEvents has 32 bits.
 FIRST_EPOCH, LAST_EPOCH = 1, 2**31 - 1
@@ -119,8 +119,8 @@ def decode(body: bytes) -> CloudEvent:
         raise MalformedEvent("epoch must be a positive number of 32 bits", attribute="epoch")
     for name in ("source", "type", "subject", "orderingkey"):
         text = getattr(event, name)
-        if not 0 < len(text) <= LONGEST_NAME or "\0" in text:
-            raise MalformedEvent(f"{name} has 1 to {LONGEST_NAME} characters, none null", attribute=name)
+        if not 0 < len(text) <= MAX_NAME_LENGTH or "\0" in text:
+            raise MalformedEvent(f"{name} has 1 to {MAX_NAME_LENGTH} characters, none null", attribute=name)
     if "\0" in event.correlationid:
         raise MalformedEvent("correlationid has a null character", attribute="correlationid")
     return event

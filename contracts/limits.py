@@ -44,10 +44,10 @@ def one_of(*values: str) -> Meta:
 # Of a report, an answer, a reason or a result.
 # How much of a report a list shows.
 EXCERPT_CHARACTERS = 80
-LONGEST_TEXT = 5_000
+MAX_TEXT_LENGTH = 5_000
 # Of the place of a case.
-LONGEST_PLACE = 200
-LONGEST_ADDRESS = 254
+MAX_PLACE_LENGTH = 200
+MAX_ADDRESS_LENGTH = 254
 # The servers of China's providers rarely accept SMTPUTF8, so addresses are ASCII. Source: RFC 5321, 4.1.2.
 EMAIL_ADDRESS = re.compile(
     r"[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.)+[A-Za-z0-9-]{2,63}"

@@ -7,7 +7,7 @@ EVENTS_EXCHANGE = "qiaotou.events"
 DEPARTMENTS_EXCHANGE = "qiaotou.departments"
 PARTITIONS = 4
 # The broker closes the channel of whoever sends more. The largest request is a file of 5 MiB in base64.
-LARGEST_MESSAGE_BYTES = 8 * 2**20
+MAX_MESSAGE_BYTES = 8 * 2**20
 # The ordering keys that the relay gives its messages, so that those of one partition can share a message. The
 # broker's hash puts each into a partition of its own.
 LANES = ("0", "6", "1", "4")

@@ -468,14 +468,14 @@ RETENTION = (
 
 
 # A year outlasts a dispute about a result and the annual review, and a slip such as 30 deletes nothing.
-FEWEST_MEDIA_DAYS, MOST_MEDIA_DAYS = 365, 36_500
+MIN_MEDIA_DAYS, MAX_MEDIA_DAYS = 365, 36_500
 
 
 def media_period(days: int) -> timedelta | None:
     """Return the period of `QIAOTOU_MEDIA_DAYS`; 0 keeps media permanently. Raises: ValueError."""
-    if days and not FEWEST_MEDIA_DAYS <= days <= MOST_MEDIA_DAYS:
+    if days and not MIN_MEDIA_DAYS <= days <= MAX_MEDIA_DAYS:
         raise ValueError(
-            f"QIAOTOU_MEDIA_DAYS must be from {FEWEST_MEDIA_DAYS} to {MOST_MEDIA_DAYS}, or 0 to keep media"
+            f"QIAOTOU_MEDIA_DAYS must be from {MIN_MEDIA_DAYS} to {MAX_MEDIA_DAYS}, or 0 to keep media"
         )
     return days * _DAY or None
 

@@ -11,7 +11,7 @@ import rfc8785
 
 from contracts.registry.events import RollEntry
 
-MOST_ENTRIES = 500
+MAX_ENTRIES = 500
 
 
 def leaf(entry: RollEntry) -> bytes:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from contracts.intake.hotline_queries import RecogniseDangers
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListPlaces
 from gateway.app_services import send_query
@@ -16,8 +16,8 @@ _OVERLAP = 200
 
 def passages_of(text: str) -> list[str]:
     """Return a text in overlapping pieces, each of which fits into a report."""
-    starts = range(0, max(1, len(text) - _OVERLAP), LONGEST_TEXT - _OVERLAP)
-    return [text[start : start + LONGEST_TEXT].strip() for start in starts]
+    starts = range(0, max(1, len(text) - _OVERLAP), MAX_TEXT_LENGTH - _OVERLAP)
+    return [text[start : start + MAX_TEXT_LENGTH].strip() for start in starts]
 
 
 def dangers_among(passages: Iterable[str]) -> set[str]:

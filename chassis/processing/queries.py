@@ -15,7 +15,7 @@ from chassis.data.engine import Database
 from chassis.principal import SYSTEM, Principal
 from chassis.processing.faults import is_infrastructure_error
 from chassis.refusal import Expired, Forbidden, Internal, MalformedRequest, Refusal, Unavailable
-from contracts.naming import LARGEST_MESSAGE_BYTES
+from contracts.naming import MAX_MESSAGE_BYTES
 from contracts.rpc import Query, RequestType
 
 log = structlog.get_logger()
@@ -85,7 +85,7 @@ class QueryProcessor:
         finally:
             metrics.RPC_SECONDS.labels(self.service, method).observe(time.perf_counter() - started)
         reply = rpc.encode_result(body)
-        if len(reply) > LARGEST_MESSAGE_BYTES:
+        if len(reply) > MAX_MESSAGE_BYTES:
             log.error("query.answer_too_large", method=method, size_bytes=len(reply))
             return self._encode_refusal(method, Internal())
         metrics.RPC_REQUESTS.labels(self.service, method, "ok").inc()

@@ -12,8 +12,8 @@ from contracts.dispatch.queries import DispatchQuery
 from contracts.limits import Code, described, words
 from contracts.procedures import Restriction
 
-LONGEST_TEXT, LONGEST_CREW, LONGEST_PHONE = 2_000, 30, 30
-_Text = Annotated[str, words(1, LONGEST_TEXT)]
+MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH = 2_000, 30, 30
+_Text = Annotated[str, words(1, MAX_TEXT_LENGTH)]
 _Unit = Annotated[Code, described("A department, or a community for its own work.")]
 
 
@@ -135,7 +135,7 @@ class AssignOrder(OrderCommand):
 
     method: ClassVar[str] = "assign_order"
     assignee: Annotated[UUID, described("Somebody of `GET /department/colleagues`.")] | None = None
-    crew: Annotated[str, words(0, LONGEST_CREW)] = ""
+    crew: Annotated[str, words(0, MAX_CREW_LENGTH)] = ""
 
 
 class AddOrderNote(OrderCommand):
@@ -158,7 +158,7 @@ class SetDutyPhone(DispatchCommand[DutyPhone]):
     method: ClassVar[str] = "set_duty_phone"
     command_id: UUID
     unit: _Unit
-    phone: Annotated[str, words(0, LONGEST_PHONE)]
+    phone: Annotated[str, words(0, MAX_PHONE_LENGTH)]
 
 
 class DutyPhones(msgspec.Struct, frozen=True, kw_only=True):

@@ -41,7 +41,7 @@ from contracts.intake.views.nearby import MatterFollowing, PublicCategories, Pub
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
 from contracts.intake.views.review import CaseTotals, FigureRows, PeriodReview, ProcedureCounts, StepActors
 from contracts.limits import (
-    LONGEST_TEXT,
+    MAX_TEXT_LENGTH,
     Code,
     Cursor,
     PageSize,
@@ -188,7 +188,7 @@ class TryDangerRules(IntakeQuery[DangerTrial]):
     """Test whether a text counts as a danger, using `rules` or else the rules in force."""
 
     method: ClassVar[str] = "try_danger_rules"
-    text: Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
+    text: Annotated[str, limited(minLength=1, maxLength=MAX_TEXT_LENGTH)]
     rules: DangerRules | None = None
 
 

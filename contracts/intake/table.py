@@ -5,7 +5,7 @@ from uuid import UUID
 
 from contracts.intake.queries import IntakeQuery, Related
 from contracts.intake.views.exports import ReportedSince, ReportedUntil
-from contracts.intake.views.table import EXPORTED_AT_ONCE, ExportedCases, TableIds, TablePage
+from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCases, TableIds, TablePage
 from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
 from contracts.rpc import A
 
@@ -65,4 +65,4 @@ class ListExportedCases(IntakeQuery[ExportedCases]):
     """Cases as rows of an export."""
 
     method: ClassVar[str] = "exported_cases"
-    case_ids: Annotated[tuple[UUID, ...], limited(maxItems=EXPORTED_AT_ONCE)]
+    case_ids: Annotated[tuple[UUID, ...], limited(maxItems=EXPORT_BATCH_SIZE)]

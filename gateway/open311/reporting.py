@@ -15,7 +15,7 @@ from contracts.intake.commands.cases import ReportCase
 from contracts.intake.guessed_place import with_doubt
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import Channel
-from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
+from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import FindGrid, ListPlaces
@@ -114,7 +114,7 @@ def report_danger(sent: Form) -> str | None:
         occurred_at=hour,
         channel=Channel.HOTLINE,
         point=point,
-        address=address[:LONGEST_PLACE],
+        address=address[:MAX_PLACE_LENGTH],
         caller=caller,
         anonymous=caller is None,
     )
@@ -157,7 +157,7 @@ def _report_text(form: Form, category: CategoryView) -> str:
     text = form["description"] or f"Open311: {category.name_zh} {category.name_en}"
     if form["media_url"]:
         text += f"\n图片地址（未经核对） Address of a picture, not checked: {form['media_url']}"
-    if len(text) > LONGEST_TEXT:
+    if len(text) > MAX_TEXT_LENGTH:
         raise Invalid("description and media_url have at most 5,000 characters")
     return text
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
 from contracts.intake.guessed_place import with_doubt
-from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
+from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import GridFound, PlaceView
 from contracts.vocabulary import Evidence, Point, Role
@@ -67,7 +67,7 @@ def places_named(report: Mapping[str, Any], near: str | None) -> list[PlaceView]
 
 
 def _words(report: Mapping[str, Any]) -> tuple[str, str]:
-    return report.get("address", "")[:LONGEST_PLACE], report.get("text", "")[:LONGEST_TEXT]
+    return report.get("address", "")[:MAX_PLACE_LENGTH], report.get("text", "")[:MAX_TEXT_LENGTH]
 
 
 def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:

@@ -7,7 +7,7 @@ from marshmallow import ValidationError, fields, post_load, validate
 from contracts.governance.commands.assemblies import ConveneAssembly, CorrectEntitled, Point
 from contracts.governance.views.rules import Counts
 from contracts.intake.commands.exports import Language
-from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, LONGEST_PLACE, LONGEST_TEXT, length
+from contracts.limits import EMAIL_ADDRESS, MAX_ADDRESS_LENGTH, MAX_PLACE_LENGTH, MAX_TEXT_LENGTH, length
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.queries.people import RevealNames, RevealRoll
 from contracts.registry.views.outlines import Coordinates
@@ -102,7 +102,7 @@ def _email_field(
 ) -> Text:
     return Text(
         required=required,
-        validate=validate.And(_length_validator(1, LONGEST_ADDRESS), _validate_email_address),
+        validate=validate.And(_length_validator(1, MAX_ADDRESS_LENGTH), _validate_email_address),
         metadata={"format": "email", "description": description},
     )
 
@@ -190,8 +190,8 @@ class PersonSearch(Strict):
 class PlaceSearch(Strict):
     """The words of a report, and the grid `near` in whose estates a number alone is looked for."""
 
-    text = Text(required=True, load_only=True, validate=_length_validator(0, LONGEST_TEXT))
-    address = Text(load_only=True, validate=_length_validator(0, LONGEST_PLACE))
+    text = Text(required=True, load_only=True, validate=_length_validator(0, MAX_TEXT_LENGTH))
+    address = Text(load_only=True, validate=_length_validator(0, MAX_PLACE_LENGTH))
     near = Text(load_only=True, allow_none=True, validate=_length_validator(1, 64))
 
 

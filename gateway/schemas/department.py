@@ -6,7 +6,7 @@ import marshmallow as ma
 from marshmallow import fields, validate
 
 from contracts.dispatch.commands import AskExtension, AskSuspension, CompleteOrder, ContactRecord, ReturnOrder
-from contracts.limits import LONGEST_TEXT, length
+from contracts.limits import MAX_TEXT_LENGTH, length
 from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Strict, Text, evidence
 
@@ -38,8 +38,8 @@ class _HandedIn(Strict):
 
 
 def _text_field() -> Text:
-    description = f"1 to {LONGEST_TEXT:,} characters. {_OR_NAME}"
-    return Text(metadata={"description": description, **length(1, LONGEST_TEXT)})
+    description = f"1 to {MAX_TEXT_LENGTH:,} characters. {_OR_NAME}"
+    return Text(metadata={"description": description, **length(1, MAX_TEXT_LENGTH)})
 
 
 def _sha256_field() -> Text:

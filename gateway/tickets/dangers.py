@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from chassis.tables.reader import Line
 from contracts.intake.views.hotline import REMARKS, TicketCase, text_digest, ticket_key
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from gateway.emergencies import dangers_among, passages_of
 from gateway.tickets import results, rows
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
@@ -84,6 +84,6 @@ def _danger_row(line: Line, headings: Mapping[str, str], found: set[str]) -> Dan
         for text, heading in headings.items()
         if text and (text in found or _TITLE.search(heading)) and text not in ticket.text.split(REMARKS)
     )
-    ticket = ticket._replace(text=REMARKS.join((ticket.text, *further)).strip()[:LONGEST_TEXT])
+    ticket = ticket._replace(text=REMARKS.join((ticket.text, *further)).strip()[:MAX_TEXT_LENGTH])
     passages = tuple(each for each in headings if each in found)
     return DangerRow(line._replace(differing=frozenset()), ticket, passages, faults)

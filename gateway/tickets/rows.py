@@ -22,7 +22,7 @@ from chassis.tables.values import day_of, name_of
 from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, due
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, ticket_key
-from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
+from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
 T = TypeVar("T")
 _LONGEST_NUMBER = _LONGEST_NAME = 64
@@ -141,8 +141,8 @@ def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
     ticket = TicketRow(
         row=line.number,
         number=read(lambda: _number(line)) or "",
-        text=read(lambda: _text(line)) or cut("text", LONGEST_TEXT),
-        address=read(lambda: _words(line, "address", LONGEST_PLACE)) or cut("address", LONGEST_PLACE),
+        text=read(lambda: _text(line)) or cut("text", MAX_TEXT_LENGTH),
+        address=read(lambda: _words(line, "address", MAX_PLACE_LENGTH)) or cut("address", MAX_PLACE_LENGTH),
         place=line.text("place") or "",
         name=(line.text("name") or "")[:_LONGEST_NAME] or None,
         phone=_phone(line),
@@ -179,16 +179,16 @@ def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str |
     """Return the historical case in a line."""
     if line.shifted:
         raise _FaultyRowError(SheetCause.SURPLUS)
-    address = _words(line, "address", LONGEST_PLACE)
-    category = _words(line, "category", LONGEST_PLACE)
+    address = _words(line, "address", MAX_PLACE_LENGTH)
+    category = _words(line, "category", MAX_PLACE_LENGTH)
     return HistoricalCase(
         number=_number(line),
         text=_text(line),
         address=address,
         community=community_of((line.text("place") or "", address)),
         category=category,
-        department=_words(line, "department", LONGEST_PLACE),
-        result=_words(line, "result", LONGEST_TEXT),
+        department=_words(line, "department", MAX_PLACE_LENGTH),
+        result=_words(line, "result", MAX_TEXT_LENGTH),
         reported_on=_day(line, "reported"),
         closed_on=_day(line, "closed"),
         confidential="confidential" in line.cells or "检举" in category or "纪检" in category,
@@ -224,10 +224,10 @@ def _number(line: Line) -> str:
 
 
 def _text(line: Line) -> str:
-    text = _words(line, "text", LONGEST_TEXT)
+    text = _words(line, "text", MAX_TEXT_LENGTH)
     if not text:
         raise _FaultyRowError(SheetCause.NO_TEXT)
-    if remarks := _words(line, "remarks", max(0, LONGEST_TEXT - len(text + REMARKS))):
+    if remarks := _words(line, "remarks", max(0, MAX_TEXT_LENGTH - len(text + REMARKS))):
         return text + REMARKS + remarks
     return text
 

@@ -281,7 +281,7 @@ class RabbitNode:
             disk=200 * _MIB,
             wal=64 * _MIB,
             channels=topology.CHANNELS_PER_CONNECTION,
-            largest=naming.LARGEST_MESSAGE_BYTES,
+            largest=naming.MAX_MESSAGE_BYTES,
             # Only the management plugin reads what it collects, at a third of an idle broker's CPU.
             without_collector=json.dumps("rabbitmq_management" not in self._plugins),
         )

@@ -38,7 +38,7 @@ def test_every_department_has_limits_and_no_process_of_the_cell_has_any() -> Non
 def test_a_broker_in_a_container_has_the_limits_of_a_private_one() -> None:
     lines = (REPOSITORY / "deploy" / "rabbitmq" / "rabbitmq.conf").read_text(encoding="utf-8").splitlines()
     assert f"channel_max = {topology.CHANNELS_PER_CONNECTION}" in lines
-    assert f"max_message_size = {naming.LARGEST_MESSAGE_BYTES}" in lines
+    assert f"max_message_size = {naming.MAX_MESSAGE_BYTES}" in lines
 
 
 def test_departments_queues_alone_have_a_limit_of_deliveries() -> None:

@@ -282,7 +282,7 @@ def _has_no_channel(connection: Any) -> bool:
 
 def test_a_huge_message_is_refused(channel: Any, operator: Any) -> None:
     with pytest.raises(amqp.PreconditionFailed, match="larger than configured"):
-        publish(channel, body=b"x" * (naming.LARGEST_MESSAGE_BYTES + 1), user_id=USER)
+        publish(channel, body=b"x" * (naming.MAX_MESSAGE_BYTES + 1), user_id=USER)
     assert depth(operator, naming.reply_queue(DEPARTMENT)) == 0
 
 

@@ -61,7 +61,7 @@ def flood_of_garbage(url: str, code: str) -> None:
 
 
 def huge_messages(url: str, code: str) -> None:
-    body = b"x" * (naming.LARGEST_MESSAGE_BYTES - 1)
+    body = b"x" * (naming.MAX_MESSAGE_BYTES - 1)
     _publishing(url, code, lambda: body, user_id=topology.department_user(code))
 
 

@@ -12,8 +12,8 @@ from contracts.limits import Code, described, limited, words
 from contracts.registry.views.electors import PublishedPerson
 from contracts.vocabulary import Evidence, Post
 
-MOST_BOXES = 40
-BoxNumber = Annotated[int, limited(minimum=1, maximum=MOST_BOXES)]
+MAX_BOXES = 40
+BoxNumber = Annotated[int, limited(minimum=1, maximum=MAX_BOXES)]
 _Papers = Annotated[int, limited(minimum=0, maximum=1_000_000)]
 
 
@@ -37,7 +37,7 @@ class PlanBoxes(VoteCommand):
 
     method: ClassVar[str] = "plan_boxes"
     worked_out: ClassVar[tuple[str, ...]] = ("found_entitlements",)
-    boxes: Annotated[tuple[PlannedBox, ...], limited(maxItems=MOST_BOXES)]
+    boxes: Annotated[tuple[PlannedBox, ...], limited(maxItems=MAX_BOXES)]
     # For each box, the entitlements at its places.
     found_entitlements: tuple[tuple[UUID, ...], ...] = ()
 

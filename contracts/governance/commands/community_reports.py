@@ -14,7 +14,7 @@ from contracts.governance.views.community_reports import (
 )
 from contracts.limits import Code, limited, words
 
-LONGEST_REASON = 200
+MAX_REASON_LENGTH = 200
 _Texts = Annotated[tuple[ReportText, ...], limited(maxItems=len(ReportSubject))]
 
 
@@ -49,4 +49,4 @@ class WithdrawReportTexts(GovernanceCommand[CommunityReportReceipt]):
     method: ClassVar[str] = "withdraw_report_texts"
     command_id: UUID
     report_id: UUID
-    reason: Annotated[str, words(1, LONGEST_REASON)]
+    reason: Annotated[str, words(1, MAX_REASON_LENGTH)]

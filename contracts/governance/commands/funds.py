@@ -9,9 +9,9 @@ from contracts.governance.views.funds import Fund, LedgerReceipt
 from contracts.governance.views.tasks import TaskReceipt
 from contracts.limits import Code, described, limited, words
 
-MOST_FEN = 10**12
+MAX_FEN = 10**12
 PARTY_PERCENT = 30
-_Amount = Annotated[int, limited(minimum=1, maximum=MOST_FEN)]
+_Amount = Annotated[int, limited(minimum=1, maximum=MAX_FEN)]
 _Document = Annotated[str, words(2, 200, more=": the title or number of the voucher")]
 _Day = Annotated[date, described("When the money moved, this year or last; today by default.")]
 

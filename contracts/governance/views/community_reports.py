@@ -11,7 +11,7 @@ from contracts.governance.views.funds import FundStatement
 from contracts.limits import described, limited
 from contracts.vocabulary import Name
 
-LONGEST_TEXT = 3000
+MAX_TEXT_LENGTH = 3000
 Year = Annotated[int, limited(minimum=2000, maximum=2099)]
 Quarter = Annotated[int, limited(minimum=0, maximum=4), described("0 is the whole year.")]
 
@@ -32,7 +32,7 @@ class ReportText(msgspec.Struct, frozen=True, kw_only=True):
     """What the community says in one section."""
 
     subject: ReportSubject
-    text: Annotated[str, limited(maxLength=LONGEST_TEXT)]
+    text: Annotated[str, limited(maxLength=MAX_TEXT_LENGTH)]
 
 
 class ReportLine(msgspec.Struct, frozen=True, kw_only=True):

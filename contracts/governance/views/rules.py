@@ -11,8 +11,8 @@ import msgspec
 from msgspec import Meta
 
 # The largest integer that every JSON reader keeps exactly.
-LARGEST = 2**53 - 1
-Count = Annotated[int, Meta(ge=0, le=LARGEST)]
+MAX_COUNT = 2**53 - 1
+Count = Annotated[int, Meta(ge=0, le=MAX_COUNT)]
 
 
 class Electorate(StrEnum):

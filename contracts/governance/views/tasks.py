@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.limits import words
-from contracts.registry.views.canvasses import LONGEST_QUESTION, CanvassCounts, CanvassSubject
+from contracts.registry.views.canvasses import MAX_QUESTION_LENGTH, CanvassCounts, CanvassSubject
 from contracts.registry.views.lists import ListColumn, PeopleFilter
 from contracts.vocabulary import Evidence
 
@@ -25,7 +25,7 @@ class TaskRequest(msgspec.Struct, frozen=True, kw_only=True):
 
     kind: TaskKind
     subject: CanvassSubject = CanvassSubject.PEOPLE
-    questions: tuple[Annotated[str, words(2, LONGEST_QUESTION)], ...] = ()
+    questions: tuple[Annotated[str, words(2, MAX_QUESTION_LENGTH)], ...] = ()
     people: PeopleFilter | None = None
     wants_names: bool = False
 

@@ -7,7 +7,7 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.commands.cases import CaseCommand, IntakeCommand
 from contracts.intake.views.applications import CatalogueReceipt
-from contracts.limits import LONGEST_TEXT, Code, Version, described, limited, words
+from contracts.limits import MAX_TEXT_LENGTH, Code, Version, described, limited, words
 from contracts.vocabulary import ChosenPlace, Evidence
 
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
@@ -65,5 +65,5 @@ class VoidCertificate(CaseCommand):
     """作废证明: void a certificate that was issued by mistake, until its case is archived."""
 
     method: ClassVar[str] = "void_certificate"
-    reason: Annotated[str, words(1, LONGEST_TEXT)]
+    reason: Annotated[str, words(1, MAX_TEXT_LENGTH)]
     expected_version: Version | None = None

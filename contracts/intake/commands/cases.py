@@ -9,8 +9,8 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.views.cases import CaseReceipt, Channel
 from contracts.limits import (
-    LONGEST_PLACE,
-    LONGEST_TEXT,
+    MAX_PLACE_LENGTH,
+    MAX_TEXT_LENGTH,
     Code,
     DoneAt,
     Version,
@@ -23,16 +23,17 @@ from contracts.rpc import A, Command
 from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason, Role
 
 PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
-_Words = Annotated[str, words(1, LONGEST_TEXT)]
+_Words = Annotated[str, words(1, MAX_TEXT_LENGTH)]
 _AccusedRole = Annotated[
     Role,
     one_of(Role.DISPATCHER, Role.INSPECTOR, Role.HOTLINE, Role.ARCHIVIST),
     described("Nobody with this role sees the complaint. The staff of communities never do."),
 ]
-_Address = Annotated[str, words(0, LONGEST_PLACE)]
-_PassReason = Annotated[str, words(1, LONGEST_TEXT, more=", shown on the timeline: why the work passes")]
+_Address = Annotated[str, words(0, MAX_PLACE_LENGTH)]
+_PassReason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=", shown on the timeline: why the work passes")]
 _AfarReason = Annotated[
-    str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
+    str,
+    words(1, MAX_TEXT_LENGTH, more=", shown on the timeline: why you check from afar or without a position"),
 ]
 
 
@@ -78,7 +79,9 @@ class ReportCase(CaseCommand):
     text: Annotated[
         str,
         words(
-            0, LONGEST_TEXT, more="; a danger needs none, nor does a recording, or a picture with a category"
+            0,
+            MAX_TEXT_LENGTH,
+            more="; a danger needs none, nor does a recording, or a picture with a category",
         ),
     ] = ""
     occurred_at: datetime
@@ -172,7 +175,7 @@ class SettleOnSpot(CaseCommand):
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     grid: Code | UnsetType = UNSET
     category: Code
-    text: Annotated[str, words(0, LONGEST_TEXT, more="; with a photo, none are needed")] = ""
+    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; with a photo, none are needed")] = ""
     occurred_at: datetime
     before: tuple[Evidence, ...]
     after: tuple[Evidence, ...]
@@ -223,7 +226,7 @@ class AnswerQuestion(CaseCommand):
     """
 
     method: ClassVar[str] = "answer_question"
-    text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""
+    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; with an attachment, none are needed")] = ""
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
 
@@ -336,7 +339,7 @@ class SplitCase(CaseCommand):
     method: ClassVar[str] = "split_case"
     second_id: UUID
     text: Annotated[
-        str, words(1, LONGEST_TEXT, more=": what the second case is about, in the reporter's words")
+        str, words(1, MAX_TEXT_LENGTH, more=": what the second case is about, in the reporter's words")
     ]
     expected_version: Version | None = None
 

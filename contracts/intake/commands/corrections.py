@@ -4,10 +4,10 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand
-from contracts.limits import LONGEST_TEXT, Code, Version, described, limited, words
+from contracts.limits import MAX_TEXT_LENGTH, Code, Version, described, limited, words
 from contracts.vocabulary import Evidence
 
-_Reason = Annotated[str, words(1, LONGEST_TEXT, more=", shown on the timeline")]
+_Reason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=", shown on the timeline")]
 
 
 class CorrectCategory(CaseCommand):
@@ -66,7 +66,7 @@ class AddText(CaseCommand):
     """
 
     method: ClassVar[str] = "add_text"
-    text: Annotated[str, words(1, LONGEST_TEXT)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
 
@@ -79,7 +79,7 @@ class RemoveEvidence(CaseCommand):
 
     method: ClassVar[str] = "remove_evidence"
     media: Annotated[UUID, described("A file of the stage `report` in `GET /cases/{case_id}/evidence`.")]
-    reason: Annotated[str, words(0, LONGEST_TEXT, more=", shown on the timeline")] = ""
+    reason: Annotated[str, words(0, MAX_TEXT_LENGTH, more=", shown on the timeline")] = ""
     expected_version: Version | None = None
 
 

@@ -4,7 +4,7 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand, IntakeCommand
-from contracts.intake.views.danger import MOST_LEVELS, DangerRules, DangerRulesReceipt, DutyLevel, DutyList
+from contracts.intake.views.danger import MAX_LEVELS, DangerRules, DangerRulesReceipt, DutyLevel, DutyList
 from contracts.limits import Version, limited
 
 
@@ -41,7 +41,7 @@ class SaveDutyList(IntakeCommand[DutyList]):
 
     method: ClassVar[str] = "save_duty_list"
     command_id: UUID
-    levels: Annotated[tuple[DutyLevel, ...], limited(minItems=1, maxItems=MOST_LEVELS)]
+    levels: Annotated[tuple[DutyLevel, ...], limited(minItems=1, maxItems=MAX_LEVELS)]
 
 
 class SaveDangerRules(IntakeCommand[DangerRulesReceipt]):

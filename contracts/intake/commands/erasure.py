@@ -7,7 +7,7 @@ from contracts.intake.commands.cases import IntakeCommand
 from contracts.intake.views.erasure import ErasureReceipt
 from contracts.limits import described, limited, one_of
 
-SHORTEST_PASSAGE, LONGEST_PASSAGE = 2, 200
+MIN_PASSAGE_LENGTH, MAX_PASSAGE_LENGTH = 2, 200
 CAUSES = ("requested", "third_party", "mistake")
 
 
@@ -20,7 +20,7 @@ class ProposeErasure(IntakeCommand[ErasureReceipt]):
     erasure_id: UUID
     case_id: UUID
     cause: Annotated[str, one_of(*CAUSES)]
-    passage: Annotated[str, limited(maxLength=LONGEST_PASSAGE)] = ""
+    passage: Annotated[str, limited(maxLength=MAX_PASSAGE_LENGTH)] = ""
     media: Annotated[UUID, described("A file of the case.")] | None = None
 
 

@@ -15,9 +15,9 @@ from contracts.intake.views.hotline import (
     SheetKind,
     TicketReceipt,
 )
-from contracts.limits import LONGEST_PLACE, LONGEST_TEXT, Code, described, limited
+from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH, Code, described, limited
 
-_Text = Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
+_Text = Annotated[str, limited(minLength=1, maxLength=MAX_TEXT_LENGTH)]
 
 
 class RecordQuestion(IntakeCommand[QuestionReceipt]):
@@ -38,7 +38,7 @@ class RecordQuestion(IntakeCommand[QuestionReceipt]):
     ] = False
     grid: Annotated[Code, described("The likeliest grid, used only for a danger.")] | UnsetType = UNSET
     address: (
-        Annotated[str, limited(maxLength=LONGEST_PLACE), described("Kept only for a danger.")] | UnsetType
+        Annotated[str, limited(maxLength=MAX_PLACE_LENGTH), described("Kept only for a danger.")] | UnsetType
     ) = UNSET
     named_grids: tuple[str, ...] | UnsetType = UNSET
 

@@ -8,10 +8,10 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.views.mediation import PartyConsent
-from contracts.limits import LONGEST_PLACE, LONGEST_TEXT, Code, Version, described, limited, words
+from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH, Code, Version, described, limited, words
 from contracts.vocabulary import ChosenPlace, Point, Role
 
-FEWEST_PARTIES, MOST_PARTIES = 2, 10
+MIN_PARTIES, MAX_PARTIES = 2, 10
 Violence = Annotated[
     bool, described("Whether anybody was hurt or threatened. The police then get a confidential case.")
 ]
@@ -28,16 +28,16 @@ class RecordDispute(CaseCommand):
     method: ClassVar[str] = "record_dispute"
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     category: Code
-    text: Annotated[str, words(1, LONGEST_TEXT)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
     occurred_at: datetime
     violence: Violence
-    parties: Annotated[tuple[UUID, ...], limited(maxItems=MOST_PARTIES)] = ()
-    terms: Annotated[str, words(0, LONGEST_TEXT, more=": what all parties have freely agreed")] = ""
+    parties: Annotated[tuple[UUID, ...], limited(maxItems=MAX_PARTIES)] = ()
+    terms: Annotated[str, words(0, MAX_TEXT_LENGTH, more=": what all parties have freely agreed")] = ""
     follow_up_on: date | None = None
     grid: Code | None = None
     building: Code | None = None
     household: Code | None = None
-    address: Annotated[str, words(0, LONGEST_PLACE)] = ""
+    address: Annotated[str, words(0, MAX_PLACE_LENGTH)] = ""
     point: Point | None = None
     found_grid: Code | UnsetType = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
@@ -48,7 +48,7 @@ class OpenMediation(CaseCommand):
 
     method: ClassVar[str] = "open_mediation"
     worked_out: ClassVar[tuple[str, ...]] = ("mediator_roles",)
-    parties: Annotated[tuple[PartyConsent, ...], limited(minItems=FEWEST_PARTIES, maxItems=MOST_PARTIES)]
+    parties: Annotated[tuple[PartyConsent, ...], limited(minItems=MIN_PARTIES, maxItems=MAX_PARTIES)]
     violence: Violence
     mediator_id: Annotated[UUID, described("A member of the community's staff; by default you.")] | None = (
         None
@@ -63,6 +63,6 @@ class RecordMediationMeeting(CaseCommand):
 
     method: ClassVar[str] = "record_mediation_meeting"
     on: date
-    text: Annotated[str, words(1, LONGEST_TEXT)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
     violence: Violence = False
     expected_version: Version | None = None

@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar
 
 from contracts.intake.commands.cases import CaseCommand, PersonsChannel
-from contracts.limits import LONGEST_TEXT, Version, described, limited
+from contracts.limits import MAX_TEXT_LENGTH, Version, described, limited
 
 
 class AnswerOutcome(CaseCommand):
@@ -16,7 +16,7 @@ class AnswerOutcome(CaseCommand):
     fixed: Annotated[bool | None, described("Null records a call or a visit that reached nobody.")]
     channel: PersonsChannel
     score: Annotated[int, limited(minimum=1, maximum=5)] | None = None
-    reason: Annotated[str, limited(maxLength=LONGEST_TEXT)] = ""
+    reason: Annotated[str, limited(maxLength=MAX_TEXT_LENGTH)] = ""
     expected_version: Version | None = None
 
 

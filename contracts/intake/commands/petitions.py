@@ -4,23 +4,25 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand
-from contracts.limits import LONGEST_TEXT, words
+from contracts.limits import MAX_TEXT_LENGTH, words
 
-LONGEST_POST = 60
+MAX_POST_LENGTH = 60
 
 
 class AcceptPetition(CaseCommand):
     """受理: give the notice of acceptance, as the centre or the lead; this sets the day for the answer."""
 
     method: ClassVar[str] = "accept_petition"
-    leader_post: Annotated[str, words(0, LONGEST_POST, more=": the leader, whom a backlog case needs")] = ""
+    leader_post: Annotated[str, words(0, MAX_POST_LENGTH, more=": the leader, whom a backlog case needs")] = (
+        ""
+    )
 
 
 class NamePetitionLeader(CaseCommand):
     """领导包案: name or change the post of the leader who answers for a petition."""
 
     method: ClassVar[str] = "name_petition_leader"
-    leader_post: Annotated[str, words(1, LONGEST_POST)]
+    leader_post: Annotated[str, words(1, MAX_POST_LENGTH)]
 
 
 class LinkPetition(CaseCommand):
@@ -37,4 +39,4 @@ class RequestPetitionReview(CaseCommand):
     """
 
     method: ClassVar[str] = "request_petition_review"
-    text: Annotated[str, words(1, LONGEST_TEXT, more=": what is wrong with the answer")]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH, more=": what is wrong with the answer")]

@@ -6,11 +6,11 @@ from typing import Annotated, ClassVar
 from contracts.intake.commands.cases import CaseCommand, PersonsChannel
 from contracts.intake.commands.mediation import Violence
 from contracts.intake.views.cases import Channel
-from contracts.limits import LONGEST_TEXT, Version, described, limited, words
+from contracts.limits import MAX_TEXT_LENGTH, Version, described, limited, words
 from contracts.procedures import Finding
 from contracts.vocabulary import Evidence
 
-LONGEST_REFERENCE = 60
+MAX_REFERENCE_LENGTH = 60
 
 
 class ConcludeCase(CaseCommand):
@@ -22,8 +22,10 @@ class ConcludeCase(CaseCommand):
 
     method: ClassVar[str] = "conclude_case"
     finding: Finding
-    text: Annotated[str, words(1, LONGEST_TEXT, more=": the decision with its reasons, or the agreed terms")]
-    reference: Annotated[str, words(0, LONGEST_REFERENCE, more=": the number of the decision")] = ""
+    text: Annotated[
+        str, words(1, MAX_TEXT_LENGTH, more=": the decision with its reasons, or the agreed terms")
+    ]
+    reference: Annotated[str, words(0, MAX_REFERENCE_LENGTH, more=": the number of the decision")] = ""
     evidence: tuple[Evidence, ...] = ()
     follow_up_on: (
         Annotated[date, described("By when to ask whether an agreement was kept; in seven days by default.")]
@@ -45,7 +47,7 @@ class FollowUpCase(CaseCommand):
 
     method: ClassVar[str] = "follow_up_case"
     holds: Annotated[bool, described("Whether the result was handed over, or the agreement kept.")]
-    text: Annotated[str, words(0, LONGEST_TEXT, more="; required if the result does not hold")] = ""
+    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; required if the result does not hold")] = ""
     score: Annotated[int, limited(minimum=1, maximum=5)] | None = None
     channel: PersonsChannel = Channel.PHONE
     violence: Violence = False

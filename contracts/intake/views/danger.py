@@ -11,10 +11,10 @@ from msgspec import UNSET, UnsetType
 from contracts.limits import Code, described, limited
 from contracts.vocabulary import Name
 
-MOST_RULES, MOST_LINES, MOST_LISTS, LONGEST_WORDS = 50, 100, 200, 2_000
-MOST_LEVELS = 5
+MAX_RULES, MAX_LINES, MAX_LISTS, MAX_WORD_LIST_LENGTH = 50, 100, 200, 2_000
+MAX_LEVELS = 5
 _Name = Annotated[str, limited(minLength=1, maxLength=40)]
-_Words = Annotated[str, limited(maxLength=LONGEST_WORDS)]
+_Words = Annotated[str, limited(maxLength=MAX_WORD_LIST_LENGTH)]
 
 
 class DangerStatus(StrEnum):
@@ -103,7 +103,7 @@ class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
     category: Annotated[Code, described("Where a confirmed danger goes if nobody classifies it.")] | None
     lines: Annotated[
         tuple[_Words, ...],
-        limited(maxItems=MOST_LINES),
+        limited(maxItems=MAX_LINES),
         described(
             "Such as `{燃气}*泄漏、漏气 + 楼道、家里 - 轮胎`. `、` separates alternatives, `*` stands for "
             "a few characters, and `{燃气}` for any word of that list. What follows `+` must stand nearby "
@@ -144,9 +144,9 @@ class ContextWords(msgspec.Struct, frozen=True, kw_only=True):
 class DangerRules(msgspec.Struct, frozen=True, kw_only=True):
     """A district's danger rules. Each of `misspellings` is a word with its common misspellings."""
 
-    rules: Annotated[tuple[DangerRule, ...], limited(maxItems=MOST_RULES)]
-    lists: Annotated[tuple[WordList, ...], limited(maxItems=MOST_LISTS)]
-    misspellings: Annotated[tuple[WordList, ...], limited(maxItems=MOST_LISTS)]
+    rules: Annotated[tuple[DangerRule, ...], limited(maxItems=MAX_RULES)]
+    lists: Annotated[tuple[WordList, ...], limited(maxItems=MAX_LISTS)]
+    misspellings: Annotated[tuple[WordList, ...], limited(maxItems=MAX_LISTS)]
     context: ContextWords
     examples: Annotated[
         bool, described("Whether a text that meets no rule counts if it resembles the built-in examples.")

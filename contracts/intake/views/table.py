@@ -7,8 +7,8 @@ import msgspec
 
 from contracts.intake.views.cases import CaseSummary
 
-MOST_EXPORTED = 100_000
-EXPORTED_AT_ONCE = 500
+MAX_EXPORTED_CASES = 100_000
+EXPORT_BATCH_SIZE = 500
 
 
 class TableRow(CaseSummary, frozen=True, kw_only=True):

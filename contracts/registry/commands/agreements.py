@@ -10,7 +10,7 @@ from contracts.limits import described, limited, words
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.agreements import AgreementReceipt
 
-MOST_PLEDGES = 50
+MAX_PLEDGES = 50
 
 
 class Pledge(msgspec.Struct, frozen=True, kw_only=True):
@@ -30,7 +30,7 @@ class DraftAgreement(RegistryCommand[AgreementReceipt]):
     contact: Annotated[str, words(2, 100)]
     starts_on: date
     ends_on: Annotated[date, described("Its last day.")]
-    pledges: Annotated[tuple[Pledge, ...], limited(minItems=1, maxItems=MOST_PLEDGES)]
+    pledges: Annotated[tuple[Pledge, ...], limited(minItems=1, maxItems=MAX_PLEDGES)]
     part_time_seat: Annotated[bool, described("The unit has a seat in the Party committee 兼职委员.")] = False
     renews: Annotated[UUID, described("The running agreement that it replaces once it is signed.")] | None = (
         None

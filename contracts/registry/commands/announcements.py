@@ -6,14 +6,14 @@ from uuid import UUID
 from contracts.limits import Code, described, limited, words
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.announcements import (
-    LONGEST,
-    SHORTEST,
+    MAX_ANNOUNCEMENT_LENGTH,
+    MIN_ANNOUNCEMENT_LENGTH,
     AnnouncementReceipt,
     Places,
     TextAllowance,
 )
 
-Text = Annotated[str, words(SHORTEST, LONGEST)]
+Text = Annotated[str, words(MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH)]
 
 
 class Announce(RegistryCommand[AnnouncementReceipt]):

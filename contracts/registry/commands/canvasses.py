@@ -9,10 +9,10 @@ from msgspec import UNSET, UnsetType
 from contracts.limits import Code, DoneAt, described, limited, words
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.canvasses import (
-    LONGEST_NOTE,
-    LONGEST_QUESTION,
-    LONGEST_TITLE,
-    MOST_QUESTIONS,
+    MAX_NOTE_LENGTH,
+    MAX_QUESTION_LENGTH,
+    MAX_QUESTIONS,
+    MAX_TITLE_LENGTH,
     CanvassReceipt,
     CanvassResult,
     CanvassSubject,
@@ -27,14 +27,14 @@ class StartCanvass(RegistryCommand[CanvassReceipt]):
     method: ClassVar[str] = "start_canvass"
     command_id: UUID
     canvass_id: UUID
-    title: Annotated[str, words(2, LONGEST_TITLE)]
+    title: Annotated[str, words(2, MAX_TITLE_LENGTH)]
     subject: CanvassSubject
     questions: Annotated[
-        tuple[Annotated[str, words(2, LONGEST_QUESTION)], ...],
-        described(f"1 to {MOST_QUESTIONS}, worded so that yes means all is well."),
+        tuple[Annotated[str, words(2, MAX_QUESTION_LENGTH)], ...],
+        described(f"1 to {MAX_QUESTIONS}, worded so that yes means all is well."),
     ]
     due_on: date
-    office: Annotated[str, words(0, LONGEST_TITLE, more="; who asked for it")] = ""
+    office: Annotated[str, words(0, MAX_TITLE_LENGTH, more="; who asked for it")] = ""
     places: Annotated[
         tuple[Code, ...], limited(maxItems=500), described("Grids or buildings; by default the community.")
     ] = ()
@@ -55,10 +55,10 @@ class AnswerCanvass(RegistryCommand[CanvassReceipt]):
     result: CanvassResult
     failed: Annotated[
         tuple[int, ...],
-        limited(maxItems=MOST_QUESTIONS),
+        limited(maxItems=MAX_QUESTIONS),
         described("The questions answered with no, counted from 0."),
     ] = ()
-    note: Annotated[str, words(0, LONGEST_NOTE)] = ""
+    note: Annotated[str, words(0, MAX_NOTE_LENGTH)] = ""
     confidential: bool = False
     corrects: Annotated[bool, described("It replaces an earlier result; `note` says why.")] = False
     replaces: Annotated[
@@ -78,9 +78,9 @@ class AddCanvassPremises(RegistryCommand[CanvassReceipt]):
     canvass_id: UUID
     target_id: Annotated[UUID, described("A new id, so that you can answer for it while offline.")]
     building: Code
-    name: Annotated[str, words(1, LONGEST_TITLE)]
+    name: Annotated[str, words(1, MAX_TITLE_LENGTH)]
     use: BusinessKind
-    location: Annotated[str, words(0, LONGEST_TITLE)] = ""
+    location: Annotated[str, words(0, MAX_TITLE_LENGTH)] = ""
 
 
 class EndCanvass(RegistryCommand[CanvassReceipt]):

@@ -8,7 +8,7 @@ from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.committees import ChoosingAssembly, CommitteeReceipt, HandoverSubject
 from contracts.registry.views.electors import PublishedPerson
 
-LONGEST_NOTE = 500
+MAX_NOTE_LENGTH = 500
 
 
 class RecordHandoverItem(RegistryCommand[CommitteeReceipt]):
@@ -20,7 +20,7 @@ class RecordHandoverItem(RegistryCommand[CommitteeReceipt]):
     subject: HandoverSubject
     received: bool
     note: Annotated[
-        str, limited(maxLength=LONGEST_NOTE), described("Required if the item was not received.")
+        str, limited(maxLength=MAX_NOTE_LENGTH), described("Required if the item was not received.")
     ] = ""
 
 
@@ -31,7 +31,7 @@ class EndPost(RegistryCommand[CommitteeReceipt]):
     command_id: UUID
     election_id: UUID
     person_id: UUID
-    reason: Annotated[str, words(2, LONGEST_NOTE)]
+    reason: Annotated[str, words(2, MAX_NOTE_LENGTH)]
 
 
 class RecordSupervisors(RegistryCommand[CommitteeReceipt]):

@@ -13,9 +13,9 @@ from contracts.registry.views.community import (
     Premises,
     Provider,
 )
-from contracts.registry.views.district import LONGEST_NUMBER
+from contracts.registry.views.district import MAX_NUMBER_LENGTH
 
-LONGEST_HOURS, LONGEST_LOCATION = 80, 80
+MAX_HOURS_LENGTH, MAX_LOCATION_LENGTH = 80, 80
 _Name = Annotated[str, limited(minLength=2, maxLength=60)]
 
 
@@ -55,6 +55,6 @@ class SaveOffice(RegistryCommand[OfficeReceipt]):
     method: ClassVar[str] = "save_office"
     command_id: UUID
     code: Code
-    number: Annotated[str, limited(maxLength=LONGEST_NUMBER), described("Never a private number.")] = ""
-    hours: Annotated[str, limited(maxLength=LONGEST_HOURS)] = ""
-    location: Annotated[str, limited(maxLength=LONGEST_LOCATION)] = ""
+    number: Annotated[str, limited(maxLength=MAX_NUMBER_LENGTH), described("Never a private number.")] = ""
+    hours: Annotated[str, limited(maxLength=MAX_HOURS_LENGTH)] = ""
+    location: Annotated[str, limited(maxLength=MAX_LOCATION_LENGTH)] = ""

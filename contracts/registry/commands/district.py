@@ -8,11 +8,11 @@ import msgspec
 from contracts.limits import described, limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.district import (
-    LONGEST_LABEL,
-    LONGEST_NAME_EN,
-    LONGEST_NAME_ZH,
-    LONGEST_NUMBER,
-    MOST_PHONES,
+    MAX_LABEL_LENGTH,
+    MAX_NAME_EN_LENGTH,
+    MAX_NAME_ZH_LENGTH,
+    MAX_NUMBER_LENGTH,
+    MAX_PHONES,
     DistrictView,
 )
 
@@ -21,9 +21,9 @@ class PhoneEntry(msgspec.Struct, frozen=True, kw_only=True):
     """A public phone number of the district, as it is typed."""
 
     label: Annotated[
-        str, limited(minLength=1, maxLength=LONGEST_LABEL), described("What it is for, such as 值班电话.")
+        str, limited(minLength=1, maxLength=MAX_LABEL_LENGTH), described("What it is for, such as 值班电话.")
     ]
-    number: Annotated[str, limited(minLength=3, maxLength=LONGEST_NUMBER)]
+    number: Annotated[str, limited(minLength=3, maxLength=MAX_NUMBER_LENGTH)]
 
 
 class ImprintEntry(msgspec.Struct, frozen=True, kw_only=True):
@@ -46,12 +46,12 @@ class NameDistrict(RegistryCommand[DistrictView]):
     method: ClassVar[str] = "name_district"
     command_id: UUID
     code: Annotated[str, limited(minLength=1, maxLength=32), described("The six digits of its 行政区划代码.")]
-    name_zh: Annotated[str, limited(minLength=1, maxLength=LONGEST_NAME_ZH)]
-    name_en: Annotated[str, limited(maxLength=LONGEST_NAME_EN), described("By default the Chinese name.")] = (
-        ""
-    )
+    name_zh: Annotated[str, limited(minLength=1, maxLength=MAX_NAME_ZH_LENGTH)]
+    name_en: Annotated[
+        str, limited(maxLength=MAX_NAME_EN_LENGTH), described("By default the Chinese name.")
+    ] = ""
     phones: (
-        Annotated[tuple[PhoneEntry, ...], limited(maxItems=MOST_PHONES), described("Left out, they stay.")]
+        Annotated[tuple[PhoneEntry, ...], limited(maxItems=MAX_PHONES), described("Left out, they stay.")]
         | None
     ) = None
     imprint: Annotated[ImprintEntry, described("Left out, it stays.")] | None = None

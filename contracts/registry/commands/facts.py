@@ -8,7 +8,7 @@ from msgspec import UNSET, UnsetType
 from contracts.limits import Code, described, limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.facts import (
-    LONGEST_CONTACT_NAME,
+    MAX_CONTACT_NAME_LENGTH,
     BuildingReceipt,
     BusinessKind,
     HomeTenure,
@@ -39,7 +39,7 @@ class CorrectPersonFacts(RegistryCommand[PersonReceipt]):
     on_allowance: bool | UnsetType | None = UNSET
     child_without_carer: bool | UnsetType | None = UNSET
     emergency_name: (
-        Annotated[str, limited(minLength=1, maxLength=LONGEST_CONTACT_NAME)] | UnsetType | None
+        Annotated[str, limited(minLength=1, maxLength=MAX_CONTACT_NAME_LENGTH)] | UnsetType | None
     ) = UNSET
     emergency_phone: Annotated[str, limited(minLength=1, maxLength=40)] | UnsetType | None = UNSET
 

@@ -8,7 +8,7 @@ from contracts.limits import described, limited, one_of, words
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.electors import RulingReceipt
 
-SHORTEST_REASON, LONGEST_REASON = 2, 300
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 300
 
 
 class RulingCommand(RegistryCommand[RulingReceipt]):
@@ -17,7 +17,7 @@ class RulingCommand(RegistryCommand[RulingReceipt]):
     command_id: UUID
     election_id: UUID
     ruling_id: UUID
-    reason: Annotated[str, words(SHORTEST_REASON, LONGEST_REASON, more=", which the person can read")]
+    reason: Annotated[str, words(MIN_REASON_LENGTH, MAX_REASON_LENGTH, more=", which the person can read")]
 
 
 class AddElector(RulingCommand):

@@ -7,8 +7,8 @@ from contracts.limits import limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
 
-SHORTEST_REASON, LONGEST_REASON = 2, 200
-_Reason = Annotated[str, limited(minLength=SHORTEST_REASON, maxLength=LONGEST_REASON)]
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 200
+_Reason = Annotated[str, limited(minLength=MIN_REASON_LENGTH, maxLength=MAX_REASON_LENGTH)]
 
 
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):

@@ -5,7 +5,7 @@ from typing import Annotated, ClassVar
 from contracts.limits import Code, described, limited
 from contracts.registry.queries.base import RegistryQuery
 from contracts.registry.views.announcements import (
-    LONGEST,
+    MAX_ANNOUNCEMENT_LENGTH,
     AnnouncementPreview,
     Announcements,
     Places,
@@ -28,7 +28,7 @@ class PreviewAnnouncement(RegistryQuery[AnnouncementPreview]):
 
     method: ClassVar[str] = "preview_announcement"
     places: Places
-    text: Annotated[str, limited(maxLength=LONGEST)] = ""
+    text: Annotated[str, limited(maxLength=MAX_ANNOUNCEMENT_LENGTH)] = ""
     danger: bool = False
     without_sms: bool = False
 

@@ -9,7 +9,7 @@ from contracts.registry.views.imports import ImportSample
 from contracts.registry.views.staffing import InvitationSlips, ListedStaff
 from contracts.tables import NO_CHOICE, TableChoice
 
-LARGEST_STAFF_FILE_BYTES = 2 * 2**20
+MAX_STAFF_FILE_BYTES = 2 * 2**20
 
 
 class GetStaffSample(RegistryQuery[ImportSample]):

@@ -10,7 +10,7 @@ import msgspec
 from contracts.limits import Code, described, limited
 from contracts.vocabulary import Name
 
-SHORTEST, LONGEST = 1, 300
+MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH = 1, 300
 Places = Annotated[
     tuple[Code, ...],
     limited(minItems=1, maxItems=200),

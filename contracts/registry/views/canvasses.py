@@ -14,7 +14,7 @@ from contracts.registry.views.lists import CareNeed
 from contracts.registry.views.rounds import Dweller
 from contracts.vocabulary import Name
 
-MOST_QUESTIONS, LONGEST_TITLE, LONGEST_QUESTION, LONGEST_NOTE = 10, 60, 100, 1_000
+MAX_QUESTIONS, MAX_TITLE_LENGTH, MAX_QUESTION_LENGTH, MAX_NOTE_LENGTH = 10, 60, 100, 1_000
 
 
 class CanvassSubject(StrEnum):

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-LONGEST_CONTACT_NAME = 30
+MAX_CONTACT_NAME_LENGTH = 30
 
 
 class Sex(StrEnum):

@@ -6,7 +6,7 @@ from flask import Response, request
 
 from contracts.registry.queries.accounts import GetStaffAccount
 from contracts.registry.queries.staffing import (
-    LARGEST_STAFF_FILE_BYTES,
+    MAX_STAFF_FILE_BYTES,
     GetStaffSample,
     IssueSlips,
     LoadStaff,
@@ -54,9 +54,9 @@ def load_staff(form: dict[str, Any]) -> Response:
     Posts that the file does not name are returned as `unlisted`, and stay unless their keys are in `ending`.
     docs/operator/imports.md describes the columns.
     """
-    content = only_file(request).stream.read(LARGEST_STAFF_FILE_BYTES + 1)
-    if len(content) > LARGEST_STAFF_FILE_BYTES:
-        raise PayloadTooLarge(limit_bytes=LARGEST_STAFF_FILE_BYTES)
+    content = only_file(request).stream.read(MAX_STAFF_FILE_BYTES + 1)
+    if len(content) > MAX_STAFF_FILE_BYTES:
+        raise PayloadTooLarge(limit_bytes=MAX_STAFF_FILE_BYTES)
     ending = tuple(form.pop("ending").split(",")) if "ending" in form else ()
     choice = pop_choice(form)
     query = LoadStaff(content=content, site=public_url(), ending=ending, choice=choice, **form)

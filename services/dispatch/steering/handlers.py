@@ -83,7 +83,7 @@ def account_changed(event: AccountOpened, uow: UnitOfWork) -> None:
 def add_note(command: commands.AddOrderNote, uow: UnitOfWork) -> OrderReceipt:
     """内部备注: add a department's note; the order does not change."""
     order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
-    text, unit = fit_text(command.text, "text", 1, commands.LONGEST_TEXT), unit_of(order, department)
+    text, unit = fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH), unit_of(order, department)
     uow.store(Notes).append(
         Note(command.command_id, order.case_id, unit, uow.now, uow.principal.account, text)
     )
@@ -97,7 +97,7 @@ def set_duty_phone(command: commands.SetDutyPhone, uow: UnitOfWork) -> commands.
         raise Forbidden
     if not _UNIT.fullmatch(unit):
         raise Invalid("not a valid code", field="unit")
-    phone = fit_text(normalize("NFKC", command.phone), "phone", 0, commands.LONGEST_PHONE)
+    phone = fit_text(normalize("NFKC", command.phone), "phone", 0, commands.MAX_PHONE_LENGTH)
     if not _PHONE.fullmatch(phone):
         raise Invalid("write one number in digits, such as 0353-2296000", field="phone")
     number = DutyNumber(unit=unit, phone=phone, set_at=uow.now, set_by=principal.account)

@@ -13,8 +13,8 @@ from chassis.refusal import Invalid
 from contracts.department import OrderSupervised, OrderUrged
 from contracts.dispatch import events
 from contracts.dispatch.steering import (
-    LONGEST_CREW,
-    LONGEST_TEXT,
+    MAX_CREW_LENGTH,
+    MAX_TEXT_LENGTH,
     AssignOrder,
     SuperviseCase,
     SuperviseOrder,
@@ -102,7 +102,7 @@ def report_progress(
     party = order.party(department)
     if party is None or (supervision is None and not is_open_to(order, department)):
         raise PartNotOpen(department=department)
-    detail = {"party": department, "text": fit_text(text, "text", 1, LONGEST_TEXT)}
+    detail = {"party": department, "text": fit_text(text, "text", 1, MAX_TEXT_LENGTH)}
     answered = _changed(order, (department,), urged_at=None, progress=detail["text"], progress_at=now)
     told = event(
         events.WorkOrderProgressReported,
@@ -119,7 +119,7 @@ def instruction(
     command: SuperviseOrder | SuperviseCase, *, by: UUID, role: str, now: datetime
 ) -> SupervisionEntry:
     """督办: check an instruction and its date. Raises: Invalid, TextTooShort, TextTooLong."""
-    text = fit_text(command.text, "text", 1, LONGEST_TEXT)
+    text = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH)
     if command.due_on < local_day(now):
         raise Invalid("choose today or a later day", field="due_on")
     return SupervisionEntry(at=now, by=by, role=role, text=text, due_on=command.due_on)
@@ -178,7 +178,7 @@ def assign(
     party = order.party(department)
     if party is None or not is_open_to(order, department):
         raise PartNotOpen(department=department)
-    assignee, crew = command.assignee, fit_text(command.crew, "crew", 0, LONGEST_CREW)
+    assignee, crew = command.assignee, fit_text(command.crew, "crew", 0, MAX_CREW_LENGTH)
     assigned = _changed(order, (department,), assignee=assignee, crew=crew or None)
     to = None if assignee in (by, party.assignee) else assignee
     return StepOutcome(

@@ -73,7 +73,7 @@ def report_progress(command: commands.ReportCentreProgress, uow: UnitOfWork) -> 
     supervision = uow.store(Supervisions).get(command.case_id)
     if supervision is None:
         raise NotFound
-    text = fit_text(command.text, "text", 1, commands.LONGEST_TEXT)
+    text = fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH)
     entry = SupervisionEntry(at=uow.now, by=own_account(uow.principal), role=By.DISPATCHER.value, text=text)
     save_change(replace(supervision, entries=(*supervision.entries, entry)), SupervisionChange.PROGRESS, uow)
     return SupervisionReceipt(case_id=command.case_id)

@@ -11,7 +11,7 @@ import rfc8785
 
 from chassis.refusal import Invalid
 from contracts.dispatch.commands import ContactRecord, HandInResult, HandInStatement, StatementKind
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
 from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid, LegalBasisUnfit
 from services.refusals import TextTooLong, TextTooShort
@@ -35,8 +35,8 @@ def check_length(text: str) -> None:
     """Check a text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     if not text.strip():
         raise TextTooShort("write a few words", at_least=1)
-    if len(text) > LONGEST_TEXT:
-        raise TextTooLong(at_most=LONGEST_TEXT)
+    if len(text) > MAX_TEXT_LENGTH:
+        raise TextTooLong(at_most=MAX_TEXT_LENGTH)
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):

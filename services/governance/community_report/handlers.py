@@ -7,7 +7,7 @@ from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import NotFound
 from contracts.governance.commands.community_reports import (
-    LONGEST_REASON,
+    MAX_REASON_LENGTH,
     PostCommunityReport,
     SaveCommunityReport,
     WithdrawReportTexts,
@@ -65,7 +65,7 @@ def withdraw_texts(message: WithdrawReportTexts, uow: UnitOfWork) -> CommunityRe
         raise NotFound
     is_inspector = uow.principal.has(Role.INSPECTOR)
     role = Role.INSPECTOR if is_inspector else authorize(uow.principal, found.community, Role.COMMITTEE)
-    reason = fit_text(message.reason, "reason", 1, LONGEST_REASON)
+    reason = fit_text(message.reason, "reason", 1, MAX_REASON_LENGTH)
     changed = replace(found, content=with_texts(found.content, {}), withdrawal_reason=reason)
     return _save_step(changed, uow, step="withdraw_texts", role=role)
 

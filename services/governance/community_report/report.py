@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from chassis.local_time import first_moment, local_day
 from chassis.refusal import Invalid
 from contracts.governance.views.community_reports import (
-    LONGEST_TEXT,
+    MAX_TEXT_LENGTH,
     ReportContent,
     ReportSubject,
     ReportText,
@@ -44,7 +44,7 @@ def end_of_display(posted_at: datetime) -> datetime:
 
 def checked_texts(texts: Iterable[ReportText]) -> dict[ReportSubject, str]:
     """Return the texts by section. Raises: Invalid, TextTooLong."""
-    return {each.subject: fit_text(each.text, each.subject.value, 0, LONGEST_TEXT) for each in texts}
+    return {each.subject: fit_text(each.text, each.subject.value, 0, MAX_TEXT_LENGTH) for each in texts}
 
 
 def with_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) -> ReportContent:

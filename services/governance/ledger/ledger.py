@@ -13,7 +13,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.governance.commands.funds import MOST_FEN, PARTY_PERCENT
+from contracts.governance.commands.funds import MAX_FEN, PARTY_PERCENT
 from contracts.governance.views.funds import EntryKind, Fund
 from services.governance.ledger.errors import NotEnoughMoney
 
@@ -70,8 +70,8 @@ def is_community(holder: str) -> bool:
 
 def checked_amount(amount_fen: int) -> int:
     """Return an amount if it is within the allowed range. Raises: Invalid."""
-    if not 1 <= amount_fen <= MOST_FEN:
-        raise Invalid(f"more than 0 and at most {MOST_FEN // 100} yuan", field="amount_fen")
+    if not 1 <= amount_fen <= MAX_FEN:
+        raise Invalid(f"more than 0 and at most {MAX_FEN // 100} yuan", field="amount_fen")
     return amount_fen
 
 

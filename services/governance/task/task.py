@@ -12,7 +12,7 @@ from chassis.local_time import local_day
 from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.governance.commands.tasks import ProposeTask, ReleaseTaskNames, ReportTaskDone
 from contracts.governance.views.tasks import TaskDispute, TaskKind, TaskRelease, TaskReport, TaskRequest
-from contracts.registry.views.canvasses import LONGEST_QUESTION, MOST_QUESTIONS
+from contracts.registry.views.canvasses import MAX_QUESTION_LENGTH, MAX_QUESTIONS
 from contracts.vocabulary import Role
 from services.governance.task.errors import NotOnEntryList
 from services.wording import fit_text
@@ -110,10 +110,10 @@ def _validate_request(request: TaskRequest) -> TaskRequest:
         return TaskRequest(kind=request.kind, people=request.people, wants_names=request.wants_names)
     if request.wants_names:
         raise Invalid("a check is answered with counts; ask for a list if you need names", field="request")
-    if not 1 <= len(request.questions) <= MOST_QUESTIONS:
+    if not 1 <= len(request.questions) <= MAX_QUESTIONS:
         raise Invalid("write one to ten questions", field="questions")
     questions = tuple(
-        fit_text(each, "questions", SHORTEST_TEXT, LONGEST_QUESTION) for each in request.questions
+        fit_text(each, "questions", SHORTEST_TEXT, MAX_QUESTION_LENGTH) for each in request.questions
     )
     return msgspec.structs.replace(request, questions=questions)
 

@@ -12,7 +12,7 @@ import msgspec
 from msgspec.structs import replace
 
 from chassis.refusal import Conflict, Invalid, NotFound
-from contracts.governance.commands.boxes import MOST_BOXES, PlanBoxes, PlannedBox
+from contracts.governance.commands.boxes import MAX_BOXES, PlanBoxes, PlannedBox
 from contracts.governance.views.boxes import BoxKind, BoxStage, SheetFigures
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import Evidence
@@ -192,7 +192,7 @@ def check_late_change(vote: Vote, before: Polling, after: Polling, *, now: datet
 
 
 def _check_boxes(boxes: Sequence[PlannedBox], roll: frozenset[UUID]) -> None:
-    if len(boxes) > MOST_BOXES:
+    if len(boxes) > MAX_BOXES:
         raise Invalid(field="boxes", reason="too_many")
     if boxes and boxes[0].kind is not BoxKind.POLLING_PLACE:
         raise Invalid("the first box takes everybody else, so make it a polling place", field="boxes")

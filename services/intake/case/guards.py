@@ -8,7 +8,7 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.intake.events import Closure
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
 from services.distance import distance_m
 from services.intake.case.errors import (
@@ -277,8 +277,8 @@ def check_length(text: str, *, if_empty: str = "write a few words") -> None:
     """Check that a text has 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     if not text:
         raise TextTooShort(if_empty, minimum=1)
-    if len(text) > LONGEST_TEXT:
-        raise TextTooLong(maximum=LONGEST_TEXT)
+    if len(text) > MAX_TEXT_LENGTH:
+        raise TextTooLong(maximum=MAX_TEXT_LENGTH)
 
 
 def text_length(facts: GuardInput) -> None:

@@ -25,7 +25,7 @@ from contracts.intake.commands.corrections import (
     RuleOnResultTime,
 )
 from contracts.intake.views.cases import CaseReceipt
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import WATCH, WRONGDOING
 from services.intake.case import (
@@ -95,7 +95,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
         command = msgspec.structs.replace(command, category=WRONGDOING)
     context = report_context(uow, command.grid_code, command.category)
     recogniser = recogniser_of(uow)
-    found = recogniser.recognise(command.text[:LONGEST_TEXT], command.address[:LONGEST_TEXT])
+    found = recogniser.recognise(command.text[:MAX_TEXT_LENGTH], command.address[:MAX_TEXT_LENGTH])
     context = context._replace(
         recognised=found,
         is_rescue=recogniser.is_rescue(command.category, found),
@@ -178,7 +178,7 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
     grid = current_grid(uow, case)
-    recognised = recogniser_of(uow).recognise(command.text[:LONGEST_TEXT])
+    recognised = recogniser_of(uow).recognise(command.text[:MAX_TEXT_LENGTH])
     number = next_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)

@@ -10,7 +10,7 @@ from contracts.envelope import uuid7
 from contracts.intake.commands.cases import AnswerQuestion, RecordDissatisfied, ReopenCase
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.views.cases import CaseReceipt
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
 from services.intake.case import remits, rescues
 from services.intake.case.case import Case, Outcome
@@ -55,7 +55,7 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
 
 def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
     """Return the danger in a text; whatever disputes the result of a rescue is a certain one."""
-    found = recogniser_of(uow).recognise(text[:LONGEST_TEXT])
+    found = recogniser_of(uow).recognise(text[:MAX_TEXT_LENGTH])
     return (found or Recognition(""))._replace(certain=True) if is_disputed else found
 
 

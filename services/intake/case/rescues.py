@@ -8,7 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid, Refusal
 from contracts.envelope import uuid7
 from contracts.intake.views.cases import CaseReceipt
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.case import Case, Outcome
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import MergedStore
@@ -45,7 +45,7 @@ def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
         return rescue.in_own_case(step, plan, now=uow.now)
     grid = current_grid(uow, case)
     # The latest words come first: they are likelier to tell of the danger.
-    text = "\n".join((*reversed(case.later_words), case.text)).strip()[:LONGEST_TEXT]
+    text = "\n".join((*reversed(case.later_words), case.text)).strip()[:MAX_TEXT_LENGTH]
     second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, text)
     outcome = rescue.beside_repair(step, plan, second, now=uow.now)
     save(outcome.second, uow)

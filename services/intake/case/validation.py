@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from re import compile as pattern
 
 from chassis.refusal import Invalid
-from contracts.limits import LONGEST_PLACE
+from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import Evidence, Point
 
 EVIDENCE_MAX = 20
@@ -23,8 +23,8 @@ def cleaned(value: str, field: str) -> str:
 def checked_address(value: str) -> str:
     """Return a stripped address. Raises: Invalid if it is longer than 200 characters."""
     address = cleaned(value, "address")
-    if len(address) > LONGEST_PLACE:
-        raise Invalid(f"at most {LONGEST_PLACE} characters", field="address")
+    if len(address) > MAX_PLACE_LENGTH:
+        raise Invalid(f"at most {MAX_PLACE_LENGTH} characters", field="address")
     return address
 
 

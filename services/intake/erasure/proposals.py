@@ -11,8 +11,8 @@ from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.erasure import (
     CAUSES,
-    LONGEST_PASSAGE,
-    SHORTEST_PASSAGE,
+    MAX_PASSAGE_LENGTH,
+    MIN_PASSAGE_LENGTH,
     DecideErasure,
     ProposeErasure,
 )
@@ -67,7 +67,7 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
 
 def _checked_wording(command: ProposeErasure, case: Case) -> Wording | None:
     passage = cleaned(command.passage, "passage")
-    if command.media is None and SHORTEST_PASSAGE <= len(passage) <= LONGEST_PASSAGE:
+    if command.media is None and MIN_PASSAGE_LENGTH <= len(passage) <= MAX_PASSAGE_LENGTH:
         return Wording(passages=(passage,), numbers=tuple(numbers_in(passage)))
     if not passage and any(each.media_id == command.media for each in case.documents):
         return None

@@ -23,7 +23,7 @@ from contracts.intake.guessed_place import GUESSED
 from contracts.intake.hotline_queries import FindRaisedDangers, RecogniseDangers
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, ticket_key
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
 from services.intake.case import handlers, later_word_handlers, reads
 from services.intake.case.case import Case
@@ -128,7 +128,7 @@ def _raised_parts(case: Case) -> list[str]:
 def _joined(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:
     """Return passages as one text, unless that is too long or hides the danger."""
     text = REMARKS.join(passages)
-    return [text] if len(text) <= LONGEST_TEXT and recogniser_of(uow).recognise(text) else passages
+    return [text] if len(text) <= MAX_TEXT_LENGTH and recogniser_of(uow).recognise(text) else passages
 
 
 def _pass_on(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UUID:
@@ -165,7 +165,7 @@ def recognise_dangers(database: Database, principal: Principal, query: Recognise
     _check_hotline(principal)
     with database.reading() as connection:
         recogniser = current_recogniser(connection)
-    return tuple(at for at, text in enumerate(query.texts) if recogniser.recognise(text[:LONGEST_TEXT]))
+    return tuple(at for at, text in enumerate(query.texts) if recogniser.recognise(text[:MAX_TEXT_LENGTH]))
 
 
 def find_raised(database: Database, principal: Principal, query: FindRaisedDangers) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case, event_of
 from services.intake.case.validation import cleaned
@@ -34,8 +34,8 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
     if not is_staff_for(principal, case.access_scope):
         raise NotFound
     text, writer = cleaned(command.text, "text"), own_account(principal)
-    if not 1 <= len(text) <= LONGEST_TEXT:
-        raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
+    if not 1 <= len(text) <= MAX_TEXT_LENGTH:
+        raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     if command.to == writer:
         raise Invalid("choose a colleague", field="to")
     return Note(note_id=command.command_id, case_id=case.case_id, at=now, by=writer, to=command.to, text=text)

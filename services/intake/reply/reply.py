@@ -8,7 +8,7 @@ import msgspec
 from chassis.principal import Principal, own_account
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.notes import WriteReply
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
 from services.intake.case.validation import cleaned
 
@@ -29,8 +29,8 @@ def write(command: WriteReply, existing: Reply | None, principal: Principal, *, 
     if existing is not None:
         raise Conflict(reply_id=str(command.reply_id))
     text = cleaned(command.text, "text")
-    if not 1 <= len(text) <= LONGEST_TEXT:
-        raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
+    if not 1 <= len(text) <= MAX_TEXT_LENGTH:
+        raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     owner = None if command.shared else own_account(principal)
     if not is_editable(owner, principal):
         raise Forbidden("operators write the replies of the district")

@@ -14,8 +14,8 @@ from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from contracts.intake.table import GetTablePage, ListExportedCases, ListTableIds
 from contracts.intake.views.table import (
-    EXPORTED_AT_ONCE,
-    MOST_EXPORTED,
+    EXPORT_BATCH_SIZE,
+    MAX_EXPORTED_CASES,
     ExportedCase,
     ExportedCases,
     TableIds,
@@ -113,15 +113,15 @@ def table_ids(database: Database, principal: Principal, query: ListTableIds) -> 
     """
     with database.reading() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
-        rows = _read(connection, _IDS, selection, limit=MOST_EXPORTED + 1, offset=0)
-    case_ids = tuple(row[0] for row in rows[:MOST_EXPORTED])
-    return TableIds(case_ids=case_ids, complete=len(rows) <= MOST_EXPORTED)
+        rows = _read(connection, _IDS, selection, limit=MAX_EXPORTED_CASES + 1, offset=0)
+    case_ids = tuple(row[0] for row in rows[:MAX_EXPORTED_CASES])
+    return TableIds(case_ids=case_ids, complete=len(rows) <= MAX_EXPORTED_CASES)
 
 
 def exported_cases(database: Database, principal: Principal, query: ListExportedCases) -> ExportedCases:
     """Return those of the given cases that the caller may see, with their whole text. Raises: Invalid."""
-    if len(query.case_ids) > EXPORTED_AT_ONCE:
-        raise Invalid(f"at most {EXPORTED_AT_ONCE} at a time", field="case_ids")
+    if len(query.case_ids) > EXPORT_BATCH_SIZE:
+        raise Invalid(f"at most {EXPORT_BATCH_SIZE} at a time", field="case_ids")
     with database.reading() as connection:
         shown = list(_shown_cases(connection, principal, query.case_ids))
     return ExportedCases(items=tuple(ExportedCase(**_fields(ExportedCase, each)) for each in shown))

@@ -10,7 +10,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import own_account
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, NotFound
-from contracts.registry.commands.committees import LONGEST_NOTE, RecordHandoverItem
+from contracts.registry.commands.committees import MAX_NOTE_LENGTH, RecordHandoverItem
 from contracts.registry.events import CommitteeNews
 from contracts.registry.views.committees import CommitteeHandover, CommitteeReceipt
 from services.registry.committees import repository
@@ -37,7 +37,7 @@ def record_item(message: RecordHandoverItem, uow: UnitOfWork) -> CommitteeReceip
         election_id=term.election_id,
         subject=message.subject,
         received=message.received,
-        note=fit_text(message.note, "note", 0 if message.received else 2, LONGEST_NOTE),
+        note=fit_text(message.note, "note", 0 if message.received else 2, MAX_NOTE_LENGTH),
         account_id=own_account(uow.principal),
         at=uow.now,
     )

@@ -12,7 +12,7 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from chassis.refusal import Forbidden, NotFound
 from contracts.governance.events import CommitteeElected, ElectedMember
-from contracts.registry.commands.committees import LONGEST_NOTE, EndPost
+from contracts.registry.commands.committees import MAX_NOTE_LENGTH, EndPost
 from contracts.registry.events import CommitteeNews
 from contracts.registry.views.accounts import AccountAction
 from contracts.registry.views.committees import CommitteeReceipt
@@ -155,7 +155,7 @@ def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
     holder = term.holder(message.person_id)
     if holder is None or holder.ended_on is not None:
         raise NotFound
-    reason = fit_text(message.reason, "reason", 2, LONGEST_NOTE)
+    reason = fit_text(message.reason, "reason", 2, MAX_NOTE_LENGTH)
     _end_rights([holder.account_id], committee.community, uow)
     uow.store(Committees).write(end_posts(committee, [holder], on=local_day(uow.now), reason=reason))
     tell(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)

@@ -14,8 +14,8 @@ from chassis.tables.values import name_of
 from chassis.working_calendar import OFFICE_HOURS, Calendar, Hours
 from contracts.envelope import uuid7
 from contracts.registry.commands.updates import (
-    LONGEST_REASON,
-    SHORTEST_REASON,
+    MAX_REASON_LENGTH,
+    MIN_REASON_LENGTH,
     ConfirmRegisterUpdate,
     DeclineRegisterUpdate,
     SubmitRegisterUpdate,
@@ -152,7 +152,7 @@ def _load(update_id: UUID, state: State, uow: UnitOfWork, *, as_worker: bool = F
 
 
 def _fit_reason(text: str) -> str:
-    return fit_text(text, "reason", SHORTEST_REASON, LONGEST_REASON)
+    return fit_text(text, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
 
 
 def _settle(update: RegisterUpdate, state: State, content: Content, uow: UnitOfWork) -> RegisterUpdateReceipt:

@@ -1,14 +1,14 @@
 """Lists of staff and the removal of departments, as the gateway passes them on."""
 
 from contracts.dispatch.queries import DepartmentOrders
-from contracts.registry.queries.staffing import LARGEST_STAFF_FILE_BYTES
+from contracts.registry.queries.staffing import MAX_STAFF_FILE_BYTES
 from contracts.registry.views.reference import DepartmentView
 from tests.component.gateway.cell import code_of
 
 
 def test_an_oversized_list_of_staff_is_refused_before_anybody_reads_it(cell):
     head = b'--x\r\nContent-Disposition: form-data; name="file"; filename="staff.csv"\r\n\r\n'
-    data = head + b"," * (LARGEST_STAFF_FILE_BYTES + 1) + b"\r\n--x--\r\n"
+    data = head + b"," * (MAX_STAFF_FILE_BYTES + 1) + b"\r\n--x--\r\n"
     form = "multipart/form-data; boundary=x"
     refused = cell.ask("POST", "/staff-lists", token=cell.token("operator"), data=data, content_type=form)
     assert code_of(refused) == "payload_too_large"

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.queries import GetTimeline
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries
 from services.intake.case.danger_timers import confirm_all_overdue
@@ -122,7 +122,7 @@ def test_a_typed_place_becomes_the_address_of_a_danger(intake, text, kinds, addr
 
 
 def test_the_longest_words_leave_no_room_for_the_first_report(intake):
-    text = STILL.ljust(LONGEST_TEXT, "啊")
+    text = STILL.ljust(MAX_TEXT_LENGTH, "啊")
     add(intake, repaired_leak(intake), text)
     assert [each.text for each in listed(intake)] == [text]
 

@@ -13,7 +13,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import QueryProcessor, answer, answer_anyone, answer_in_context
 from chassis.refusal import NotFound
-from contracts.naming import LARGEST_MESSAGE_BYTES
+from contracts.naming import MAX_MESSAGE_BYTES
 from contracts.rpc import Query
 from tests.support.messages import answer_of
 
@@ -104,8 +104,8 @@ def test_what_goes_wrong_has_a_public_code_and_tells_no_secret(how: str, code: s
 
 
 def test_an_answer_that_would_make_the_broker_close_the_channel_is_not_sent() -> None:
-    assert len(ask("spell", letters=LARGEST_MESSAGE_BYTES - 100)) == LARGEST_MESSAGE_BYTES - 100
-    assert ask("spell", letters=LARGEST_MESSAGE_BYTES - 2) == ask("fail", how="fault")
+    assert len(ask("spell", letters=MAX_MESSAGE_BYTES - 100)) == MAX_MESSAGE_BYTES - 100
+    assert ask("spell", letters=MAX_MESSAGE_BYTES - 2) == ask("fail", how="fault")
 
 
 def test_requests_are_counted_by_method_and_outcome_and_what_cannot_be_read_as_unknown() -> None:

@@ -7,7 +7,7 @@ import msgspec
 import pytest
 
 from contracts.intake.views.danger import DangerRule, WordList
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.danger import resemblance, training
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.recogniser import Recogniser, Recognition, UnreadableRule
@@ -294,7 +294,9 @@ def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
         return time.process_time() - began
 
     # A core's speed changes within milliseconds, so each turn compares equal amounts of text.
-    turns = [(took_s(LONGEST_TEXT), sum(took_s(LONGEST_TEXT // 10) for _ in range(10))) for _ in range(3)]
+    turns = [
+        (took_s(MAX_TEXT_LENGTH), sum(took_s(MAX_TEXT_LENGTH // 10) for _ in range(10))) for _ in range(3)
+    ]
     whole_s, tenths_s = (min(each) for each in zip(*turns, strict=True))
     assert whole_s < 3 * max(tenths_s, 0.02)
 

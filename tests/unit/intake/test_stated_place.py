@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.limits import LONGEST_PLACE
+from contracts.limits import MAX_PLACE_LENGTH
 from services.intake.case.steps.placing import with_stated_place
 
 GUESSED = "未选地点，网格为暂填"
@@ -16,7 +16,7 @@ GUESSED = "未选地点，网格为暂填"
         (GUESSED, "具体位置：5号楼", f"5号楼 {GUESSED}"),
         ("3号楼", "具体位置：5号楼", "3号楼"),
         ("", "味道更大了", ""),
-        ("", "具体位置：" + "东" * (LONGEST_PLACE + 1), ""),
+        ("", "具体位置：" + "东" * (MAX_PLACE_LENGTH + 1), ""),
     ],
 )
 def test_a_stated_place_fills_only_an_address_that_is_missing(address, text, expected):

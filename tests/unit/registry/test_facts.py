@@ -4,7 +4,7 @@ from typing import Any
 import pytest
 
 from chassis.tables.reader import read
-from contracts.registry.views.facts import LONGEST_CONTACT_NAME, PersonFacts, Sex
+from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH, PersonFacts, Sex
 from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
@@ -67,7 +67,7 @@ def test_a_death_among_the_categories_is_still_noticed() -> None:
 def test_encoded_facts_have_one_length() -> None:
     fullest = PersonFacts(
         sex=Sex.FEMALE,
-        emergency_name="𠀀" * LONGEST_CONTACT_NAME,
+        emergency_name="𠀀" * MAX_CONTACT_NAME_LENGTH,
         emergency_phone="0" * 20,
         **dict.fromkeys(CARE_NEEDS, True),
     )

@@ -14,14 +14,14 @@ from hypothesis import strategies as st
 from qiaotou_verifier import rules as second
 from qiaotou_verifier.cli import main
 
-from contracts.governance.views.rules import LARGEST, Counts
+from contracts.governance.views.rules import MAX_COUNT, Counts
 from services.governance.rule.deciding import WHOLES, decide, what_if
 from services.governance.rule.errors import RuleRefusal
 from services.governance.rule.rules import RULES, rule_hash, rule_of
 from tests.support.examples import examples
 
 CODES = [rule.code for rule in RULES]
-_numbers = st.one_of(st.integers(0, 12), st.integers(0, LARGEST))
+_numbers = st.one_of(st.integers(0, 12), st.integers(0, MAX_COUNT))
 
 
 @st.composite
@@ -33,7 +33,7 @@ def questions(draw: st.DrawFn) -> tuple[str, dict[str, int]]:
     for each in draw(st.permutations(parts)):
         whole = counts.setdefault(each.right.name, draw(_numbers))
         edge = each.right.times * whole // each.left.times + draw(st.integers(-1, 1))
-        counts.setdefault(each.left.name, min(max(edge, 0), LARGEST))
+        counts.setdefault(each.left.name, min(max(edge, 0), MAX_COUNT))
     for name in draw(st.lists(st.sampled_from(sorted(counts)), max_size=2)):
         counts.pop(name, None)
     if draw(st.integers(0, 9)) == 0:

@@ -11,7 +11,7 @@ from contracts.intake.commands.cases import RecordSatisfied
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.views.cases import Attempt, CaseReceipt, Channel
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case import guards, remits
 from services.intake.case.case import Actor, Case, check_version
 from services.intake.case.confidentiality_handlers import honouring_secrecy
@@ -105,7 +105,7 @@ def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork)
     save(restoring.not_fixed(case, actor, master_number=number, ended=ended), uow)
 
     def add(said: AddText, uow: UnitOfWork) -> CaseReceipt:
-        found = recogniser_of(uow).recognise(said.text[:LONGEST_TEXT])
+        found = recogniser_of(uow).recognise(said.text[:MAX_TEXT_LENGTH])
         return save(
             corrections.apply_addition(load_for_command(uow, case.case_id), said, actor, recognised=found),
             uow,

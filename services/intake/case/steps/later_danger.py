@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from chassis.principal import Principal
 from contracts.intake.commands.cases import Allowance
 from contracts.intake.events import CaseTextAdded
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
 from services.intake.case.case import Case, Outcome
 from services.intake.case.lifecycle import UNRESOLVED, By, State, Step
@@ -62,4 +62,4 @@ def _with_first_report(text: str, case: Case) -> str:
     said = (case.text, *case.later_words)
     earlier = "\n".join(each for each in said if each and each != text)
     label = "First report: " if text.isascii() else "原上报："
-    return f"{text}\n{label}{earlier}"[:LONGEST_TEXT] if earlier else text
+    return f"{text}\n{label}{earlier}"[:MAX_TEXT_LENGTH] if earlier else text

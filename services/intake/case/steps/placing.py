@@ -3,7 +3,7 @@
 import re
 
 from contracts.intake.guessed_place import GUESSED
-from contracts.limits import LONGEST_PLACE
+from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import ChosenPlace, Point
 from services.distance import distance_m
 
@@ -38,4 +38,4 @@ def with_stated_place(address: str, text: str) -> str:
 def _address_with(name: str, address: str) -> str:
     """Return an address with a name in front; one that has no room for it keeps all of its own words."""
     whole = address if name in address else f"{name} {address}".strip()
-    return whole if len(whole) <= LONGEST_PLACE else address
+    return whole if len(whole) <= MAX_PLACE_LENGTH else address

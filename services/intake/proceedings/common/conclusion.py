@@ -10,7 +10,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
-from contracts.intake.commands.proceedings import LONGEST_REFERENCE, ConcludeCase, FollowUpCase
+from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS
@@ -45,8 +45,8 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
         validation.cleaned(command.reference, "reference"),
     )
     guards.check_length(text)
-    if len(reference) > LONGEST_REFERENCE:
-        raise Invalid(f"at most {LONGEST_REFERENCE} characters", field="reference")
+    if len(reference) > MAX_REFERENCE_LENGTH:
+        raise Invalid(f"at most {MAX_REFERENCE_LENGTH} characters", field="reference")
     documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.RESULT)
     guards.within_file_limit(guards.GuardInput(by=actor.by, now=actor.now, files=len(documents)))
     is_answered = case.state is State.ANSWERED

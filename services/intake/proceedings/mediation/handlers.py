@@ -8,7 +8,7 @@ from chassis.refusal import Invalid
 from contracts.envelope import uuid7
 from contracts.intake.commands.mediation import OpenMediation, RecordDispute, RecordMediationMeeting
 from contracts.intake.views.cases import CaseReceipt
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import VIOLENCE
 from services.intake.case.case import Case, Outcome
@@ -29,7 +29,7 @@ def record_dispute(command: RecordDispute, uow: UnitOfWork) -> CaseReceipt:
     """登记纠纷: create a dispute, checking its words for a danger to life."""
     check_id_unused(uow, command.case_id)
     context = report_context(uow, command.grid or command.found_grid or None, command.category)
-    found = recogniser_of(uow).recognise(command.text[:LONGEST_TEXT], command.terms[:LONGEST_TEXT])
+    found = recogniser_of(uow).recognise(command.text[:MAX_TEXT_LENGTH], command.terms[:MAX_TEXT_LENGTH])
     outcome = steps.record_dispute(command, uow.principal, context._replace(recognised=found), now=uow.now)
     save(outcome, uow)
     if command.violence:
@@ -60,7 +60,7 @@ def report_violence(step: Outcome, text: str, uow: UnitOfWork) -> Outcome:
     """Report the violence that came up in a dispute's step, which is still to be saved. Raises: Invalid."""
     if step.case.procedure is not Procedure.DISPUTE:
         raise Invalid("not one of the choices", field="violence")
-    _report_apart(step.case, uow, text=text, found=recogniser_of(uow).recognise(text[:LONGEST_TEXT]))
+    _report_apart(step.case, uow, text=text, found=recogniser_of(uow).recognise(text[:MAX_TEXT_LENGTH]))
     return step._replace(case=steps.with_violence(step.case))
 
 

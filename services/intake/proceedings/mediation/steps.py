@@ -11,7 +11,7 @@ from chassis.principal import COMMUNITY_WORK, Principal, own_account
 from chassis.refusal import Forbidden, IllegalTransition, Invalid
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.mediation import (
-    FEWEST_PARTIES,
+    MIN_PARTIES,
     OpenMediation,
     RecordDispute,
     RecordMediationMeeting,
@@ -105,7 +105,7 @@ def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outco
     record = proceeding_of(case)
     consents = tuple(PartyConsent(person_id=each.person_id, agrees=True) for each in record.persons)
     mediation = Mediation(
-        consents=consents if len(consents) >= FEWEST_PARTIES else (), mediator_id=principal.account
+        consents=consents if len(consents) >= MIN_PARTIES else (), mediator_id=principal.account
     )
     return advance(
         with_worker(case, principal),
@@ -122,7 +122,7 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
     actor = _lead(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
     parties, lay = [each.person_id for each in command.parties], command.lay_mediator_id
     mediator = lay or command.mediator_id or own_account(principal)
-    if len(parties) < FEWEST_PARTIES or len({*parties, mediator}) <= len(parties):
+    if len(parties) < MIN_PARTIES or len({*parties, mediator}) <= len(parties):
         raise Invalid(
             "name at least two different parties, and a mediator who is not one of them", field="parties"
         )

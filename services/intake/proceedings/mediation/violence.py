@@ -5,7 +5,7 @@ from datetime import datetime
 from msgspec.structs import replace
 
 from contracts.intake.views.cases import Redaction
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.case import Case, Outcome, followed_by
 from services.intake.case.four_eyes import Interests
 from services.intake.case.lifecycle import By
@@ -39,7 +39,7 @@ def report(
         privacy=replace(dispute.privacy, taken_by=None),
         confidential_by=By.DISPATCHER,
     )
-    text = f"{second.text}\n{dispute.text}".strip()[:LONGEST_TEXT]
+    text = f"{second.text}\n{dispute.text}".strip()[:MAX_TEXT_LENGTH]
     # A sibling would share the dispute's confidentiality, and the parties would notice.
     case = replace(splitting.second_case(source, second._replace(text=text)), split_with=(), accusation=None)
     if category is not None:

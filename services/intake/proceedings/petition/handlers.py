@@ -15,7 +15,7 @@ from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.proceeding_queries import ListOpenPetitions
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.petitions import BACKLOG, OpenPetition, OpenPetitions
-from contracts.limits import EXCERPT_CHARACTERS, LONGEST_TEXT
+from contracts.limits import EXCERPT_CHARACTERS, MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE, Procedure
 from services.intake.case import reads
 from services.intake.case.case import Actor, Case
@@ -57,7 +57,7 @@ def link(command: commands.LinkPetition, uow: UnitOfWork) -> CaseReceipt:
 def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> CaseReceipt:
     """请求复查: report the review as a case of its own, for which the centre chooses a department."""
     case, actor = _load(command, uow)
-    text, review_id = fit_text(command.text, "text", 1, LONGEST_TEXT), uuid5(case.case_id, "review")
+    text, review_id = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH), uuid5(case.case_id, "review")
     if uow.store(CaseStore).get(review_id) is not None:
         raise Conflict("a review has been requested already; add your words to that case")
     grid = current_grid(uow, case)

@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from chassis.local_time import local_day
 from chassis.refusal import Conflict, Invalid
-from contracts.intake.commands.petitions import LONGEST_POST
+from contracts.intake.commands.petitions import MAX_POST_LENGTH
 from contracts.intake.events import CaseReminded
 from contracts.intake.views.petitions import BACKLOG, Petition, PetitionStage
 from contracts.intake.views.proceedings import CaseProceeding
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
 from services.intake.case.case import Actor, Case, Outcome, record_event
@@ -27,7 +27,7 @@ def accept(case: Case, actor: Actor, leader_post: str) -> Outcome:
     """受理: set the day for the answer; a late notice gains no time. Raises: Conflict, Invalid."""
     petition, today = petition_of(case), local_day(actor.now)
     rules.check_reviewer(case)
-    leader = fit_text(leader_post, "leader_post", 0, LONGEST_POST) or petition.leader_post
+    leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.category == BACKLOG and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")
     limit = rules.ANSWER_WITHIN + timedelta(days=petition.extended_days)
@@ -52,7 +52,7 @@ def remind(case: Case, card: Card, due_at: datetime, *, now: datetime) -> Outcom
 
 def name_leader(case: Case, actor: Actor, leader_post: str) -> Outcome:
     """领导包案: name who answers for the petition. Raises: TextTooShort, TextTooLong."""
-    leader = fit_text(leader_post, "leader_post", 1, LONGEST_POST)
+    leader = fit_text(leader_post, "leader_post", 1, MAX_POST_LENGTH)
     return record_step(
         case, actor, Step.NOTE_PETITION, _changed(case, leader_post=leader), {"leader_post": leader}
     )
@@ -85,7 +85,7 @@ def review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -
         answered_before=(*petition.answered_before, *filter(None, [case.lead])),
     )
     parts = (request.text, answer and f"【原答复】{answer}", f"【原诉求 {case.number}】{case.text}")
-    quoted = request._replace(text="\n\n".join(filter(None, parts))[:LONGEST_TEXT])
+    quoted = request._replace(text="\n\n".join(filter(None, parts))[:MAX_TEXT_LENGTH])
     return replace(
         second_case(replace(case, reported_at=actor.now, occurred_at=actor.now), quoted),
         category=case.category,

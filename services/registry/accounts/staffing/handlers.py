@@ -16,7 +16,7 @@ from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import aligned_table_of
 from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import (
-    LARGEST_STAFF_FILE_BYTES,
+    MAX_STAFF_FILE_BYTES,
     GetStaffSample,
     IssueSlips,
     LoadStaff,
@@ -99,7 +99,7 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
 
 
 def _match_list(database: Database, query: LoadStaff) -> Match:
-    if len(query.content) > LARGEST_STAFF_FILE_BYTES:
+    if len(query.content) > MAX_STAFF_FILE_BYTES:
         raise UnfitFile("too_large")
     with database.reading() as connection:
         remembered = mappings.remembered(connection, query.choice, kind=_KIND)

@@ -35,7 +35,7 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
     if command.ends_on < max(command.starts_on, local_day(uow.now)):
         raise Invalid("it must not end before it begins, or before today", field="ends_on")
     in_term = all(command.starts_on <= each.due_on <= command.ends_on for each in command.pledges)
-    if not in_term or not 1 <= len(command.pledges) <= asks.MOST_PLEDGES:
+    if not in_term or not 1 <= len(command.pledges) <= asks.MAX_PLEDGES:
         raise Invalid("each promise is due within the term", field="pledges")
     if command.renews is not None:
         _apply_step(Step.RENEW, command.renews, uow)

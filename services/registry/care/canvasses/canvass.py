@@ -10,10 +10,10 @@ import msgspec
 from chassis.refusal import Invalid
 from contracts.registry.commands.canvasses import AnswerCanvass, StartCanvass
 from contracts.registry.views.canvasses import (
-    LONGEST_NOTE,
-    LONGEST_QUESTION,
-    LONGEST_TITLE,
-    MOST_QUESTIONS,
+    MAX_NOTE_LENGTH,
+    MAX_QUESTION_LENGTH,
+    MAX_QUESTIONS,
+    MAX_TITLE_LENGTH,
     CanvassCounts,
     CanvassSubject,
     CanvassTargetView,
@@ -125,14 +125,14 @@ def _weight(answer: Answer) -> tuple[bool, bool, datetime]:
 
 def new_canvass(command: StartCanvass, *, by: UUID | None, now: datetime) -> Canvass:
     """Return a validated canvass. Raises: Invalid, TextTooShort, TextTooLong."""
-    if not 1 <= len(command.questions) <= MOST_QUESTIONS:
+    if not 1 <= len(command.questions) <= MAX_QUESTIONS:
         raise Invalid("write one to ten questions", field="questions")
     return Canvass(
         canvass_id=command.canvass_id,
-        title=fit_text(command.title, "title", 2, LONGEST_TITLE),
-        office=fit_text(command.office, "office", 0, LONGEST_TITLE),
+        title=fit_text(command.title, "title", 2, MAX_TITLE_LENGTH),
+        office=fit_text(command.office, "office", 0, MAX_TITLE_LENGTH),
         subject=command.subject,
-        questions=tuple(fit_text(each, "questions", 2, LONGEST_QUESTION) for each in command.questions),
+        questions=tuple(fit_text(each, "questions", 2, MAX_QUESTION_LENGTH) for each in command.questions),
         due_on=validate_due_date(command.due_on, "due_on", now=now),
         category=command.category,
         started_by=by,
@@ -151,7 +151,7 @@ def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datet
         by=by,
         result=command.result,
         failed=tuple(sorted(failed)),
-        note=fit_text(command.note, "note", 1 if command.corrects else 0, LONGEST_NOTE),
+        note=fit_text(command.note, "note", 1 if command.corrects else 0, MAX_NOTE_LENGTH),
         corrects=command.corrects,
         entry_id=uuid5(command.target_id, str(command.answer_id)),
         case_id=command.case_id or None,

@@ -10,7 +10,7 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Invalid, NotFound
 from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
 from contracts.registry.commands.rounds import CorrectEntry, WriteEntry
-from contracts.registry.views.canvasses import LONGEST_TITLE, CanvassReceipt, CanvassSubject
+from contracts.registry.views.canvasses import MAX_TITLE_LENGTH, CanvassReceipt, CanvassSubject
 from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.rounds import Met
@@ -126,9 +126,9 @@ def add_premises(message: AddCanvassPremises, uow: UnitOfWork) -> CanvassReceipt
         raise Conflict
     premises = BuildingPremises(
         premises_id=message.target_id,
-        name=fit_text(message.name, "name", 1, LONGEST_TITLE),
+        name=fit_text(message.name, "name", 1, MAX_TITLE_LENGTH),
         use=message.use,
-        location=fit_text(message.location, "location", 0, LONGEST_TITLE),
+        location=fit_text(message.location, "location", 0, MAX_TITLE_LENGTH),
     )
     target = Target(
         target_id=message.target_id, canvass_id=part.canvass_id, building=part.building, premises=premises

@@ -9,7 +9,7 @@ from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.refusal import NotFound
-from contracts.registry.commands.community import LONGEST_HOURS, LONGEST_LOCATION, SaveOffice
+from contracts.registry.commands.community import MAX_HOURS_LENGTH, MAX_LOCATION_LENGTH, SaveOffice
 from contracts.registry.events import Tier
 from contracts.registry.queries.rounds import GetOffices
 from contracts.registry.views.community import OfficeReceipt, Offices, PublicOffice
@@ -56,8 +56,8 @@ def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
     office = StoredOffice(
         code=command.code,
         number=command.number.strip() and checked_number(command.number, "number"),
-        hours=fit_text(command.hours, "hours", 0, LONGEST_HOURS),
-        location=fit_text(command.location, "location", 0, LONGEST_LOCATION),
+        hours=fit_text(command.hours, "hours", 0, MAX_HOURS_LENGTH),
+        location=fit_text(command.location, "location", 0, MAX_LOCATION_LENGTH),
     )
     uow.store(OfficeStore).put(office.code, office)
     return OfficeReceipt(code=office.code)

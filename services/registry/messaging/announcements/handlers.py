@@ -17,7 +17,12 @@ from contracts.governance.events import CourtyardChanged
 from contracts.registry.commands.announcements import Announce, EndAnnouncement, SetTextAllowance
 from contracts.registry.events import AnnouncementTold, CourtyardTold
 from contracts.registry.queries.announcements import PreviewAnnouncement
-from contracts.registry.views.announcements import LONGEST, SHORTEST, AnnouncementReceipt, TextAllowance
+from contracts.registry.views.announcements import (
+    MAX_ANNOUNCEMENT_LENGTH,
+    MIN_ANNOUNCEMENT_LENGTH,
+    AnnouncementReceipt,
+    TextAllowance,
+)
 from contracts.vocabulary import Role
 from services.registry.messaging.announcements import repository
 from services.registry.messaging.announcements.allowance import Allowances, allowances_on
@@ -71,7 +76,7 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
     made = Announcement(
         announcement_id=command.announcement_id,
         places=places,
-        text=fit_text(command.text, "text", SHORTEST, LONGEST),
+        text=fit_text(command.text, "text", MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH),
         danger=command.danger,
         persons=len(persons),
         made_by=own_account(uow.principal),
@@ -98,7 +103,11 @@ def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
         raise IllegalTransition("ended", "end")
     if found.incident_id is not None:
         raise Forbidden("this announcement ends with its incident; go to the incident's page")
-    ended = replace(found, ending=fit_text(command.text, "text", SHORTEST, LONGEST), ended_at=uow.now)
+    ended = replace(
+        found,
+        ending=fit_text(command.text, "text", MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH),
+        ended_at=uow.now,
+    )
     uow.store(EndedAnnouncements).append(ended.announcement_id)
     return _save_and_publish(ended, repository.recipient_ids(uow.connection, found.announcement_id), uow)
 

@@ -33,8 +33,8 @@ def place_of(command: NameDistrict) -> Place:
     if not _CODE.fullmatch(code):
         raise Invalid("a district's code has six digits, such as 110101", field="code")
     for field, name, longest in (
-        ("name_zh", name_zh, limits.LONGEST_NAME_ZH),
-        ("name_en", name_en, limits.LONGEST_NAME_EN),
+        ("name_zh", name_zh, limits.MAX_NAME_ZH_LENGTH),
+        ("name_en", name_en, limits.MAX_NAME_EN_LENGTH),
     ):
         if not is_words(name, longest):
             raise Invalid("write the district's name in one short line", field=field)
@@ -56,7 +56,7 @@ def checked_phones(given: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
         for each in given
     )
     for each in phones:
-        if not is_words(each.label, limits.LONGEST_LABEL):
+        if not is_words(each.label, limits.MAX_LABEL_LENGTH):
             raise Invalid("say in a few words what each number is for", field="phones")
     return phones
 

@@ -9,8 +9,8 @@ from chassis.refusal import Conflict, Invalid, NotFound
 from chassis.tables.values import name_of
 from contracts.envelope import uuid7
 from contracts.registry.commands.rulings import (
-    LONGEST_REASON,
-    SHORTEST_REASON,
+    MAX_REASON_LENGTH,
+    MIN_REASON_LENGTH,
     AddElector,
     RevokeRuling,
     RulingCommand,
@@ -83,7 +83,7 @@ def _begin(message: RulingCommand, uow: UnitOfWork) -> tuple[Committee, UUID]:
 
 
 def _reason(message: RulingCommand) -> str:
-    return fit_text(message.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    return fit_text(message.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
 
 
 def _grounds(message: AddElector | StrikeElector) -> Grounds:

@@ -16,7 +16,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.naming import LARGEST_MESSAGE_BYTES
+from contracts.naming import MAX_MESSAGE_BYTES
 from contracts.registry.events import Tier
 from contracts.registry.queries.lists import CountResidents, RevealResidentList
 from contracts.registry.views.facts import PersonFacts
@@ -36,7 +36,7 @@ from services.registry.residents.people.authority import may_view, served_commun
 from services.registry.residents.people.facts import FACTS
 
 # Leaves room for the reply's envelope.
-LARGEST_LIST_BYTES = LARGEST_MESSAGE_BYTES - 1024
+LARGEST_LIST_BYTES = MAX_MESSAGE_BYTES - 1024
 # The district and everybody on a list read its reason, so a typed one could give a need or a name away.
 _REASONS = {
     ListPurpose.VISITS: "名单：走访关怀 a list for visits and care",

@@ -14,7 +14,7 @@ from chassis.refusal import Invalid
 from contracts.envelope import uuid7
 from contracts.registry.commands.facts import CorrectPersonFacts
 from contracts.registry.queries.people import RevealPersonFacts
-from contracts.registry.views.facts import LONGEST_CONTACT_NAME, PersonFacts
+from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH, PersonFacts
 from contracts.registry.views.people import PersonReceipt
 from services.registry import metrics
 from services.registry.residents.people import reads
@@ -84,7 +84,7 @@ def _load_person(person_id: UUID, uow: UnitOfWork) -> Person:
 def _corrected(facts: PersonFacts, message: CorrectPersonFacts) -> PersonFacts:
     changes = {field: getattr(message, field) for field in PersonFacts.__struct_fields__}
     if isinstance(name := message.emergency_name, str):
-        if not is_words(name, LONGEST_CONTACT_NAME):
+        if not is_words(name, MAX_CONTACT_NAME_LENGTH):
             raise UnfitPerson({"emergency_name": "length"})
         changes["emergency_name"] = name.strip()
     if isinstance(phone := message.emergency_phone, str):

@@ -149,7 +149,7 @@ def summarise(
 def split_into_chunks(roll: Roll, entries: Sequence[RollEntry]) -> Iterator[RollAnswered]:
     """Yield the answer in chunks, with entries ordered by id; an empty roll has one chunk."""
     ordered = contract.in_order(entries)
-    size = contract.MOST_ENTRIES
+    size = contract.MAX_ENTRIES
     chunks = max(1, -(-len(ordered) // size))
     for chunk in range(chunks):
         yield RollAnswered(
