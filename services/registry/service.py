@@ -56,6 +56,8 @@ from services.registry.care.watches import handlers as watches
 from services.registry.care.watches import queries as watch_queries
 from services.registry.committees import handover, succession, supervisors
 from services.registry.committees import queries as committee_queries
+from services.registry.lists import queries as resident_lists
+from services.registry.lists import releases as list_releases
 from services.registry.messaging import contact_queries, preview, trial
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers as announcements
@@ -89,8 +91,6 @@ from services.registry.residents.electors import queries as ruling_queries
 from services.registry.residents.imports import background as imports
 from services.registry.residents.imports import handlers as importing
 from services.registry.residents.imports import sample as import_samples
-from services.registry.residents.lists import queries as resident_lists
-from services.registry.residents.lists import releases as list_releases
 from services.registry.residents.moves import handlers as moves
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import case_persons, correction_handlers, fact_handlers, homes, search

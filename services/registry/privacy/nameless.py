@@ -15,7 +15,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from services.registry.accounts import second_factor
 from services.registry.accounts.repository import AccountStore
-from services.registry.privacy.deletion import NOBODY, Deletion, record_deletion
+from services.registry.deleted_persons import NOBODY, Deletion, record_deletion
 from services.registry.privacy.key_rotation import AT_A_TIME
 from services.registry.residents.people.settings import person_settings
 

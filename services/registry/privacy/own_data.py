@@ -33,7 +33,7 @@ from services.registry.residents.people.facts import FACTS, expand_facts
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
-from services.registry.residents.updates.repository import update_notes
+from services.registry.updates.repository import update_notes
 
 # What is recorded as seen when somebody gets a copy of all data of a person.
 EVERYTHING = "everything"

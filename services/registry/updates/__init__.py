@@ -1,1 +1,1 @@
-"""Handlers of the updates to the register that grid workers hand in and service centres confirm."""
+"""Updates to the register 居民变动, which grid workers hand in and service centres confirm."""

@@ -20,7 +20,7 @@ from services.registry.residents.people.fact_handlers import change_facts
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, ResidenceStore
 from services.registry.residents.property.buildings import is_vacant, set_vacancy
-from services.registry.residents.updates.update import ARRIVALS, Replaced, newcomer
+from services.registry.updates.update import ARRIVALS, Replaced, newcomer
 
 _REASON = "网格员报送 handed in by the grid worker"
 

@@ -34,11 +34,11 @@ from services.registry.residents.people.authority import served_community
 from services.registry.residents.people.errors import UnknownHousehold
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property.buildings import building_of
-from services.registry.residents.updates.repository import RegisterUpdates
-from services.registry.residents.updates.update import ARRIVALS, Content, RegisterUpdate, anonymised, validate
 from services.registry.updates.entering import enter
 from services.registry.updates.matching import find_matches
+from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.undoing import undo
+from services.registry.updates.update import ARRIVALS, Content, RegisterUpdate, anonymised, validate
 from services.wording import fit_text
 
 _WORKING_DAYS = 2

@@ -12,7 +12,7 @@ from contracts.registry.views.updates import UpdateDetails
 from services.registry.residents.people.identity import DoubtfulPerson
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, register_of
-from services.registry.residents.updates.update import newcomer
+from services.registry.updates.update import newcomer
 
 _BORN_ON = sa.text("""
 WITH born AS MATERIALIZED (

@@ -31,9 +31,9 @@ from services.registry.care.rounds.queries import LARGEST_PAGE, grids_in_care
 from services.registry.residents.people import masking
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
-from services.registry.residents.updates.repository import RegisterUpdates
-from services.registry.residents.updates.update import RegisterUpdate
 from services.registry.updates.matching import Matches, find_matches
+from services.registry.updates.repository import RegisterUpdates
+from services.registry.updates.update import RegisterUpdate
 
 _IN_GRIDS = "building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
 _PAGE = f"""

@@ -16,7 +16,7 @@ from contracts.registry.commands.people import CorrectPerson, Removable
 from contracts.registry.views.people import Relation
 from contracts.registry.views.updates import UpdateDetails
 from contracts.registry.views.updates import UpdateKind as Kind
-from services.registry.privacy.deletion import Deletion, record_deletion
+from services.registry.deleted_persons import Deletion, record_deletion
 from services.registry.residents.moves.handlers import members_of
 from services.registry.residents.people import repository
 from services.registry.residents.people.correction import Correction
@@ -26,7 +26,7 @@ from services.registry.residents.people.fact_handlers import change_facts
 from services.registry.residents.people.persistence import queue_account_review
 from services.registry.residents.people.person import Person, Residence
 from services.registry.residents.property.buildings import mark_occupied, set_vacancy
-from services.registry.residents.updates.update import Replaced
+from services.registry.updates.update import Replaced
 
 _REASON = "撤销误确认的变动 a mistaken update was undone"
 # The arrival itself accounts for one update, and for one correction if it has set the tenure.

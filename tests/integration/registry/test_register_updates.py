@@ -26,10 +26,10 @@ from contracts.vocabulary import Role
 from services import retention
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.rounds.directory import find_residents, reveal_phone
+from services.registry.lists.queries import reveal_list
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import own_record
-from services.registry.residents.lists.queries import reveal_list
 from services.registry.residents.people.phone_changes import unconfirmed_since
 from services.registry.residents.people.settings import person_settings
 from services.registry.updates.handlers import remind_of_overdue

@@ -17,9 +17,9 @@ from contracts.registry.views.facts import HomeTenure, Hukou, Sex
 from contracts.registry.views.lists import CareNeed, ListColumn, ListPurpose, PeopleFilter, ResidentNumbers
 from contracts.vocabulary import Role
 from ops.admin import audit
+from services.registry.lists import queries, releases
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.own_data import own_record
-from services.registry.residents.lists import queries, releases
 from tests.integration.registry.test_care_needs import AS_CLERK, BUILDING, change
 from tests.integration.registry.test_people import (
     CLERK,

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 
 from contracts.registry.views.canvasses import CanvassTargetView
 from contracts.registry.views.lists import CareNeed, PeopleFilter
-from services.registry.residents.lists.selection import select_people
+from services.registry.residents.people.selection import select_people
 
 _VERY_OLD = 80
 _FRAIL = frozenset({CareNeed.LIVES_ALONE, CareNeed.LIMITED_MOBILITY, CareNeed.HAS_DISABILITY})

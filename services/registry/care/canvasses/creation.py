@@ -12,7 +12,7 @@ from contracts.registry.views.lists import PeopleFilter
 from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.canvass import Canvass, Target
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
-from services.registry.residents.lists.selection import select_people
+from services.registry.residents.people.selection import select_people
 
 
 def create_canvass(

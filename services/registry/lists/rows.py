@@ -12,10 +12,10 @@ from sqlalchemy import Connection
 from chassis.yielding import iter_yielding
 from contracts.registry.views.lists import ListColumn, ReportedDeparture, ResidentListRow
 from contracts.registry.views.updates import UpdateKind
-from services.registry.residents.lists.selection import SelectedPerson, sex_by_number
 from services.registry.residents.people.sealed import SEALED, decrypt_column
+from services.registry.residents.people.selection import SelectedPerson, sex_by_number
 from services.registry.residents.people.settings import person_settings
-from services.registry.residents.updates.repository import RegisterUpdates
+from services.registry.updates.repository import RegisterUpdates
 
 _PERSONS = sa.text("""
 SELECT person_id, name, birthday, id_number, CASE WHEN id_number IS NOT NULL THEN id_kind END AS id_kind,

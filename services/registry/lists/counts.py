@@ -6,8 +6,8 @@ from operator import attrgetter
 
 from contracts.registry.views.facts import HomeTenure, Hukou
 from contracts.registry.views.lists import GridResidentNumbers, ResidentCounts, ResidentNumbers
-from services.registry.residents.lists.selection import SelectedPerson
 from services.registry.residents.people.facts import CARE_NEEDS
+from services.registry.residents.people.selection import SelectedPerson
 
 _ADULT, _ELDER, _VERY_OLD = 18, 60, 80
 

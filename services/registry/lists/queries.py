@@ -29,11 +29,11 @@ from contracts.registry.views.lists import (
 )
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.residents.lists.counts import count_people
-from services.registry.residents.lists.rows import read_rows
-from services.registry.residents.lists.selection import SelectedPerson, has_facts, select_people
+from services.registry.lists.counts import count_people
+from services.registry.lists.rows import read_rows
 from services.registry.residents.people.authority import may_view, served_community
 from services.registry.residents.people.facts import FACTS
+from services.registry.residents.people.selection import SelectedPerson, has_facts, select_people
 
 # Leaves room for the reply's envelope.
 LARGEST_LIST_BYTES = MAX_MESSAGE_BYTES - 1024

@@ -13,7 +13,7 @@ from contracts.registry.views.privacy import HomeNote
 from contracts.registry.views.updates import UpdateDetails, UpdateKind, UpdateState
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.residents.updates.update import RegisterUpdate
+from services.registry.updates.update import RegisterUpdate
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

@@ -15,9 +15,9 @@ from contracts.registry.commands.lists import ReleaseList
 from contracts.registry.queries.lists import RevealReleasedList
 from contracts.registry.views.lists import ListColumn, PeopleFilter, ReleasedList, ResidentListing
 from contracts.vocabulary import Role
-from services.registry.residents.lists.queries import disclose
-from services.registry.residents.lists.selection import select_people
+from services.registry.lists.queries import disclose
 from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.selection import select_people
 
 READABLE_FOR = timedelta(days=30)
 _ADD = sa.text("""
