@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from contracts.intake.commands.incidents import IncidentTerms, OpenIncident
 from contracts.intake.views.incidents import IncidentState, IncidentUpdate
-from services.intake.case.incidents.incident import Incident
+from services.intake.incident.incident import Incident
 
 _START = datetime(2012, 1, 1, tzinfo=UTC)
 

@@ -10,7 +10,7 @@ from contracts.intake.events import EndedSupport
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import remits, rescues
 from services.intake.case.case import Case
-from services.intake.case.incidents.repository import find_incident
+from services.intake.case.joining.targets import find_incident_number
 from services.intake.case.persistence import is_followed, load_for_command, save
 from services.intake.case.repository import CaseStore, MergedStore, SupporterStore
 from services.intake.case.steps import classification, merging, restoring, triage
@@ -56,8 +56,8 @@ def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, 
     """
     if case.master_id is None:
         return "", ()
-    if case.current_incident and (incident := find_incident(uow.connection, case.master_id)):
-        return incident.number, ()
+    if case.current_incident and (number := find_incident_number(uow.connection, case.master_id)):
+        return number, ()
     master, merged = load_for_command(uow, case.master_id), uow.store(MergedStore)
     merged.put(
         master.case_id, tuple(each for each in merged.get(master.case_id) or () if each != case.case_id)

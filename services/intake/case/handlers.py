@@ -37,8 +37,8 @@ from services.intake.case import (
 )
 from services.intake.case.case import Outcome, followed_by
 from services.intake.case.errors import UnknownPlaceError
-from services.intake.case.incidents import joining
-from services.intake.case.incidents.repository import OpenIncidents
+from services.intake.case.joining import joining
+from services.intake.case.joining.targets import OpenIncidents
 from services.intake.case.lifecycle import State
 from services.intake.case.outcome.answering import or_answer
 from services.intake.case.persistence import (

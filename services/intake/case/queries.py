@@ -60,7 +60,7 @@ from services.intake.case.disclosure import (
 )
 from services.intake.case.erasures import blacked_out_files, erased_documents
 from services.intake.case.errors import ReporterUnknown
-from services.intake.case.incidents.members import count_members, latest_members
+from services.intake.case.joining.members import count_members, latest_members
 from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing

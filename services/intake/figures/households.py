@@ -3,7 +3,7 @@
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from services.intake.case.incidents.repository import HOUSEHOLD
+from services.intake.case.joining.members import HOUSEHOLD
 from services.intake.figures.reads import UNCLASSIFIED, Period
 from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
 

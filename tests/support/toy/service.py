@@ -201,7 +201,7 @@ def _note_batch(kind: str, batch: Sequence[Inbound]) -> None:
 
 def thing(database: Database, query: GetThing) -> Thing:
     with database.reading() as connection:
-        row = connection.execute(sa.select(things.c.n, things.c.heard).where(things.c.id == query.id)).first()  # noqa: TID251
+        row = connection.execute(sa.select(things.c.n, things.c.heard).where(things.c.id == query.id)).first()
     if row is None or row.n < query.floor:
         raise NotFound("no such thing", id=str(query.id))
     return Thing(*row)

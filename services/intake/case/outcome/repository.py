@@ -12,12 +12,11 @@ from chassis.data.clock import cell_now
 from chassis.data.store import Store
 from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import Attempt, Channel
-from contracts.intake.views.incidents import IncidentState
 from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.incidents.models import merged_answer, shared_result
-from services.intake.case.incidents.repository import find_incident
+from services.intake.case.joining.targets import find_incident_ending
+from services.intake.case.outcome.models import merged_answer, shared_result
 from services.intake.case.outcome.steps import FINISHED, INCIDENT_CYCLE, Finish
 
 # Unanswered questions `a` to the cases `c`. One lapses when its case, or the one into which that
@@ -92,10 +91,9 @@ def finish_of(connection: Connection, case: Case) -> Finish | None:
     main_id = None if case.rescue_of else reads.main_of(connection, case)
     if main_id is None or (main := reads.case_of(connection, main_id)) is None:
         return None
-    if main.is_incident and (incident := find_incident(connection, main_id)):
-        if incident.state is IncidentState.ENDED and incident.ended_at and incident.latest:
-            return Finish(main, INCIDENT_CYCLE, incident.ended_at, incident.latest.text)
-        return None
+    if main.is_incident and (ending := find_incident_ending(connection, main_id)):
+        ended_at, text = ending
+        return None if ended_at is None or text is None else Finish(main, INCIDENT_CYCLE, ended_at, text)
     if main.state not in FINISHED:
         return None
     return Finish(main, main.cycle, main.closed_at or main.state_since, shared_text(connection, main))

@@ -15,15 +15,15 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
 from services.intake.case.case import Actor, Case, Outcome
 from services.intake.case.correction_handlers import leave_master
-from services.intake.case.incidents.attaching import attach
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.joining import incident_for
-from services.intake.case.incidents.matching import stands_alone
-from services.intake.case.incidents.repository import IncidentStore
+from services.intake.case.joining.attaching import attach
+from services.intake.case.joining.joining import incident_for
+from services.intake.case.joining.matching import stands_alone
 from services.intake.case.lifecycle import UNRESOLVED, By, Step
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.steps import restoring
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import IncidentStore
 
 _BATCH = 100
 _AT_WORK = """

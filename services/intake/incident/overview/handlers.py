@@ -29,13 +29,13 @@ from services.intake.case.disclosure import (
     disclosure_for,
     visible_copy,
 )
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.matching import stands_alone
-from services.intake.case.incidents.repository import IncidentStore, find_incident, record
+from services.intake.case.joining.matching import stands_alone
 from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.reads import case_of
 from services.intake.case.views import excerpt_of
+from services.intake.incident.incident import Incident
 from services.intake.incident.overview import reads
+from services.intake.incident.repository import IncidentStore, find_incident, record
 
 _PAGE = 50
 _LATEST = "WHERE latest ? 'at' ORDER BY ended_at IS NOT NULL, starts_at DESC LIMIT 500"

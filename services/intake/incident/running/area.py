@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from contracts.registry.events import Tier
-from services.intake.case.incidents.incident import Incident
+from services.intake.incident.incident import Incident
 from services.intake.reference.changes import GridChange, community_on
 from services.intake.reference.repository import PlaceStore, all_grids, well_formed_codes
 

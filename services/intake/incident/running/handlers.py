@@ -25,12 +25,12 @@ from contracts.vocabulary import Role
 from services.intake.case import validation
 from services.intake.case.case import Case
 from services.intake.case.errors import PrivateCategory
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.repository import IncidentStore, record
 from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps import triage
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import IncidentStore, record
 from services.intake.incident.running import proposals, queries, steps
 from services.intake.incident.running.area import checked_area, overlap
 from services.intake.incident.running.steps import CurrentIncidents

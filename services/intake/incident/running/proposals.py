@@ -26,9 +26,10 @@ from contracts.intake.views.incidents import (
     ProposedReport,
 )
 from contracts.vocabulary import Role
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.repository import HOUSEHOLD, current_incidents, record
+from services.intake.case.joining.members import HOUSEHOLD
 from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import current_incidents, record
 from services.intake.incident.running import steps
 from services.intake.incident.running.area import area_of
 from services.intake.incident.running.telling import tell_staff

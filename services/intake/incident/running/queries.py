@@ -6,7 +6,7 @@ from chassis.refusal import NotFound
 from contracts.intake.incident_queries import GetPublicIncident, ListPublicIncidents
 from contracts.intake.views.incidents import PublicIncident, PublicIncidents
 from contracts.registry.events import Tier
-from services.intake.case.incidents.repository import current_incidents, find_incident
+from services.intake.incident.repository import current_incidents, find_incident
 from services.intake.reference.repository import PlaceStore
 
 

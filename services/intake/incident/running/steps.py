@@ -10,10 +10,10 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
 from services.intake.case.handlers import report_context
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.repository import IncidentStore, current_incidents, record
 from services.intake.case.persistence import save
 from services.intake.case.steps import reporting
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import IncidentStore, current_incidents, record
 from services.intake.incident.running.telling import announce, tell_staff
 
 _CALLED_OFF = (

@@ -6,8 +6,9 @@ from chassis.data import direct
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentChanged, IncidentNews, IncidentTold
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.repository import MEMBERS, IncidentStore
+from services.intake.case.joining.members import MEMBERS
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import IncidentStore
 
 AT_ONCE = 1000
 _REPORTERS = f"""{MEMBERS}

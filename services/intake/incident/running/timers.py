@@ -16,10 +16,10 @@ from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
 from services.intake.case.case import Case
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.repository import IncidentStore, current_incidents, record
 from services.intake.case.lifecycle import State
 from services.intake.case.repository import CaseStore
+from services.intake.incident.incident import Incident
+from services.intake.incident.repository import IncidentStore, current_incidents, record
 from services.intake.incident.running import steps
 from services.intake.incident.running.area import area_of, reorganised
 from services.intake.incident.running.telling import tell_staff

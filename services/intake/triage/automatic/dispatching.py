@@ -14,7 +14,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from contracts.intake.views.automatic import AutomaticSetting
 from services.intake.case.case import Case, Outcome
-from services.intake.case.incidents.joining import incident_for
+from services.intake.case.joining.joining import incident_for
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.steps.classification import classify_automatically

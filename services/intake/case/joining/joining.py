@@ -13,10 +13,9 @@ from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, ReportCase
 from services.intake.case.case import Actor, Case, Entry, Outcome, actor_for
 from services.intake.case.errors import MasterNotOpen
-from services.intake.case.incidents.attaching import attach
-from services.intake.case.incidents.incident import Incident
-from services.intake.case.incidents.matching import matching_incident, stands_alone
-from services.intake.case.incidents.repository import OpenIncidents
+from services.intake.case.joining.attaching import attach
+from services.intake.case.joining.matching import matching_incident, stands_alone
+from services.intake.case.joining.targets import JoinTarget, OpenIncidents
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.repository import CaseStore
 from services.intake.reference.repository import well_formed_codes
@@ -53,7 +52,7 @@ def likely_key(command: ReportCase) -> list[_Key]:
 
 def incident_for(
     case: Case, timeline: Sequence[Entry], *, uow: UnitOfWork, chosen: UUID | None = None
-) -> Incident | None:
+) -> JoinTarget | None:
     """Return the open incident that a report joins, if any."""
     incidents = uow.store(OpenIncidents).all()
     if not any(each.covers(case) for each in incidents):

@@ -1,4 +1,4 @@
-"""The tables of incidents, and of the outcome of merged reports."""
+"""The tables of incidents."""
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP, UUID
@@ -42,28 +42,4 @@ incident_log = sa.Table(
     sa.Column("text", sa.Text, nullable=False),
     sa.Column("estimate", _TIME),
     sa.Column("department", sa.Text),
-)
-
-merged_answer = sa.Table(
-    "merged_answer",
-    metadata,
-    sa.Column("case_id", UUID, primary_key=True),
-    sa.Column("main_id", UUID, primary_key=True),
-    sa.Column("cycle", sa.Integer, primary_key=True),
-    sa.Column("asked_at", _TIME, nullable=False),
-    sa.Column("answered_at", _TIME),
-    sa.Column("fixed", sa.Boolean),
-    sa.Column("score", sa.Integer),
-    sa.Column("channel", sa.Text),
-    sa.Column("attempts", JSONB, nullable=False),
-)
-
-shared_result = sa.Table(
-    "shared_result",
-    metadata,
-    sa.Column("main_id", UUID, primary_key=True),
-    sa.Column("cycle", sa.Integer, primary_key=True),
-    sa.Column("text", sa.Text, nullable=False),
-    sa.Column("at", _TIME, nullable=False),
-    sa.Column("actor", UUID),
 )

@@ -3,8 +3,6 @@
 from datetime import datetime, timedelta
 from uuid import UUID
 
-import msgspec
-
 from contracts.intake.views.incidents import (
     IncidentLogEntry,
     IncidentReceipt,
@@ -12,29 +10,21 @@ from contracts.intake.views.incidents import (
     IncidentUpdate,
     PublicIncident,
 )
-from services.intake.case.case import Case
+from services.intake.case.joining.targets import JoinTarget
 
 _WITHOUT_ESTIMATE = timedelta(hours=2)
 
 
-class Incident(msgspec.Struct, frozen=True, kw_only=True):
+class Incident(JoinTarget, frozen=True, kw_only=True):
     """An incident 突发事件. From `opened_at` on it has a main case with the same id and `number`.
 
-    `places` are the chosen communities, grids and buildings; `grids` and `communities` are all that they
-    touch. No rule attaches the `excluded` reports. `ended_at` is also the time of a dismissal. `reminded_at`
-    is when a new estimate was last asked for. `version` counts the log's entries, and `emitted` events.
+    `communities` are all that its places touch. `ended_at` is also the time of a dismissal. `reminded_at` is
+    when a new estimate was last asked for. `version` counts the log's entries, and `emitted` events.
     """
 
-    incident_id: UUID
-    number: str = ""
-    state: IncidentState
     title: str
-    category: str
     lead: str
-    places: tuple[str, ...]
-    grids: tuple[str, ...]
     communities: tuple[str, ...]
-    excluded: tuple[UUID, ...] = ()
     urgent: bool = False
     starts_at: datetime
     opened_at: datetime | None = None
@@ -64,16 +54,6 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True):
     def estimate_passed(self, now: datetime) -> bool:
         """Return whether the incident is still open after its estimate."""
         return self.state is IncidentState.OPEN and self.estimate is not None and self.estimate <= now
-
-    def covers(self, case: Case) -> bool:
-        """Return whether a case lies in the area: by its building if it has one, otherwise by its grid."""
-        return self.covers_place(case.community, case.grid, case.building.code if case.building else None)
-
-    def covers_place(self, community: str, grid: str, building: str | None) -> bool:
-        """Return whether a building, or without one any part of a grid, lies in the area."""
-        if building is None:
-            return grid in self.grids
-        return not {building, grid, community}.isdisjoint(self.places)
 
     def public(self, now: datetime) -> PublicIncident:
         """Return what anybody may know."""

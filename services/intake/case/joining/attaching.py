@@ -3,12 +3,12 @@
 from contracts.intake.views.incidents import IncidentState
 from services.intake.case.case import Actor, Case, Outcome, advance, ending_detail
 from services.intake.case.guards import GuardInput
-from services.intake.case.incidents.incident import Incident
+from services.intake.case.joining.targets import JoinTarget
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.steps.screening import after_reading
 
 
-def attach(case: Case, incident: Incident, actor: Actor, *, is_chosen: bool = False) -> Outcome:
+def attach(case: Case, incident: JoinTarget, actor: Actor, *, is_chosen: bool = False) -> Outcome:
     """并案: merge a report into an incident's main case, which is neither read nor changed.
 
     The report stays unread unless a dispatcher attaches it, or its incident `is_chosen` by the reporter.

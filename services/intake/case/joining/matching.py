@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from services.intake.case.case import Case, Entry
-from services.intake.case.incidents.incident import Incident
+from services.intake.case.joining.targets import JoinTarget
 from services.intake.case.lifecycle import UNRESOLVED, By, Step
 from services.intake.suggestion.suggesting import Suggester
 
@@ -19,11 +19,11 @@ def stands_alone(case: Case) -> bool:
 def matching_incident(
     case: Case,
     timeline: Sequence[Entry],
-    incidents: Sequence[Incident],
+    incidents: Sequence[JoinTarget],
     suggester: Suggester,
     *,
     chosen: UUID | None = None,
-) -> Incident | None:
+) -> JoinTarget | None:
     """Return the one incident that a report joins: the `chosen` one, or else that of its category."""
     covering = [each for each in incidents if each.covers(case)]
     needs_person = case.danger or case.may_accuse_unread or stands_alone(case)

@@ -1,0 +1,76 @@
+"""The few facts about an incident that the steps of a case need. `services.intake.incident` writes them."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.store import Store
+from contracts.intake.views.incidents import IncidentState
+from services.intake.case.case import Case
+
+_OPEN = """
+SELECT incident_id, number, state, category, places, grids, excluded FROM incident
+WHERE ended_at IS NULL AND state = 'open' ORDER BY starts_at, incident_id
+"""
+_NUMBER = sa.text("SELECT number FROM incident WHERE incident_id = :id")
+_ENDING = sa.text("""
+SELECT CASE WHEN state = 'ended' THEN ended_at END, latest ->> 'text' FROM incident WHERE incident_id = :id
+""")
+
+
+class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
+    """The part of an incident that decides which reports join it.
+
+    `places` are the chosen communities, grids and buildings; `grids` are all that they touch. No rule
+    attaches the `excluded` reports.
+    """
+
+    incident_id: UUID
+    number: str = ""
+    state: IncidentState
+    category: str
+    places: tuple[str, ...]
+    grids: tuple[str, ...]
+    excluded: tuple[UUID, ...] = ()
+
+    def covers(self, case: Case) -> bool:
+        """Return whether a case lies in the area: by its building if it has one, otherwise by its grid."""
+        return self.covers_place(case.community, case.grid, case.building.code if case.building else None)
+
+    def covers_place(self, community: str, grid: str, building: str | None) -> bool:
+        """Return whether a building, or without one any part of a grid, lies in the area."""
+        if building is None:
+            return grid in self.grids
+        return not {building, grid, community}.isdisjoint(self.places)
+
+
+class OpenIncidents(Store[str, tuple[JoinTarget, ...]]):
+    """All open incidents under one `KEY`, read without a lock."""
+
+    KEY = "open"
+
+    def load_many(self, keys: list[str]) -> dict[str, tuple[JoinTarget, ...]]:
+        """Read the open incidents."""
+        return dict.fromkeys(keys, tuple(direct.values(self.connection, JoinTarget, _OPEN)))
+
+    def all(self) -> tuple[JoinTarget, ...]:
+        """Return the open incidents, the earliest first."""
+        return self.get(self.KEY) or ()
+
+
+def find_incident_number(connection: Connection, incident_id: UUID) -> str | None:
+    """Return the number of an incident, or None if there is no such incident."""
+    number: str | None = connection.scalar(_NUMBER, {"id": incident_id})
+    return number
+
+
+def find_incident_ending(
+    connection: Connection, incident_id: UUID
+) -> tuple[datetime | None, str | None] | None:
+    """Return when an incident ended, if it has, and its latest update; None if there is no such incident."""
+    row = connection.execute(_ENDING, {"id": incident_id}).first()
+    return None if row is None else (row[0], row[1])
