@@ -13,6 +13,7 @@ from chassis.context import Context
 from chassis.data import direct
 from chassis.data.fail_fast import DatabaseBreaker, FailFastPool
 from chassis.data.outbox_signal import OutboxSignal
+from chassis.data.sql import send_if_unprepared
 from chassis.data.timeouts import TIMEOUT_S, connect
 from chassis.data.unit_of_work import UnitOfWork
 
@@ -80,6 +81,7 @@ class Database:
         if isinstance(self.engine.pool, FailFastPool) and breaker is not None:
             self.engine.pool.breaker = breaker
         sa.event.listen(self.engine, "do_connect", partial(connect, timeout_s, breaker))
+        sa.event.listen(self.engine, "do_execute", send_if_unprepared)
 
     @contextmanager
     def reading(self) -> Iterator[Connection]:

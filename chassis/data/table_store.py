@@ -61,9 +61,15 @@ class _TableMapping(Generic[V]):
         return sa.select(cls.table)
 
     @classmethod
-    def fetch(cls, connection: Connection, query: sa.Select[*tuple[Any, ...]]) -> list[V]:
+    def fetch(
+        cls,
+        connection: Connection,
+        query: sa.Select[*tuple[Any, ...]],
+        params: Mapping[str, object] | None = None,
+    ) -> list[V]:
         """Run a query that was started with `select`, and return its values."""
-        return [cls.from_row(dict(zip(cls._columns, row, strict=True))) for row in connection.execute(query)]
+        rows = connection.execute(query, params)
+        return [cls.from_row(dict(zip(cls._columns, row, strict=True))) for row in rows]
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
