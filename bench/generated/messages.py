@@ -6,7 +6,7 @@ from uuid import UUID, uuid5
 from bench.generated.timelines import CaseRecords
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.meeting.meeting import Item, item_id_of
-from services.intake.case.lifecycle import State, Step
+from services.intake.case.states import State, Step
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage
 from services.notify.texts.templates import Template

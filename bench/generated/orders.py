@@ -14,7 +14,7 @@ from services.dispatch.work_order.party import Ending, PartState, Party, Request
 from services.dispatch.work_order.result import Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import State as CaseState
+from services.intake.case.states import State as CaseState
 
 _STATES = {
     CaseState.CLASSIFIED: State.OFFERED,

@@ -19,7 +19,7 @@ from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
 from contracts.vocabulary import MediaKind, Point
 from services.intake.case.case import Case, CaseId, Document, Stage
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.registry.demo import account_id_of
 from services.registry.places.reference_data import ReferenceData
 

@@ -10,9 +10,10 @@ from chassis.lifecycle import Trigger
 from chassis.working_calendar import Calendar
 from contracts.intake.events import Closure
 from contracts.vocabulary import Card
-from services.intake.case.case import Case, Entry, Stage
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.advancing import Entry
+from services.intake.case.case import Case, Stage
 from services.intake.case.seal import SALT_BYTES, Seal, compute_seal
+from services.intake.case.states import By, State, Step
 from services.intake.case.time_limits import Wait, wait_of
 
 # The steps in their order, each with who takes it, what causes it and the state afterwards.

@@ -15,9 +15,9 @@ from contracts.intake.queries import CountDesks
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case.authority import Visibility, visibility_of
-from services.intake.case.lifecycle import State
 from services.intake.case.lists import conditions
 from services.intake.case.lists.filters import Filters
+from services.intake.case.states import State
 from services.intake.recurring import reads
 
 _COUNT = """

@@ -9,7 +9,7 @@ from contracts.intake.views.review import StepActor, StepActors
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.authority import is_staff_for
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.states import By, Step
 
 _NEVER_NAMED = (By.RESIDENT, By.REPORTER)
 

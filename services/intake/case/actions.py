@@ -11,7 +11,9 @@ from contracts.procedures import CENTRE
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import CASE, By, Step
+from services.intake.case.lifecycle import CASE
+from services.intake.case.permissions import find_role
+from services.intake.case.states import By, Step
 from services.intake.case.steps import complaints, confidentiality, result_time
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
@@ -47,7 +49,7 @@ def _action_if_allowed(
 ) -> CaseAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
-        by = case.role_of(principal, step)
+        by = find_role(case, principal, step)
     except Refusal:
         return None
     # The reporting side leaves a main case by commands of its own.

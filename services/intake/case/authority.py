@@ -9,7 +9,7 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.procedures import CENTRE, UNRESTRICTED, Restriction
 from contracts.vocabulary import Role
 from services.intake.case.errors import ForeignGrid
-from services.intake.case.lifecycle import By, State, Step, roles_of
+from services.intake.case.states import By, Step
 from services.restrictions import acting_on
 
 COMMUNITY, DEPARTMENT = "community", "department"
@@ -19,7 +19,6 @@ _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
 REPORTERS_STEPS = frozenset(
     {Step.ANSWER_QUESTION, Step.ADD_TEXT, Step.REMOVE_EVIDENCE, Step.WITHDRAW, Step.RESTORE, Step.UNMERGE}
 )
-_TAKE_CALLS = frozenset({By.HOTLINE, By.CLERK})
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,22 +33,6 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     departments: tuple[str, ...] = ()
     is_call: bool = False
     restriction: Restriction = UNRESTRICTED
-
-
-def roles_for(step: Step, state: State, restriction: Restriction, *, reported_by: By) -> frozenset[By]:
-    """Return the roles that may take a step other than a check or a return visit.
-
-    The hotline and clerks act for a caller only if their role took the report and may read it.
-    """
-    roles = roles_of(step, state)
-    readers = () if restriction.confidential else restriction.rules.reads
-    # Nobody overwrites an address that they cannot read.
-    if step is Step.CORRECT_PLACE and By.GRID_WORKER.value not in readers:
-        return roles - {By.GRID_WORKER}
-    if step not in REPORTERS_STEPS:
-        return roles
-    reads = reported_by.value in readers
-    return roles - (_TAKE_CALLS - {reported_by} if reads else _TAKE_CALLS)
 
 
 def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:

@@ -1,19 +1,15 @@
-"""The immutable case value, and the functions that apply a step to it. Pure."""
+"""The immutable case value. `advancing.py` applies a step to it. Pure."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable
 from datetime import date, datetime
 from enum import StrEnum
-from typing import NamedTuple, NewType, cast
+from typing import NewType
 from uuid import UUID
 
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from chassis.lifecycle import Trigger
-from chassis.principal import Principal
-from chassis.refusal import StaleVersion
-from contracts.envelope import Payload
-from contracts.intake.events import CancelCause, CaseCategoryCorrected, CaseClassified, CaseEvent, Closure
+from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.cases import (
     Addition,
     Attempt,
@@ -22,17 +18,12 @@ from contracts.intake.views.cases import (
     KeptFor,
     Redaction,
     TimeClaim,
-    TimelineEntry,
 )
 from contracts.intake.views.danger import DangerStatus
-from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import (
-    AGREEMENTS,
     CENTRE,
     PROCEDURES,
-    STAFF,
-    UNRESTRICTED,
     CaseAudience,
     Procedure,
     Restriction,
@@ -53,13 +44,10 @@ from contracts.vocabulary import (
     Urgency,
 )
 from services.intake.case import four_eyes
-from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authorize, roles_for
-from services.intake.case.errors import JoinedByReport, MainCaseOfIncident, OwnMatter
+from services.intake.case.authority import AccessScope
 from services.intake.case.four_eyes import Interests
-from services.intake.case.lifecycle import VERIFIERS, By, Row, State, Step
 from services.intake.case.privacy.values import Privacy
-from services.intake.case.seal import Seal
-from services.offline import counted_at
+from services.intake.case.states import By, State
 
 CaseId = NewType("CaseId", UUID)
 
@@ -466,34 +454,6 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """The current lead 主办 and co-handlers 协办."""
         return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
-    def roles_for(self, step: Step, account: UUID | None = None) -> frozenset[By]:
-        """Return the roles in which an account may take a step on this case."""
-        roles = roles_for(step, self.state, self.restriction_for(account), reported_by=self.reported_by)
-        if step not in four_eyes.CHECKS | four_eyes.VISITS:
-            return roles
-        return roles - VERIFIERS.difference(self.verifiers if step in four_eyes.CHECKS else self.callers)
-
-    def role_of(self, principal: Principal, step: Step) -> By:
-        """Return the role in which the caller takes a step; staff act as the reporter of their own reports.
-
-        Raises: ForeignGrid, Forbidden, OwnMatter.
-        """
-        roles = self.roles_for(step, principal.account)
-        if step in REPORTERS_STEPS and By.REPORTER in roles and self.is_reported_by(principal.account):
-            return By.REPORTER
-        by = authorize(principal, roles, self.access_scope)
-        if self.is_incident and step in {Step.MERGE, Step.SPLIT, Step.RESTORE}:
-            raise MainCaseOfIncident
-        if self.is_incident and step is Step.SUPPORT:
-            raise JoinedByReport
-        # A committee rates the work that its meeting has ordered.
-        is_own = self.is_reported_by(principal.account) and self.reported_by is not By.GOVERNANCE
-        if step in four_eyes.APPROVALS and (
-            (is_own and principal.has(*STAFF)) or principal.account in self.workers
-        ):
-            raise OwnMatter
-        return by
-
     def acting(self, role: By) -> By:
         """Return the role that does the work of `role`, which differs if that is accused."""
         is_accused = self.accusation or self.privacy.inherited.accused_role
@@ -525,205 +485,6 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.structs.replace(receipt, danger=True, certain=self.certain) if self.danger else receipt
 
 
-class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """One entry of a case's timeline; positions start at 1. `actor` is an account, for audits only."""
-
-    case_id: CaseId
-    position: int
-    at: datetime
-    kind: Trigger
-    step: Step
-    state: State
-    cycle: int
-    role: By
-    actor: UUID | None
-    late: bool
-    detail: dict[str, str]
-
-    def shown(self) -> TimelineEntry:
-        """Return the entry without the acting account, which is the form that is displayed and sealed."""
-        return TimelineEntry(
-            position=self.position,
-            at=self.at,
-            kind=self.kind,
-            step=self.step,
-            state=self.state,
-            cycle=self.cycle,
-            role=self.role,
-            late=self.late,
-            detail=self.detail,
-        )
-
-
-class Outcome(NamedTuple):
-    """The result of a step: the new case, its events and its timeline entries.
-
-    `waited_s` is the time that the case spent in its previous state.
-    """
-
-    case: Case
-    events: tuple[CaseEvent, ...]
-    entries: tuple[Entry, ...]
-    waited_s: float = 0.0
-    seal: Seal | None = None
-
-
-class Actor(NamedTuple):
-    """The role, account and time of a step. An anonymous report has no `account`.
-
-    For a step taken offline, `done_at` is when it was taken and `received_at` when it reached the server.
-    """
-
-    by: By
-    now: datetime
-    account: UUID | None = None
-    done_at: datetime | None = None
-    received_at: datetime | None = None
-
-    def after(self, case: "Case") -> "Actor":
-        """Return a copy of the actor whose time is no earlier than the case's last timeline entry.
-
-        This is needed because a transaction that waited for the case's lock began before that entry was
-        written.
-        """
-        return self._replace(now=max(self.now, case.updated_at))
-
-    def since(self, done_at: datetime | UnsetType | None, case: "Case") -> "Actor":
-        """Return a copy of the actor backdated to `done_at`, if the case was already in its state then.
-
-        The time never precedes the last timeline entry, which may be a reminder sent in the meantime.
-        """
-        at = counted_at(done_at, after=case.state_since, now=self.now)
-        if at is None:
-            return self
-        return self._replace(now=max(at, case.updated_at), done_at=at, received_at=self.now)
-
-
-Values = Mapping[str, object]
-
-
-def actor_for(
-    case: Case,
-    step: Step,
-    principal: Principal,
-    expected_version: int | None,
-    *,
-    now: datetime,
-    done_at: datetime | UnsetType | None = None,
-) -> Actor:
-    """Authorize the caller for a step, check the expected version, and return the actor.
-
-    Raises: ForeignGrid, Forbidden, StaleVersion.
-    """
-    by = case.role_of(principal, step)
-    check_version(case, expected_version)
-    return Actor(by, now, principal.account).since(done_at, case)
-
-
-def check_version(case: Case, expected: int | None) -> None:
-    """Check that the case has the version that the caller expects, if any. Raises: StaleVersion."""
-    if expected is not None and expected != case.version:
-        raise StaleVersion(expected=expected, actual=case.version)
-
-
-def advance(
-    case: Case, row: Row, actor: Actor, *, changes: Values, detail: dict[str, str], event_fields: Values
-) -> Outcome:
-    """Apply a row of the life-cycle table; `event_fields` are added to the event's common fields."""
-    actor = actor.after(case)
-    left = case.state is not row.target
-    updated = msgspec.structs.replace(
-        case,
-        **changes,
-        state=row.target,
-        state_since=actor.now if left else case.state_since,
-        updated_at=actor.now,
-        version=case.version + 1,
-        emitted=case.emitted + (row.emits is not None),
-    )
-    if case.proceeding is not None and "proceeding" not in changes:
-        updated = msgspec.structs.replace(updated, proceeding=_carried_over(case.proceeding, case, updated))
-    entry = _timeline_entry(updated, actor, kind=row.kind, step=row.step, detail=detail)
-    # Other services learn of a step taken offline when it arrives, and their time limits start then.
-    event_time = actor.received_at or actor.now
-    events = () if row.emits is None else (event_of(row.emits, updated, event_time, event_fields),)
-    return Outcome(updated, events, (entry,), (actor.now - case.state_since).total_seconds())
-
-
-def _carried_over(record: CaseProceeding, before: Case, after: Case) -> CaseProceeding:
-    """Return what holds of a procedure's record after a step that does not write it."""
-    replace, is_redone = msgspec.structs.replace, after.cycle != before.cycle
-    is_checked = before.state is State.ANSWERED and after.state is not State.ANSWERED
-    is_agreed = record.conclusion is not None and record.conclusion.finding in AGREEMENTS
-    if is_agreed and (is_checked or is_redone):
-        kept = not is_redone if is_checked else None
-        record = replace(record, mediation=replace(record.mediation or Mediation(), kept=kept))
-        record = replace(record, broken_agreement=record.conclusion if kept is False else None)
-    if is_redone or after.returned or (before.procedure, before.lead) != (after.procedure, after.lead):
-        return replace(record, waits_until=None, conclusion=None)
-    has_waited = before.waits_until is not None and after.state is not before.state
-    return replace(record, waits_until=None) if has_waited else record
-
-
-def record_late_fact(
-    case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str]
-) -> Outcome:
-    """Record a fact that arrived too late to count: it only adds a timeline entry."""
-    actor = actor.after(case)
-    updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
-    return Outcome(
-        updated, (), (_timeline_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
-    )
-
-
-def record_event(
-    case: Case,
-    actor: Actor,
-    *,
-    step: Step,
-    emits: type[CaseEvent] | None,
-    detail: dict[str, str],
-    event_fields: Values,
-    kind: Trigger = Trigger.TIMER,
-) -> Outcome:
-    """Add a timeline entry and any event for a step that has no table row and changes no state."""
-    actor = actor.after(case)
-    updated = msgspec.structs.replace(
-        case, updated_at=actor.now, version=case.version + 1, emitted=case.emitted + (emits is not None)
-    )
-    entry = _timeline_entry(updated, actor, kind=kind, step=step, detail=detail)
-    events = () if emits is None else (event_of(emits, updated, actor.now, event_fields),)
-    return Outcome(updated, events, (entry,))
-
-
-def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
-    """Apply a second step to the outcome of the first, and combine both outcomes."""
-    second = then(first.case)
-    return second._replace(
-        events=first.events + second.events,
-        entries=first.entries + second.entries,
-        waited_s=first.waited_s,
-    )
-
-
-def ending_detail(case: Case, now: datetime) -> dict[str, str]:
-    """Return the timeline detail by which a step that ends a department's running limit says when."""
-    return {} if case.due_at is None else {"ended_at": now.isoformat()}
-
-
-def next_cycle(case: Case) -> dict[str, object]:
-    """Return the field changes that start the case's next cycle."""
-    return {
-        "cycle": case.cycle + 1,
-        "order_id": None,
-        "handler_id": None,
-        "attempts": (),
-        "time_claim": None,
-        "due_at": None,
-        "due_provisional": False,
-    }
-
-
 def with_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:
     """Return the case's documents plus new evidence, without duplicates."""
     new = {each.media_id: each for each in new_evidence(case, evidence)}
@@ -737,58 +498,3 @@ def new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ..
     """Return the files that the case does not have yet."""
     existing = {each.media_id for each in case.documents}
     return tuple(each for each in evidence if each.media_id not in existing)
-
-
-def _timeline_entry(
-    case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str], late: bool = False
-) -> Entry:
-    """Build the timeline entry for a step; an offline step also records both of its times."""
-    if actor.done_at is not None and actor.received_at is not None:
-        times = {"done_at": actor.done_at, "received_at": actor.received_at}
-        detail = detail | {name: at.isoformat() for name, at in times.items()}
-    return Entry(
-        case_id=case.case_id,
-        position=case.version,
-        at=actor.now,
-        kind=kind,
-        step=step,
-        state=case.state,
-        cycle=case.cycle,
-        role=case.acting(actor.by),
-        actor=actor.account,
-        late=late,
-        detail=detail,
-    )
-
-
-def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
-    """Build an event from the fields common to all case events and its own `event_fields`."""
-    make = cast("Callable[..., CaseEvent]", emits)
-    if hasattr(emits, "confidential"):
-        event_fields = {**event_fields, "confidential": case.confidential}
-    if hasattr(emits, "danger_kind") and case.danger and not case.confidential:
-        event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
-    if hasattr(emits, "next_roles"):
-        event_fields = {**event_fields, "next_roles": tuple(map(Role, case.next_roles))}
-    restriction = case.restriction
-    # A repair that goes out while its danger is only suspected is ordinary work for its department.
-    is_routine = case.danger_status is DangerStatus.SUSPECTED and issubclass(
-        emits, CaseClassified | CaseCategoryCorrected
-    )
-    return make(
-        case_id=case.case_id,
-        number=case.number,
-        community=case.community,
-        grid=case.grid,
-        category=case.category,
-        kind=case.kind,
-        urgency=case.urgency,
-        cycle=case.cycle,
-        reporter_id=case.reporter_id,
-        at=at,
-        danger=case.danger and not is_routine,
-        possible=(case.danger and not (is_routine or case.certain)) or UNSET,
-        restriction=UNSET if restriction == UNRESTRICTED else restriction,
-        building=UNSET if case.confidential else case.building or UNSET,
-        **event_fields,
-    )

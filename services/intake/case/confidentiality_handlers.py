@@ -13,10 +13,10 @@ from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidentia
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
-from services.intake.case.case import Actor
-from services.intake.case.lifecycle import By
+from services.intake.case.advancing import Actor
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import By
 from services.intake.case.steps import complaints, confidentiality
 from services.intake.reference.repository import unknown_departments
 from services.refusals import UnknownDepartment

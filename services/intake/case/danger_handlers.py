@@ -21,11 +21,11 @@ from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.lists.conditions import DANGER_RANK
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import danger_in, save_or_merge_back, with_rescuer
+from services.intake.case.states import UNRESOLVED
 from services.intake.case.steps import danger, window_code
 from services.intake.case.steps.rescue import plan_for
 from services.intake.danger.recogniser import Recogniser

@@ -6,7 +6,8 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import with_rescuer

@@ -13,7 +13,7 @@ from contracts.procedures import CENTRE
 from contracts.vocabulary import MediaKind, Role, Urgency
 from services.intake.case.authority import as_reader, may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
-from services.intake.case.lifecycle import UNRESOLVED, By
+from services.intake.case.states import UNRESOLVED, By
 from services.restrictions import acting_on
 
 # A text, so that the software of departments shows it as it shows any other.

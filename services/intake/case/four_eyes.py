@@ -6,7 +6,7 @@ import msgspec
 
 from contracts.procedures import CENTRE, Restriction
 from contracts.vocabulary import Role, Urgency
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.states import By, Step
 
 CHECKS = frozenset({Step.PASS_CHECK, Step.FAIL_CHECK})
 # These lead to closing a case; anybody concerned may pass an objection on.

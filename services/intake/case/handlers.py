@@ -35,11 +35,10 @@ from services.intake.case import (
     remits,
     rescues,
 )
-from services.intake.case.case import Outcome, followed_by
+from services.intake.case.advancing import Outcome, followed_by
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.joining import joining
 from services.intake.case.joining.targets import OpenIncidents
-from services.intake.case.lifecycle import State
 from services.intake.case.outcome.answering import or_answer
 from services.intake.case.persistence import (
     current_grid,
@@ -59,6 +58,7 @@ from services.intake.case.repository import (
     WaitStore,
 )
 from services.intake.case.seal import SALT_BYTES
+from services.intake.case.states import State
 from services.intake.case.steps import (
     archiving,
     checking,

@@ -13,7 +13,8 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
 from services.intake.case import remits, rescues
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import honouring_secrecy
 from services.intake.case.outcome.answering import or_answer
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save

@@ -10,10 +10,10 @@ from chassis.local_time import local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
-from services.intake.case.case import Actor, Case, Outcome
+from services.intake.case.advancing import Actor, Outcome
+from services.intake.case.case import Case
 from services.intake.case.erasures import queue_removed_files
 from services.intake.case.errors import UnknownCaseError
-from services.intake.case.lifecycle import By
 from services.intake.case.repeats.photos import note_photos
 from services.intake.case.repository import (
     CaseStore,
@@ -25,6 +25,7 @@ from services.intake.case.repository import (
     Timeline,
     WaitStore,
 )
+from services.intake.case.states import By
 from services.intake.case.steps import confidentiality, inheritance, readers, window_code
 from services.intake.case.steps.escalation import with_listening_time
 from services.intake.case.time_limits import has_time_limit, reassigned, wait_of

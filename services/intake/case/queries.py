@@ -61,7 +61,7 @@ from services.intake.case.disclosure import (
 from services.intake.case.erasures import blacked_out_files, erased_documents
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.joining.members import count_members, latest_members
-from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
+from services.intake.case.lifecycle import CASE
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
@@ -69,6 +69,8 @@ from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_f
 from services.intake.case.lists.own_reports import joined_in_secret
 from services.intake.case.lists.related import read_meaning, related_cases, scope_of, with_matches
 from services.intake.case.outcome.repository import awaiting_answer
+from services.intake.case.permissions import find_role
+from services.intake.case.states import UNRESOLVED, Step
 from services.intake.case.steps import publicity, urging, window_code
 from services.intake.case.steps.reaching import (
     caller_with_question,
@@ -122,7 +124,7 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     """
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    case.role_of(principal, Step.RECORD_ATTEMPT)
+    find_role(case, principal, Step.RECORD_ATTEMPT)
     if Step.RECORD_ATTEMPT not in CASE.commands_in(case.state):
         raise IllegalTransition(case.state, Step.RECORD_ATTEMPT)
     if case.reporter_id is None:

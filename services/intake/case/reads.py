@@ -11,7 +11,8 @@ from sqlalchemy import Connection
 
 from contracts.intake.views.cases import Channel, CityTicket, SealView
 from services.distance import square
-from services.intake.case.case import Case, Entry
+from services.intake.case.advancing import Entry
+from services.intake.case.case import Case
 from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.repository import CaseStore, Timeline, WaitStore

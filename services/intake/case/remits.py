@@ -7,10 +7,11 @@ from msgspec.structs import replace
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case.case import Actor, Case
-from services.intake.case.lifecycle import UNRESOLVED, By, State
+from services.intake.case.advancing import Actor
+from services.intake.case.case import Case
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import MergedStore
+from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.steps import confidentiality
 from services.intake.case.steps.classification import correct_by_rule
 from services.intake.case.steps.local_leads import covers, is_blamed, lead_for, may_lead

@@ -12,10 +12,11 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from contracts.intake.events import CaseMoved
-from services.intake.case.case import Actor, Case, Outcome, record_event
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import By, Step
 from services.intake.reference.changes import destinations
 from services.intake.reference.repository import PlaceStore, grid_changes
 from services.intake.reference.values import Grid

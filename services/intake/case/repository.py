@@ -11,7 +11,8 @@ import sqlalchemy as sa
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableJournal, TableStore
-from services.intake.case.case import Case, Entry
+from services.intake.case.advancing import Entry
+from services.intake.case.case import Case
 from services.intake.case.models import cases, numbers, salts, seals, supporters, timeline, waits, words
 from services.intake.case.seal import Seal
 from services.intake.case.search import terms

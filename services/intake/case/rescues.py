@@ -9,7 +9,8 @@ from chassis.refusal import Invalid, Refusal
 from contracts.envelope import uuid7
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import MergedStore
 from services.intake.case.steps import danger, rescue

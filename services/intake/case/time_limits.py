@@ -11,8 +11,10 @@ from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, due, yellow_at
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
-from services.intake.case.case import Actor, Case, Outcome, record_event
-from services.intake.case.lifecycle import TABLE, By, State, Step
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case
+from services.intake.case.lifecycle import TABLE
+from services.intake.case.states import By, State, Step
 
 _WAITS_FOR = {
     State.REPORTED: By.DISPATCHER,

@@ -13,10 +13,10 @@ from chassis.refusal import Refusal
 from services.intake.case.case import Case
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import State
 from services.intake.case.persistence import is_followed, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline, WaitStore
 from services.intake.case.seal import SALT_BYTES
+from services.intake.case.states import State
 from services.intake.case.steps import archiving, restoring, triage
 from services.intake.case.time_limits import card_due, reassigned, remind, wait_of
 

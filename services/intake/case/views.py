@@ -10,10 +10,11 @@ from chassis.principal import Principal
 from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.case import Case, Document, Entry
+from services.intake.case.advancing import Entry
+from services.intake.case.case import Case, Document
 from services.intake.case.disclosure import HELD_BACK, Access, Disclosure, visible_copy
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import SIX_STEPS, UNRESOLVED, By, State, Step
+from services.intake.case.states import SIX_STEPS, UNRESOLVED, By, State, Step
 from services.intake.case.steps import screening, window_code
 from services.intake.case.time_limits import Wait, current_deadline
 

@@ -13,8 +13,8 @@ from chassis.processing.queries import answer_system
 from contracts.intake.erasure_queries import FindExpiredFiles
 from services.intake.case.case import Case
 from services.intake.case.erasures import may_accuse
-from services.intake.case.lifecycle import State
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import State
 
 # A few scans a night cost less than an index, for which every report would pay.
 _ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 
 from services.intake.case import reads, seal
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import Step
+from services.intake.case.states import Step
 
 # The bytes of each document by its kind and reference, in the order of the commitments.
 Documents = dict[tuple[str, str], bytes]

@@ -15,10 +15,11 @@ from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
 from services.intake.case import reads
-from services.intake.case.case import Actor, Case, Entry, Outcome, followed_by, record_event
-from services.intake.case.lifecycle import STILL_OPEN, By, State, Step
+from services.intake.case.advancing import Actor, Entry, Outcome, followed_by, record_event
+from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, Timeline
+from services.intake.case.states import STILL_OPEN, By, State, Step
 from services.intake.figures.tally import NO_PLACE, Tally
 
 # No limit is missed during a suspension, so a suspended case takes one over once it is resumed.

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import bulk
-from services.intake.case.case import Entry
+from services.intake.case.advancing import Entry
 from services.intake.case.lists.conditions import IS_COMPLAINT, IS_CONFIDENTIAL
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader

@@ -15,7 +15,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ReviewPeriod
 from contracts.intake.views.review import PeriodReview, ReviewedGroup, Share
 from services.intake.case.authority import visibility_of
-from services.intake.case.lifecycle import Step
+from services.intake.case.states import Step
 from services.intake.figures import reads
 from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, formula_of, ratio
 from services.intake.figures.households import count_households

@@ -10,8 +10,8 @@ import msgspec
 
 from chassis.local_time import local_day
 from contracts.vocabulary import SATISFIED_FROM
-from services.intake.case.case import Entry
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.advancing import Entry
+from services.intake.case.states import By, State, Step
 
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})
 _REWORKS = frozenset({Step.FAIL_CHECK, Step.RECORD_DISSATISFIED, Step.REOPEN, Step.RESOLUTION_ADOPTED})

@@ -29,8 +29,9 @@ from services.intake.case import handlers, later_word_handlers, reads
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import mark_for_caller
 from services.intake.case.guards import ADDITIONS_MAX
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.permissions import list_roles
 from services.intake.case.persistence import load_for_command
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps.later_danger import is_live
 from services.intake.danger.repository import current_recogniser, recogniser_of
 from services.intake.hotline import tickets
@@ -155,7 +156,7 @@ def _pass_on(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UU
 def _takes_additions(case: Case) -> bool:
     return (
         case.state not in {State.CANCELLED, State.ARCHIVED}
-        and By.HOTLINE in case.roles_for(Step.ADD_TEXT)
+        and By.HOTLINE in list_roles(case, Step.ADD_TEXT)
         and len(case.additions) < ADDITIONS_MAX
     )
 

@@ -10,8 +10,9 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from contracts.limits import MAX_TEXT_LENGTH
+from services.intake.case.advancing import event_of
 from services.intake.case.authority import is_staff_for
-from services.intake.case.case import Case, event_of
+from services.intake.case.case import Case
 from services.intake.case.validation import cleaned
 
 

@@ -17,8 +17,9 @@ from services.intake.case import reads
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.disclosure import may_read
-from services.intake.case.lifecycle import Step
+from services.intake.case.permissions import find_role
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import Step
 from services.intake.note.repository import notes_on
 
 MOST = 5
@@ -79,7 +80,7 @@ def _load_for_staff(connection: Connection, principal: Principal, case_id: UUID)
 def _may_call_reporter(principal: Principal, case: Case) -> bool:
     """Return whether the caller makes the return visit, and so may know the reporter."""
     try:
-        case.role_of(principal, Step.RECORD_ATTEMPT)
+        find_role(case, principal, Step.RECORD_ATTEMPT)
     except Forbidden:
         return False
     return True

@@ -4,7 +4,7 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 from services.intake.case.timeline_feed import TimelineReader, Window, changed_case_ids
 from services.intake.overview.models import current, cursor

@@ -25,7 +25,7 @@ from contracts.intake.views.figures import (
     StepCount,
 )
 from services.intake.case.authority import visibility_of
-from services.intake.case.lifecycle import SIX_STEPS, State
+from services.intake.case.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
 from services.intake.figures.formulas import OVERDUE, Figure, rank_groups, ratio
 from services.intake.figures.projection import project_all

@@ -11,7 +11,6 @@ from contracts.intake.queries import ListCurrentCases
 from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
 from services.intake.case.lists.conditions import (
     DANGER_RANK,
     IS_CONFIDENTIAL,
@@ -20,6 +19,7 @@ from services.intake.case.lists.conditions import (
     unless_kept_from,
 )
 from services.intake.case.lists.private_matters import IS_WITHHELD
+from services.intake.case.states import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.

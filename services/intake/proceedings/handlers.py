@@ -19,10 +19,10 @@ from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, Disclosure
 from services.intake.case.later_word_handlers import save_objection
-from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.queries import load_visible
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import SIX_STEPS, State
 from services.intake.proceedings.application import rules as application
 from services.intake.proceedings.common import conclusion
 from services.intake.proceedings.common.loading import load_for_caller

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from contracts.intake.views import figures as views
 from services.intake.archive.log import format_time
-from services.intake.case.case import Entry
-from services.intake.case.lifecycle import Step
+from services.intake.case.advancing import Entry
+from services.intake.case.states import Step
 
 Line = dict[str, object]
 Facts = Callable[[Mapping[str, str], "Origin"], Line]

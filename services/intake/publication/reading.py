@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 
 from chassis.local_time import SHANGHAI
 from services.intake.archive.log import format_time
-from services.intake.case.case import Entry
+from services.intake.case.advancing import Entry
 from services.intake.case.lists.conditions import IS_COMPLAINT
 from services.intake.case.lists.private_matters import HIDES_PLACE
 from services.intake.figures.reads import Period

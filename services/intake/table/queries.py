@@ -31,10 +31,10 @@ from services.intake.case.disclosure import (
     disclosure_for,
     visible_copy,
 )
-from services.intake.case.lifecycle import SIX_STEPS
 from services.intake.case.lists.related import read_meaning, related_cases, with_matches
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
+from services.intake.case.states import SIX_STEPS
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
 from services.intake.table.selection import GROUP_KEYS, LATE, OPEN, WAITS, Selection, selection_of
 

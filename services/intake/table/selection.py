@@ -13,11 +13,11 @@ from contracts.intake.queries import GetWorkload, ListCases, ListFigureCases
 from contracts.intake.table import TableQuery
 from contracts.intake.views.cases import PageOrder
 from services.intake.case.authority import Visibility, location_visibility, visibility_of
-from services.intake.case.lifecycle import SIX_STEPS
 from services.intake.case.lists import conditions, workload
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import parse_filters
 from services.intake.case.lists.related import Scope
+from services.intake.case.states import SIX_STEPS
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 from services.intake.figures.queries import figure_condition
 

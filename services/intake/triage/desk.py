@@ -25,12 +25,13 @@ from services.intake.case import reads
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case, CaseId
 from services.intake.case.disclosure import Disclosure
-from services.intake.case.lifecycle import SIX_STEPS, State, Step, roles_of
+from services.intake.case.lifecycle import roles_of
 from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.filters import Cursor, parse_filters
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
+from services.intake.case.states import SIX_STEPS, State, Step
 from services.intake.case.steps.local_leads import lead_for
 from services.intake.case.time_limits import Wait, current_deadline
 from services.intake.case.views import excerpt_of

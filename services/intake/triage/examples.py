@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.local_time import local_day
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.states import By, State, Step
 from services.intake.suggestion.linear import READ_CHARACTERS
 from services.intake.suggestion.suggesting import categories_in_force, samples_of
 

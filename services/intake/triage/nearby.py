@@ -20,10 +20,11 @@ from services.intake.case.disclosure import (
     is_kept_from_session,
     visible_copy,
 )
-from services.intake.case.lifecycle import Step, roles_of
+from services.intake.case.lifecycle import roles_of
 from services.intake.case.reads import Support
 from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
 from services.intake.case.search.wording import Rarity, TextComparer
+from services.intake.case.states import Step
 from services.intake.case.steps.publicity import is_public
 from services.intake.case.views import excerpt_of
 from services.intake.reference.public_categories import public_codes

@@ -12,8 +12,8 @@ from contracts.intake.queries import GetCase, GetTimeline
 from contracts.notify.queries import ListMessages
 from services.dispatch.work_order.queries import list_orders
 from services.governance.meeting.queries import agenda
-from services.intake.case.lifecycle import STILL_OPEN, State
 from services.intake.case.queries import case_timeline, get_case
+from services.intake.case.states import STILL_OPEN, State
 from services.notify.message.queries import list_messages
 from tests.integration.intake.district import DISPATCHER
 from tests.integration.intake.running import Intake

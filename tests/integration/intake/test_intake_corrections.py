@@ -29,8 +29,8 @@ from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries, timers
 from services.intake.case.errors import PhoneWithheld
-from services.intake.case.lifecycle import STILL_OPEN, State
 from services.intake.case.lists.own_reports import own_reports
+from services.intake.case.states import STILL_OPEN, State
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

@@ -19,9 +19,9 @@ from services.intake.case import queries
 from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, CaseId
 from services.intake.case.disclosure import may_read
-from services.intake.case.lifecycle import SIX_STEPS, By, State
 from services.intake.case.repository import CaseStore
 from services.intake.case.search import terms
+from services.intake.case.states import SIX_STEPS, By, State
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

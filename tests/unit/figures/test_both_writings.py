@@ -12,8 +12,10 @@ from qiaotou_verifier.figures import Terms
 from qiaotou_verifier.figures import figures as recomputed
 from qiaotou_verifier.figures import rankings as ranked_again
 
-from services.intake.case.case import CaseId, Entry
-from services.intake.case.lifecycle import By, State, Step, Trigger
+from services.intake.case.advancing import Entry
+from services.intake.case.case import CaseId
+from services.intake.case.lifecycle import Trigger
+from services.intake.case.states import By, State, Step
 from services.intake.figures.formulas import CAPACITY, OVERDUE, RANKED, Figure, Ratio, rank_groups, ratio
 from services.intake.figures.projection import deltas, update_tallies
 from services.intake.figures.tally import WHOLE_DISTRICT, Attribution, Scope, Tally

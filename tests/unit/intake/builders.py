@@ -19,8 +19,9 @@ from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.intake.commands.cases import PassCheck, RecordDissatisfied, RecordSatisfied, ReportCase
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case.case import Case, CaseId, Outcome
-from services.intake.case.lifecycle import By, State
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case, CaseId
+from services.intake.case.states import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.danger.recogniser import Recognition

@@ -7,8 +7,9 @@ from typing import Protocol
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
 from contracts.intake.commands.applications import SupplyPapers
 from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
-from services.intake.case.case import Case, Entry, Outcome
-from services.intake.case.lifecycle import Step
+from services.intake.case.advancing import Entry, Outcome
+from services.intake.case.case import Case
+from services.intake.case.states import Step
 from services.intake.case.steps import (
     archiving,
     checking,

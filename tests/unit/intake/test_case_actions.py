@@ -14,7 +14,8 @@ from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Kind
 from services.intake.case.actions import actions_of
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import TABLE, State, Step
+from services.intake.case.lifecycle import TABLE
+from services.intake.case.states import State, Step
 from tests.unit.intake.builders import (
     ARCHIVIST,
     CLERK,

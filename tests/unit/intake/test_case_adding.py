@@ -6,7 +6,7 @@ from contracts.vocabulary import MediaKind
 from services.intake.case.case import Document, Stage
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.guards import FILES_MAX
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.steps.corrections import add_evidence
 from services.refusals import EvidenceMissing
 from tests.unit.intake.asked import more_evidence

@@ -9,9 +9,10 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import WRONGDOING
 from services.intake.case.actions import actions_of
-from services.intake.case.case import Case, Document, Outcome, Stage
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case, Document, Stage
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.intake.case.steps import classification, corrections, triage
 from services.intake.case.views import entry_view
 from services.refusals import EvidenceMissing, TextTooShort

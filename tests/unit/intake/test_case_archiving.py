@@ -13,9 +13,9 @@ from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.dispatch.events import WorkOrderCompleted, WorkOrderOffered, WorkOrderSigned
 from contracts.intake.events import CaseArchived, Closure
 from contracts.intake.views.cases import TimelineEntry
-from services.intake.case.case import Case, Entry, Outcome
+from services.intake.case.advancing import Entry, Outcome
+from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import State
 from services.intake.case.seal import (
     commitments_to,
     entry_document,
@@ -23,6 +23,7 @@ from services.intake.case.seal import (
     seal_over,
     text_document,
 )
+from services.intake.case.states import State
 from services.intake.case.steps import archiving, checking, external_events, return_visit
 from services.refusals import EvidenceMissing
 from tests.unit.intake.builders import (

@@ -11,16 +11,8 @@ from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import Closure
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD, GuardInput
-from services.intake.case.lifecycle import (
-    SIX_STEPS,
-    TABLE,
-    By,
-    Row,
-    State,
-    Step,
-    roles_of,
-    transition,
-)
+from services.intake.case.lifecycle import TABLE, Row, roles_of, transition
+from services.intake.case.states import SIX_STEPS, By, State, Step
 from services.intake.case.steps import external_events
 from tests.unit.intake.asked import a_certification
 from tests.unit.intake.builders import NOW, a_case, a_decline, a_fact, an_adoption

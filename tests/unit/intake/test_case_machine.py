@@ -13,8 +13,10 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
-from services.intake.case.case import Case, Entry, Outcome
-from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, TABLE, State, Step
+from services.intake.case.advancing import Entry, Outcome
+from services.intake.case.case import Case
+from services.intake.case.lifecycle import TABLE
+from services.intake.case.states import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.time_limits import Wait, card_due, has_time_limit, remind, wait_of

@@ -8,7 +8,7 @@ from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseMerged
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen, SameCase
-from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State
+from services.intake.case.states import SIX_STEPS, STILL_OPEN, State
 from services.intake.case.steps import merging
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter, Supporters
 from tests.unit.intake.asked import a_merging

@@ -4,7 +4,7 @@ from prometheus_client import REGISTRY
 
 from contracts.vocabulary import Card
 from services.intake import metrics
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.time_limits import remind, wait_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.builders import NOW, a_case, reported

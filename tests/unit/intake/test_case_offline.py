@@ -8,8 +8,9 @@ import pytest
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from services.intake.case.case import Case, Outcome
-from services.intake.case.lifecycle import State
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
+from services.intake.case.states import State
 from services.intake.case.steps import checking, return_visit
 from services.intake.case.time_limits import wait_of
 from tests.unit.chassis.calendars import CHINA

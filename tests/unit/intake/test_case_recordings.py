@@ -8,7 +8,7 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.case import Document, Stage
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.steps import confidentiality, corrections
 from tests.unit.intake.asked import an_addition
 from tests.unit.intake.builders import DISPATCHER, GAS, LAMP, NOW, RESIDENT, TEXT, a_photo, an_id, reported

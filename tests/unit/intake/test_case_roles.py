@@ -16,7 +16,8 @@ from contracts.intake.views.applications import Application, CatalogueItem
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.proceedings import CaseProceeding
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import CASE, TABLE, State, Step
+from services.intake.case.lifecycle import CASE, TABLE
+from services.intake.case.states import State, Step
 from services.intake.case.steps import (
     archiving,
     checking,

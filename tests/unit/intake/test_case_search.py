@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 
 from chassis.refusal import Invalid
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
 from services.intake.case.search.tags import tags_of_time, time_ranges
+from services.intake.case.states import State
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
 
 TEXTS = st.text(

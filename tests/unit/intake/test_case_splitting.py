@@ -7,7 +7,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseReported, CaseSplit
 from services.intake.case.case import Case, Stage
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.steps import splitting
 from services.intake.case.steps.splitting import SplitOutcome
 from services.refusals import TextTooShort

@@ -13,9 +13,10 @@ from contracts.intake.events import (
     CaseReporterAsked,
 )
 from contracts.vocabulary import LawfulChannel, RefusalReason
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.errors import ReporterUnknown
-from services.intake.case.lifecycle import State
+from services.intake.case.states import State
 from services.intake.case.steps import triage
 from services.intake.case.time_limits import Wait, wait_of
 from services.refusals import TextTooLong, TextTooShort

@@ -6,11 +6,12 @@ import pytest
 from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
+from services.intake.case.advancing import Actor, Entry
 from services.intake.case.authority import department_of, may_see_location, visibility_of
-from services.intake.case.case import Actor, Case, Document, Entry, Stage
+from services.intake.case.case import Case, Document, Stage
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, Disclosure
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.intake.case.steps import checking, confidentiality, return_visit, triage
 from services.intake.case.time_limits import wait_of
 from services.intake.case.views import CaseExtras, entry_view, excerpt_of, timeline_view, view_of

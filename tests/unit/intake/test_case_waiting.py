@@ -6,7 +6,8 @@ import pytest
 from chassis.working_time import Limit
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
-from services.intake.case.lifecycle import TABLE, State
+from services.intake.case.lifecycle import TABLE
+from services.intake.case.states import State
 from services.intake.case.time_limits import (
     LIMITS,
     Wait,

@@ -15,7 +15,7 @@ from contracts.procedures import Finding
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.case import Case
 from services.intake.case.errors import HandlerMayNotCheck
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.intake.proceedings.common.conclusion import conclude, follow_up
 from services.intake.proceedings.common.persons import persons_for
 from services.intake.proceedings.mediation.rules import check_conclusion

@@ -11,7 +11,7 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.disclosure import disclosure_for
 from services.intake.case.errors import DangerWouldBeLost
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.intake.case.steps import danger, merging, reporting, rescue, splitting, triage
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext

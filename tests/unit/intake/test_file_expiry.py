@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.case import Accusation
-from services.intake.case.lifecycle import By, State
+from services.intake.case.states import By, State
 from services.intake.erasure.expiry import needs_files
 from tests.unit.intake.test_case_amending import FILES, NOW, a_case
 

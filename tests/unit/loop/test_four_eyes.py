@@ -11,8 +11,8 @@ from contracts.vocabulary import Kind, Role, Urgency
 from services.dispatch.work_order.actions import actions_of as order_actions
 from services.dispatch.work_order.reads import OrderDetails
 from services.intake.case.actions import actions_of
-from services.intake.case.lifecycle import STILL_OPEN
 from services.intake.case.repository import Timeline
+from services.intake.case.states import STILL_OPEN
 from tests.support.examples import examples
 from tests.unit.loop.loop import (
     CATEGORY,

@@ -1,10 +1,12 @@
 """A report joins an incident. Pure."""
 
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case.case import Actor, Case, Outcome, advance, ending_detail
+from services.intake.case.advancing import Actor, Outcome, advance, ending_detail
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
 from services.intake.case.joining.targets import JoinTarget
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.states import By, Step
 from services.intake.case.steps.screening import after_reading
 
 

@@ -11,13 +11,15 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, ReportCase
-from services.intake.case.case import Actor, Case, Entry, Outcome, actor_for
+from services.intake.case.advancing import Actor, Entry, Outcome
+from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.joining.attaching import attach
 from services.intake.case.joining.matching import matching_incident, stands_alone
 from services.intake.case.joining.targets import JoinTarget, OpenIncidents
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.permissions import actor_for
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import By, Step
 from services.intake.reference.repository import well_formed_codes
 from services.intake.suggestion.suggesting import current_suggester
 

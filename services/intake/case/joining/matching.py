@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from services.intake.case.case import Case, Entry
+from services.intake.case.advancing import Entry
+from services.intake.case.case import Case
 from services.intake.case.joining.targets import JoinTarget
-from services.intake.case.lifecycle import UNRESOLVED, By, Step
+from services.intake.case.states import UNRESOLVED, By, Step
 from services.intake.suggestion.suggesting import Suggester
 
 _LIKELY_SHARE = 0.2

@@ -22,7 +22,6 @@ from contracts.vocabulary import EMERGENCY, VIOLENCE, WRONGDOING, Kind, Role, Ur
 from services.danger_order import rank_at_cursor, rank_sql
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
-from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.search.tags import tag
 from services.intake.case.search.terms import (
@@ -32,6 +31,7 @@ from services.intake.case.search.terms import (
     may_be_case_number,
     place_key,
 )
+from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State
 
 # `alarm` and `danger` have no table's name, because a store's statements give `cases` none.
 DANGER_RANK = rank_sql(

@@ -14,9 +14,9 @@ from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.danger_order import DangerRank, rank_of
-from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
 from services.intake.case.search.terms import SearchTerms
+from services.intake.case.states import State
 from services.intake.reference.values import is_code
 from services.wording import is_words
 

@@ -10,7 +10,7 @@ import msgspec
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from services.intake.case.lifecycle import STILL_OPEN, State, Step
+from services.intake.case.states import STILL_OPEN, State, Step
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 # Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.

@@ -17,11 +17,11 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from contracts.intake.views.cases import CaseSummary, PageOrder
-from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Cursor
 from services.intake.case.search.tags import TimeRange, time_ranges
+from services.intake.case.states import SIX_STEPS, State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT, Wait, current_deadline
 
 _SUMMARY = (

@@ -21,8 +21,8 @@ from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, LateCase, Workload
 from services.intake.case.authority import visibility_of
-from services.intake.case.lifecycle import STILL_OPEN, State
 from services.intake.case.lists.past_cases import PastCase, cases_of_period
+from services.intake.case.states import STILL_OPEN, State
 
 A_WEEK = timedelta(days=7)
 MOST_LATE = 100

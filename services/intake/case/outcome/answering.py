@@ -13,16 +13,18 @@ from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.views.cases import Attempt, CaseReceipt, Channel
 from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case import guards, remits
-from services.intake.case.case import Actor, Case, check_version
+from services.intake.case.advancing import Actor
+from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import honouring_secrecy
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.disclosure import disclosure_for
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Step
 from services.intake.case.outcome import steps
 from services.intake.case.outcome.repository import Answer, Answers, Finishes
+from services.intake.case.permissions import check_version
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import Timeline
+from services.intake.case.states import By, Step
 from services.intake.case.steps import corrections, restoring
 from services.intake.case.steps.classification import classify_by_rule
 from services.intake.case.steps.inheritance import inherit

@@ -10,11 +10,12 @@ from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.events import CaseOutcomeAsked
 from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import Role
-from services.intake.case.case import Actor, Case, Outcome, record_event
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, disclosure_for
 from services.intake.case.errors import OwnMatter
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.states import By, State, Step
 
 FINISHED = (State.CHECKED, State.CLOSED, State.ARCHIVED)
 # An incident ends once, however often its main case is reworked.

@@ -8,7 +8,8 @@ from chassis.data import direct
 from chassis.data.store import Change, Store
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.case import Case, Outcome, Stage
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case, Stage
 
 _HEX_DIGITS = 16
 _KNOWN = "SELECT fingerprint, true FROM used_photo WHERE fingerprint = ANY(%(keys)s)"

@@ -10,10 +10,11 @@ from contracts.intake.commands.cases import AddEvidence, ReportCase
 from contracts.procedures import PROCEDURES
 from contracts.vocabulary import Evidence, MediaKind
 from services.distance import distance_m
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.guards import FILES_MAX
-from services.intake.case.lifecycle import UNRESOLVED, By, State
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.steps.corrections import add_evidence
 
 # Two positions of one phone differ by this much; the next street lamp is further away.

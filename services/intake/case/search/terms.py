@@ -16,8 +16,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from services.intake.case.lifecycle import State
 from services.intake.case.search.tags import tag, tags_of_time
+from services.intake.case.states import State
 
 LONGEST = 40
 # Normalising can make a text eighteen times as long; nobody types this much.

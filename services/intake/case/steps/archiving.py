@@ -4,10 +4,13 @@ from datetime import datetime
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from services.intake.case.case import Actor, Case, Entry, Outcome, actor_for, advance
+from services.intake.case.advancing import Actor, Entry, Outcome, advance
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for
 from services.intake.case.seal import compute_seal
+from services.intake.case.states import By, Step
 
 Entries = tuple[Entry, ...]
 

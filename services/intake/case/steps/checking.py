@@ -9,19 +9,12 @@ from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
 from services.distance import distance_m
 from services.intake.case import validation
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Outcome,
-    Stage,
-    actor_for,
-    advance,
-    new_evidence,
-    next_cycle,
-    with_documents,
-)
+from services.intake.case.advancing import Actor, Outcome, advance, next_cycle
+from services.intake.case.case import Case, Stage, new_evidence, with_documents
 from services.intake.case.guards import GuardInput, from_afar
-from services.intake.case.lifecycle import Row, State, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import State, Step
 
 
 class ValidatedCheck(NamedTuple):

@@ -11,10 +11,13 @@ from contracts.intake.events import Classifier
 from contracts.procedures import Procedure, procedure_of
 from contracts.vocabulary import Urgency
 from services.intake.case import validation
-from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
+from services.intake.case.advancing import Actor, Outcome, advance
+from services.intake.case.case import Case
 from services.intake.case.errors import PrivateCategory
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import UNRESOLVED, By, Step
 from services.intake.case.steps.local_leads import lead_for
 from services.intake.case.steps.screening import after_reading
 from services.intake.reference.values import Category

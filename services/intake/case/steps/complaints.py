@@ -16,9 +16,11 @@ from contracts.intake.events import CaseConfidentialityChanged
 from contracts.intake.views.cases import CaseAction, Channel
 from contracts.procedures import CENTRE, CaseAudience
 from contracts.vocabulary import Role, Urgency
+from services.intake.case.advancing import Actor, Outcome, record_event
 from services.intake.case.authority import authorize
-from services.intake.case.case import Accusation, Actor, Case, Outcome, check_version, record_event
-from services.intake.case.lifecycle import UNRESOLVED, By, Step
+from services.intake.case.case import Accusation, Case
+from services.intake.case.permissions import check_version
+from services.intake.case.states import UNRESOLVED, By, Step
 from services.refusals import DepartmentAccused
 from services.restrictions import acting_on
 

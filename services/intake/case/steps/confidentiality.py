@@ -19,11 +19,13 @@ from contracts.intake.views.cases import CaseAction, KeptFor, Redaction
 from contracts.procedures import CaseAudience
 from contracts.vocabulary import MediaKind
 from services.intake.case import guards, validation
+from services.intake.case.advancing import Actor, Outcome, record_event
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
+from services.intake.case.case import Case
 from services.intake.case.errors import MainCaseOfIncident
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.permissions import check_version
 from services.intake.case.privacy.values import Inheritance
+from services.intake.case.states import By, Step
 
 _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _DISPATCHER = frozenset({By.DISPATCHER})

@@ -11,19 +11,12 @@ from contracts.intake.views.cases import Addition
 from contracts.vocabulary import MediaKind, Point
 from services.distance import distance_m
 from services.intake.case import validation
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Document,
-    Outcome,
-    Stage,
-    actor_for,
-    advance,
-    new_evidence,
-    with_documents,
-)
+from services.intake.case.advancing import Actor, Outcome, advance
+from services.intake.case.case import Case, Document, Stage, new_evidence, with_documents
 from services.intake.case.guards import VISIBLE_KINDS, GuardInput
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.placing import placed, with_stated_place
 from services.intake.danger.recogniser import Recognition

@@ -13,20 +13,14 @@ from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, State
 from contracts.intake.events import CaseDangerStated
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
+from services.intake.case.advancing import Actor, Outcome, advance, followed_by, record_event
 from services.intake.case.authority import authorize
-from services.intake.case.case import (
-    Actor,
-    Alarm,
-    Case,
-    Outcome,
-    actor_for,
-    advance,
-    followed_by,
-    record_event,
-)
+from services.intake.case.case import Alarm, Case
 from services.intake.case.errors import NoLiveDanger
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import CASE, UNRESOLVED, By, Row, State, Step, transition
+from services.intake.case.lifecycle import CASE, Row, transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import UNRESOLVED, By, State, Step
 from services.intake.case.steps.classification import classify_by_rule, correct_by_rule, waits_for_dispatcher
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category

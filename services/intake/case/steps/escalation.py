@@ -8,8 +8,9 @@ from msgspec.structs import replace
 
 from contracts.intake.events import CaseDangerEscalated, CaseRecordingUnheard
 from contracts.intake.views.danger import DutyLevel
-from services.intake.case.case import Actor, Case, Outcome, event_of, followed_by, record_event
-from services.intake.case.lifecycle import STILL_OPEN, By, State, Step
+from services.intake.case.advancing import Actor, Outcome, event_of, followed_by, record_event
+from services.intake.case.case import Case
+from services.intake.case.states import STILL_OPEN, By, State, Step
 
 LISTEN_WITHIN = timedelta(minutes=10)
 UNSIGNED = (State.REPORTED, State.AWAITING_REPORTER, State.CLASSIFIED)

@@ -26,19 +26,11 @@ from contracts.intake.views.petitions import Petition
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure
 from contracts.vocabulary import MediaKind
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Outcome,
-    Stage,
-    Values,
-    advance,
-    next_cycle,
-    record_late_fact,
-    with_documents,
-)
+from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle, record_late_fact
+from services.intake.case.case import Case, Stage, with_documents
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.states import By, Step
 
 ORDER_STEPS: dict[type[WorkOrderEvent], Step] = {
     WorkOrderOffered: Step.ORDER_OFFERED,

@@ -4,8 +4,8 @@ from msgspec.structs import replace
 
 from contracts.procedures import CaseAudience, narrowest
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import By
 from services.intake.case.privacy.values import Inheritance
+from services.intake.case.states import By
 
 
 def inherit(case: Case, source: Case) -> Case:

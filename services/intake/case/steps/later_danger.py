@@ -9,8 +9,10 @@ from contracts.intake.commands.cases import Allowance
 from contracts.intake.events import CaseTextAdded
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
-from services.intake.case.case import Case, Outcome
-from services.intake.case.lifecycle import UNRESOLVED, By, State, Step
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
+from services.intake.case.permissions import find_role
+from services.intake.case.states import UNRESOLVED, By, State, Step
 from services.intake.case.steps import danger, guests, inheritance, splitting
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
 from services.intake.danger.recogniser import Recognition
@@ -27,7 +29,7 @@ def is_disputed(case: Case, principal: Principal) -> bool:
     "Still not fixed" names no danger, so no rule would recognise it. Raises: ForeignGrid, Forbidden.
     """
     is_answered = case.holds_danger and case.state is State.ANSWERED
-    return is_answered and case.role_of(principal, Step.ADD_TEXT) is not By.DISPATCHER
+    return is_answered and find_role(case, principal, Step.ADD_TEXT) is not By.DISPATCHER
 
 
 def report(

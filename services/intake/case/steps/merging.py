@@ -10,9 +10,12 @@ import msgspec
 from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.case import Case, Outcome, actor_for, advance, ending_detail
+from services.intake.case.advancing import Outcome, advance, ending_detail
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import STILL_OPEN, UNRESOLVED, Step
 from services.intake.case.steps.screening import after_reading
 
 

@@ -15,11 +15,14 @@ from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged, CasePictureChanged
 from contracts.intake.views.cases import CaseAction
 from contracts.vocabulary import MediaKind
+from services.intake.case.advancing import Actor, Outcome, event_of, record_event
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, check_version, event_of, record_event
+from services.intake.case.case import Case
 from services.intake.case.errors import NotPublic
 from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, By, State, Step, roles_of
+from services.intake.case.lifecycle import roles_of
+from services.intake.case.permissions import check_version
+from services.intake.case.states import SIX_STEPS, STILL_OPEN, By, State, Step
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
 
 # Before its classification nobody knows whether a case concerns others.

@@ -10,11 +10,14 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from contracts.procedures import Procedure
 from services.intake.case import validation
+from services.intake.case.advancing import Entry, Outcome, advance
 from services.intake.case.authority import authorize
-from services.intake.case.case import Case, Entry, Outcome, actor_for, advance
+from services.intake.case.case import Case
 from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for, list_roles
+from services.intake.case.states import UNRESOLVED, By, Step
 
 # What is said of public bodies and their staff, whichever name people use for them.
 _MISCONDUCT = re.compile(
@@ -95,7 +98,9 @@ def caller_with_question(case: Case, principal: Principal) -> UUID:
     Whoever may enter the answer may ring. Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
     authorize(
-        principal, case.roles_for(Step.ANSWER_QUESTION, principal.account) - {By.REPORTER}, case.access_scope
+        principal,
+        list_roles(case, Step.ANSWER_QUESTION, principal.account) - {By.REPORTER},
+        case.access_scope,
     )
     if not (case.is_relayed and case.question_open):
         raise PhoneWithheld

@@ -13,7 +13,8 @@ from contracts.intake.events import (
     ReadersChange,
 )
 from contracts.procedures import UNRESTRICTED
-from services.intake.case.case import Case, Outcome, event_of
+from services.intake.case.advancing import Outcome, event_of
+from services.intake.case.case import Case
 from services.intake.case.steps.screening import screen_step
 
 # Dispatch takes an order's restriction from these.

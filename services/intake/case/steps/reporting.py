@@ -20,21 +20,14 @@ from contracts.procedures import STAFF
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import WRONGDOING, Evidence
 from services.intake.case import validation
+from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
 from services.intake.case.authority import AccessScope, authorize
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Entry,
-    Outcome,
-    Stage,
-    advance,
-    followed_by,
-    with_documents,
-)
+from services.intake.case.case import Case, Stage, with_documents
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
+from services.intake.case.lifecycle import Row, roles_of, transition
 from services.intake.case.privacy.values import Privacy
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps import complaints, danger, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed

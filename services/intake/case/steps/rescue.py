@@ -8,9 +8,11 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Redaction
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.case import Actor, Case, Outcome, advance
+from services.intake.case.advancing import Actor, Outcome, advance
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, State, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps import danger, inheritance, later_danger, splitting
 from services.intake.case.steps.classification import waits_for_dispatcher
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome

@@ -7,10 +7,13 @@ from chassis.refusal import IllegalTransition
 from contracts.intake.commands.corrections import RestoreCase, UnmergeCase
 from contracts.intake.events import CancelCause, EndedSupport
 from services.intake.case import validation
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import By, Step
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
 # Dispatch has recalled the order, if there was one, and offers a new one after the next classification.

@@ -16,10 +16,12 @@ from contracts.intake.commands.corrections import RuleOnResultTime
 from contracts.intake.events import CaseResultTimeRuled
 from contracts.intake.views.cases import CaseAction, TimeClaim
 from services.intake.case import validation
+from services.intake.case.advancing import Actor, Outcome, record_event
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
+from services.intake.case.case import Case
 from services.intake.case.guards import check_length
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.permissions import check_version
+from services.intake.case.states import By, State, Step
 
 
 def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: datetime) -> Outcome:

@@ -16,9 +16,12 @@ from contracts.intake.commands.corrections import CorrectRating
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
-from services.intake.case.case import Actor, Case, Outcome, Values, actor_for, advance, next_cycle
+from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle
+from services.intake.case.case import Case
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, State, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import By, State, Step
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}

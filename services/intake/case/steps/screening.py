@@ -4,11 +4,12 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Urgency
+from services.intake.case.advancing import Entry, Outcome
 from services.intake.case.authority import REPORTERS_STEPS
-from services.intake.case.case import Case, Entry, Outcome
-from services.intake.case.lifecycle import UNRESOLVED, By, Step
+from services.intake.case.case import Case
 from services.intake.case.privacy.posts import names_post
 from services.intake.case.privacy.values import HeldWords
+from services.intake.case.states import UNRESOLVED, By, Step
 
 _WORDS = ("text", "answer", "reason")
 _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}

@@ -10,10 +10,13 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.case import Accusation, Case, CaseId, Outcome, actor_for, advance
+from services.intake.case.advancing import Outcome, advance
+from services.intake.case.case import Accusation, Case, CaseId
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, State, Step, transition
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for
 from services.intake.case.privacy.values import Privacy
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps import danger, screening
 from services.intake.case.steps.inheritance import inherit
 from services.intake.case.steps.reporting import record_report

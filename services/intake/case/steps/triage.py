@@ -16,20 +16,12 @@ from contracts.intake.commands.cases import (
 from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.events import CancelCause
 from services.intake.case import validation
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Outcome,
-    Stage,
-    actor_for,
-    advance,
-    ending_detail,
-    followed_by,
-    new_evidence,
-    with_documents,
-)
+from services.intake.case.advancing import Actor, Outcome, advance, ending_detail, followed_by
+from services.intake.case.case import Case, Stage, new_evidence, with_documents
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for
+from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import apply_classification
 from services.intake.case.time_limits import Wait, answer_due

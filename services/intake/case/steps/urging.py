@@ -11,9 +11,11 @@ from chassis.principal import Principal, own_account
 from chassis.refusal import NotFound
 from contracts.intake.commands.nearby import UrgeCase
 from contracts.intake.events import CaseUrged
-from services.intake.case.case import Actor, Case, Outcome, Urging, check_version, record_event
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case, Urging
 from services.intake.case.errors import NotOverdue, NotWithDepartment, UrgedToday
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.permissions import check_version
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.time_limits import CurrentDeadline, Wait, current_deadline
 from services.restrictions import acting_on

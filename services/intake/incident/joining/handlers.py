@@ -13,14 +13,15 @@ from chassis.processing.commands import command
 from contracts.intake.commands.corrections import LeaveIncident
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case.case import Actor, Case, Outcome
+from services.intake.case.advancing import Actor, Outcome
+from services.intake.case.case import Case
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.joining.attaching import attach
 from services.intake.case.joining.joining import incident_for
 from services.intake.case.joining.matching import stands_alone
-from services.intake.case.lifecycle import UNRESOLVED, By, Step
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.states import UNRESOLVED, By, Step
 from services.intake.case.steps import restoring
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore

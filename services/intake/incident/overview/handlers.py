@@ -30,8 +30,8 @@ from services.intake.case.disclosure import (
     visible_copy,
 )
 from services.intake.case.joining.matching import stands_alone
-from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.reads import case_of
+from services.intake.case.states import UNRESOLVED
 from services.intake.case.views import excerpt_of
 from services.intake.incident.incident import Incident
 from services.intake.incident.overview import reads

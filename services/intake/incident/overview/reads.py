@@ -12,9 +12,9 @@ from contracts.intake.views.incidents import IncidentLogEntry, IncidentLogKind
 from services.intake.case.authority import Visibility
 from services.intake.case.case import Case
 from services.intake.case.joining.members import HOUSEHOLD, MEMBERS
-from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.lists.conditions import DANGER_RANK
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import UNRESOLVED
 from services.intake.incident.incident import Incident
 
 # The first sign of a failure may have been a danger, or a report in other words.

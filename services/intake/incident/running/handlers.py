@@ -25,9 +25,9 @@ from contracts.vocabulary import Role
 from services.intake.case import validation
 from services.intake.case.case import Case
 from services.intake.case.errors import PrivateCategory
-from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import UNRESOLVED
 from services.intake.case.steps import triage
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore, record

@@ -27,7 +27,7 @@ from contracts.intake.views.incidents import (
 )
 from contracts.vocabulary import Role
 from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.states import UNRESOLVED
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import current_incidents, record
 from services.intake.incident.running import steps

@@ -16,8 +16,8 @@ from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import State
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import State
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore, current_incidents, record
 from services.intake.incident.running import steps

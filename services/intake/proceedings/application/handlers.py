@@ -23,9 +23,9 @@ from contracts.intake.views.applications import Application, ApplicationList, Ap
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, report_context
-from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import UNRESOLVED
 from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.application import catalogue, steps
 from services.intake.proceedings.application.rules import application_of, is_window

@@ -9,7 +9,7 @@ from contracts.intake.views.cases import CaseAction
 from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import UNRESOLVED, State, Step
+from services.intake.case.states import UNRESOLVED, State, Step
 
 # What somebody may type who refuses without saying why.
 _BARE_REFUSALS = frozenset(

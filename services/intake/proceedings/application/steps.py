@@ -19,19 +19,12 @@ from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Concl
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
 from services.intake.case import guards, validation
-from services.intake.case.case import (
-    Actor,
-    Case,
-    Outcome,
-    Stage,
-    actor_for,
-    advance,
-    check_version,
-    followed_by,
-    with_documents,
-)
+from services.intake.case.advancing import Actor, Outcome, advance, followed_by
+from services.intake.case.case import Case, Stage, with_documents
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Row, State, Step, transition
+from services.intake.case.lifecycle import Row, transition
+from services.intake.case.permissions import actor_for, check_version
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext

@@ -15,8 +15,10 @@ from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS
 from services.intake.case import guards, validation
-from services.intake.case.case import Actor, Case, Outcome, Stage, check_version, followed_by, with_documents
-from services.intake.case.lifecycle import By, State, Step
+from services.intake.case.advancing import Actor, Outcome, followed_by
+from services.intake.case.case import Case, Stage, with_documents
+from services.intake.case.permissions import check_version, find_role
+from services.intake.case.states import By, State, Step
 from services.intake.case.steps import checking, return_visit
 from services.intake.proceedings.common.record import is_lead, proceeding_of, record_step, with_worker
 
@@ -96,7 +98,7 @@ def _follow_up_day(case: Case, command: ConcludeCase, today: date) -> date | Non
 def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: datetime) -> Outcome:
     """回访: fail the check, or pass it and enter the rating if the caller may do that too."""
     command_id, case_id, version = command.command_id, command.case_id, command.expected_version
-    case.role_of(principal, Step.PASS_CHECK)
+    find_role(case, principal, Step.PASS_CHECK)
     if not case.restriction.rules.findings:
         raise IllegalTransition(case.state, Step.PASS_CHECK)
     text = validation.cleaned(command.text, "text")
@@ -147,13 +149,13 @@ def _verifying_role(case: Case, principal: Principal) -> By | None:
         and principal.account not in case.workers
     ):
         with suppress(Refusal):
-            return case.role_of(principal, Step.PASS_CHECK)
+            return find_role(case, principal, Step.PASS_CHECK)
     return None
 
 
 def _may_rate(case: Case, principal: Principal) -> bool:
     try:
-        replace(case, state=State.CHECKED).role_of(principal, Step.RECORD_SATISFIED)
+        find_role(replace(case, state=State.CHECKED), principal, Step.RECORD_SATISFIED)
     except Refusal:
         return False
     return not case.anonymous

@@ -16,7 +16,7 @@ from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, department_disclosure, disclosure_for
-from services.intake.case.lifecycle import STILL_OPEN
+from services.intake.case.states import STILL_OPEN
 from services.intake.case.steps.reaching import is_kept_from_department
 from services.intake.reference.repository import CategoryStore
 

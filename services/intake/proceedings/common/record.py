@@ -8,8 +8,9 @@ from chassis.refusal import IllegalTransition
 from contracts.intake.events import CaseProceeded
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import STAFF
-from services.intake.case.case import Actor, Case, Outcome, record_event
-from services.intake.case.lifecycle import State, Step
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case
+from services.intake.case.states import State, Step
 
 
 def proceeding_of(case: Case) -> CaseProceeding:

@@ -11,7 +11,8 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import VIOLENCE
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, report_context
 from services.intake.case.persistence import current_grid, next_case_number, save
 from services.intake.case.repository import CaseStore

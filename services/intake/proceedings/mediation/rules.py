@@ -10,7 +10,7 @@ from contracts.intake.views.mediation import Mediation
 from contracts.procedures import AGREEMENTS, STAFF, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import State, Step
+from services.intake.case.states import State, Step
 from services.intake.proceedings.common.record import is_lead, proceeding_of
 
 

@@ -23,8 +23,11 @@ from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Perso
 from contracts.procedures import Finding, Procedure, procedure_of
 from contracts.vocabulary import Role
 from services.intake.case import guards, validation
-from services.intake.case.case import Actor, Case, Outcome, actor_for, advance, check_version, followed_by
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.advancing import Actor, Outcome, advance, followed_by
+from services.intake.case.case import Case
+from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import actor_for, check_version
+from services.intake.case.states import By, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext

@@ -6,9 +6,10 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Redaction
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.case import Case, Outcome, followed_by
+from services.intake.case.advancing import Outcome, followed_by
+from services.intake.case.case import Case
 from services.intake.case.four_eyes import Interests
-from services.intake.case.lifecycle import By
+from services.intake.case.states import By
 from services.intake.case.steps import danger, splitting
 from services.intake.case.steps.classification import classify_by_rule
 from services.intake.case.steps.splitting import SecondCase

@@ -18,12 +18,13 @@ from contracts.intake.views.petitions import BACKLOG, OpenPetition, OpenPetition
 from contracts.limits import EXCERPT_CHARACTERS, MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE, Procedure
 from services.intake.case import reads
-from services.intake.case.case import Actor, Case
+from services.intake.case.advancing import Actor
+from services.intake.case.case import Case
 from services.intake.case.disclosure import department_disclosure, disclosure_for
-from services.intake.case.lifecycle import State
 from services.intake.case.lists.conditions import PROCEDURE
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import State
 from services.intake.case.steps import danger, splitting
 from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.petition import rules, steps

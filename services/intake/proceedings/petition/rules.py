@@ -19,7 +19,7 @@ from contracts.intake.views.petitions import Petition, PetitionStage
 from contracts.procedures import CENTRE, Procedure
 from contracts.vocabulary import Urgency
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
+from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State
 from services.intake.proceedings.common.record import is_lead, proceeding_of
 
 # 信访工作条例 23 and 34 to 36.

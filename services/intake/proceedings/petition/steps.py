@@ -14,8 +14,9 @@ from contracts.intake.views.proceedings import CaseProceeding
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
-from services.intake.case.case import Actor, Case, Outcome, record_event
-from services.intake.case.lifecycle import By, Step
+from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.case import Case
+from services.intake.case.states import By, Step
 from services.intake.case.steps.splitting import SecondCase, second_case
 from services.intake.proceedings.common.record import proceeding_of, record_step
 from services.intake.proceedings.petition import rules

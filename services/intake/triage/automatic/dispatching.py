@@ -13,7 +13,8 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from contracts.intake.views.automatic import AutomaticSetting
-from services.intake.case.case import Case, Outcome
+from services.intake.case.advancing import Outcome
+from services.intake.case.case import Case
 from services.intake.case.joining.joining import incident_for
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
