@@ -20,7 +20,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.display import Display
 from ops.runtime.status import components
 from services.registry.demo import OPERATOR, PASSWORD
-from services.registry.residents.imports.job import MOST_ROWS
+from services.registry.residents.imports.job import MAX_ROWS
 
 PERSONS = 20_000
 GOAL_S, GOAL_GROWTH, GOAL_SIGN_IN_S = 30.0, 12.0, 1.0
@@ -116,7 +116,7 @@ def _import(cell: Cell, persons: int, *, first: int) -> Import:
     pids = {each.name: each.pid for each in components(cell) if each.pid and each.name.startswith(_WORKING)}
     with _client(cell) as client:
         client.token = _sign_in(client, OPERATOR)
-        sizes = {at: min(MOST_ROWS, persons - at) for at in range(0, persons, MOST_ROWS)}
+        sizes = {at: min(MAX_ROWS, persons - at) for at in range(0, persons, MAX_ROWS)}
         files = [(roster(size, _grids(client), first=first + at), size) for at, size in sizes.items()]
         before, begun = cpu.seconds(pids), time.monotonic()
         for content, size in files:

@@ -104,9 +104,16 @@ class Database:
                 yield isolated
 
     @contextmanager
-    def transaction(self, context: Context, *, opening: Sequence[direct.Query] = ()) -> Iterator[UnitOfWork]:
-        """Yield a unit of work and commit at the end. The caller must call `keep` and `flush` on it."""
+    def transaction(
+        self, context: Context, *, opening: Sequence[direct.Query] = (), snapshot: bool = False
+    ) -> Iterator[UnitOfWork]:
+        """Yield a unit of work and commit at the end. The caller must call `keep` and `flush` on it.
+
+        With `snapshot`, all its statements read from a single snapshot.
+        """
         with self.engine.connect() as connection:
+            if snapshot:
+                connection.execution_options(isolation_level="REPEATABLE READ")
             with connection.begin():
                 uow = UnitOfWork(connection, source=self.source, context=context, opening=opening)
                 yield uow
@@ -116,9 +123,9 @@ class Database:
             uow.committed()
 
     @contextmanager
-    def writing(self, context: Context) -> Iterator[UnitOfWork]:
+    def writing(self, context: Context, *, snapshot: bool = False) -> Iterator[UnitOfWork]:
         """Yield a unit of work whose changes are all written and committed at the end."""
-        with self.transaction(context) as uow:
+        with self.transaction(context, snapshot=snapshot) as uow:
             yield uow
             uow.keep()
             uow.flush()

@@ -21,7 +21,7 @@ from ops.errors import OperatorError
 from ops.runtime.processes import keys_for_persons
 from ops.servers.servers import Servers
 from services.registry.residents.imports import background
-from services.registry.residents.imports.job import LARGEST_BYTES
+from services.registry.residents.imports.job import MAX_BYTES
 from services.registry.residents.people import reads
 from services.registry.residents.people.settings import person_settings
 
@@ -87,5 +87,5 @@ class PeopleAdmin:
         reader = Recipient()
         query = GetImportFile(import_id=import_id, reader=reader.public)
         with service_database(self._databases, "registry") as database:
-            found = background.import_file(database, self._principal, query)
-        return reader.open(found.content, largest=4 * LARGEST_BYTES)
+            found = background.get_import_file(database, self._principal, query)
+        return reader.open(found.content, largest=4 * MAX_BYTES)

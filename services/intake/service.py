@@ -13,6 +13,7 @@ from chassis.entrypoints import (
     every,
     when_due,
 )
+from chassis.jobs.child_process import ChildProcess
 from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
@@ -21,7 +22,6 @@ from services.intake import desk_counts, metrics
 from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
-from services.intake.background import BackgroundJob
 from services.intake.case import (
     danger_handlers,
     danger_timers,
@@ -36,6 +36,8 @@ from services.intake.danger import handlers as danger_rules
 from services.intake.erasure import erasing, expiry, persons, proposals
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
+from services.intake.export import repository as export_repository
+from services.intake.export.runner import EXPORTS
 from services.intake.figures import merged_misses, procedures, review, rows
 from services.intake.figures import queries as figure_queries
 from services.intake.figures.held import OldestTransaction
@@ -153,7 +155,7 @@ QUERIES = QueryProcessor(
     ),
 )
 TRAINER = training_job()
-GROUPING = BackgroundJob("services.intake.recurring.grouping_program", is_outdated)
+GROUPING = ChildProcess("services.intake.recurring.grouping_program", is_outdated)
 OPEN_CASES = metrics.OpenCases()
 OLDEST_TRANSACTION = OldestTransaction()
 
@@ -270,7 +272,7 @@ class IntakeService:
     @after_changes(seconds=1.0)
     def write_exports(self) -> None:
         """Write the pending exports, chunk by chunk."""
-        export_handlers.write_all(self.database)
+        EXPORTS.run_queued(self.database)
 
     @every(seconds=600.0)
     def sum_up_week(self) -> None:
@@ -290,7 +292,7 @@ class IntakeService:
     @every(seconds=60.0)
     def drop_expired_exports(self) -> None:
         """Delete exports that are more than a day old."""
-        export_handlers.drop_expired(self.database)
+        export_repository.delete_expired(self.database)
 
     @every(seconds=15.0, first_only=True)
     def show_held_figures(self) -> None:

@@ -83,6 +83,7 @@ from services.registry.privacy import handlers as data_requests
 from services.registry.privacy import queries as data_request_queries
 from services.registry.reference_jobs import handlers as reference_jobs
 from services.registry.reference_jobs import repository as ended_reference_jobs
+from services.registry.reference_jobs.runner import REFERENCE_JOBS
 from services.registry.reorganisation import chart, enactment
 from services.registry.reorganisation import handlers as reorganisations
 from services.registry.reorganisation import queries as reorganisation_queries
@@ -90,7 +91,9 @@ from services.registry.residents.electors import handlers as rulings
 from services.registry.residents.electors import queries as ruling_queries
 from services.registry.residents.imports import background as imports
 from services.registry.residents.imports import handlers as importing
+from services.registry.residents.imports import job_repository as import_jobs
 from services.registry.residents.imports import sample as import_samples
+from services.registry.residents.imports.runner import IMPORTS
 from services.registry.residents.moves import handlers as moves
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import case_persons, correction_handlers, fact_handlers, homes, search
@@ -290,7 +293,7 @@ class RegistryService:
     @after_changes(seconds=1.0, eager=True)
     def import_files(self) -> None:
         """Run the queued imports."""
-        imports.run_queued(self.database)
+        IMPORTS.run_queued(self.database)
 
     @every(seconds=3600.0)
     def forget_left_homes(self) -> None:
@@ -315,7 +318,7 @@ class RegistryService:
     @every(seconds=60.0)
     def forget_old_imports(self) -> None:
         """Delete expired import results."""
-        imports.drop_expired(self.database)
+        import_jobs.delete_expired(self.database)
 
     @when_due
     def raise_alarms(self) -> None:
@@ -335,12 +338,12 @@ class RegistryService:
     @after_changes(seconds=1.0, eager=True)
     def load_reference_files(self) -> None:
         """Check and load the queued files of reference data."""
-        reference_jobs.run_queued(self.database)
+        REFERENCE_JOBS.run_queued(self.database)
 
     @every(seconds=3600.0)
     def forget_old_reference_files(self) -> None:
         """Delete the expired outcomes of files of reference data."""
-        ended_reference_jobs.drop_expired(self.database)
+        ended_reference_jobs.delete_expired(self.database)
 
     @when_due
     def reorganise(self) -> None:

@@ -14,12 +14,12 @@ from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState,
 from contracts.vocabulary import Role
 from services.intake.case.authority import COMMUNITY, Visibility, location_visibility, visibility_of
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.filters import Cursor, Filters, parse_filters
+from services.intake.case.lists.filters import Cursor, parse_filters
 
-AT_A_TIME = 3
+MAX_UNFINISHED = 3
 KEPT_FOR = timedelta(hours=24)
-MOST_ROWS = 500_000
-_OF_DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
+MAX_ROWS = 500_000
+_DISTRICT_ROLES = (Role.DISPATCHER, Role.INSPECTOR)
 
 
 class TooManyExports(Refusal):
@@ -52,6 +52,11 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
     plain_codes: bool | None = None
 
     @property
+    def job_id(self) -> UUID:
+        """The export's id."""
+        return self.export_id
+
+    @property
     def account_id(self) -> UUID:
         """The account that requested the export."""
         return own_account(self.principal)
@@ -59,19 +64,19 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def listing(self) -> Listing:
         """The list to export, with the permissions that the caller had at the time of the request."""
-        assert self.filters is not None, "a finished export is not written on"
+        assert self.filters is not None, "a finished export is never claimed"
         return Listing(
-            visibility=_export_visibility(self.principal),
+            visibility=_find_exportable_cases(self.principal),
             places=location_visibility(self.principal),
-            filters=_parse_export_filters(self.filters, self.principal),
+            filters=parse_filters(self.principal, self.filters),
             order=PageOrder.NEWEST,
         )
 
-    def receipt(self) -> ExportReceipt:
+    def to_receipt(self) -> ExportReceipt:
         """Return the receipt that answers the export command."""
         return ExportReceipt(export_id=self.export_id, state=self.state)
 
-    def view(self) -> ExportView:
+    def to_view(self) -> ExportView:
         """Return the export's state and progress."""
         return ExportView(
             export_id=self.export_id,
@@ -86,16 +91,16 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def create(command: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
-    """Return a new, queued export; `under_way` is the number of the account's unfinished exports.
+def create(command: MakeExport, principal: Principal, unfinished: int, *, now: datetime) -> Export:
+    """Return a new, queued export; `unfinished` is the number of the account's unfinished exports.
 
     Raises: Forbidden unless the caller is a dispatcher, inspector or clerk; Invalid for malformed filters;
     TooManyExports if the account already has three unfinished exports.
     """
-    _export_visibility(principal)
-    _parse_export_filters(command.filters, principal)
-    if under_way >= AT_A_TIME:
-        raise TooManyExports(at_a_time=AT_A_TIME)
+    _find_exportable_cases(principal)
+    parse_filters(principal, command.filters)
+    if unfinished >= MAX_UNFINISHED:
+        raise TooManyExports(at_a_time=MAX_UNFINISHED)
     return Export(
         export_id=command.export_id,
         principal=principal,
@@ -110,7 +115,7 @@ def create(command: MakeExport, principal: Principal, under_way: int, *, now: da
     )
 
 
-def with_chunk(export: Export, *, rows: int, size_bytes: int, last: Cursor | None, now: datetime) -> Export:
+def add_chunk(export: Export, *, rows: int, size_bytes: int, last: Cursor | None, now: datetime) -> Export:
     """Return the export after one more chunk has been written."""
     return msgspec.structs.replace(
         export,
@@ -123,25 +128,25 @@ def with_chunk(export: Export, *, rows: int, size_bytes: int, last: Cursor | Non
     )
 
 
-def finished(export: Export, *, sha256: str) -> Export:
+def mark_ready(export: Export, *, sha256: str) -> Export:
     """Return the export marked as ready. Its filters are erased, since a search may name a person."""
     return msgspec.structs.replace(export, state=ExportState.READY, sha256=sha256, filters=None)
 
 
-def too_large(export: Export) -> Export:
+def mark_too_large(export: Export) -> Export:
     """Return the export marked as over the row limit, without a file."""
     return msgspec.structs.replace(
         export, state=ExportState.TOO_LARGE, size_bytes=0, chunks=0, filters=None, behind=None
     )
 
 
-def _export_visibility(principal: Principal) -> Visibility:
+def _find_exportable_cases(principal: Principal) -> Visibility:
     """Return the cases that the caller may export: the district's or their community's.
 
     Raises: Forbidden.
     """
     visibility = Visibility(
-        district=principal.has(*_OF_DISTRICT),
+        district=principal.has(*_DISTRICT_ROLES),
         community=principal.scope.get(COMMUNITY) if principal.has(Role.CLERK) else None,
         grids=(),
         reporter_id=None,
@@ -152,7 +157,3 @@ def _export_visibility(principal: Principal) -> Visibility:
     if not visibility.district and visibility.community is None:
         raise Forbidden("exports are for dispatchers, inspectors and clerks")
     return visibility
-
-
-def _parse_export_filters(command: ExportFilters, principal: Principal) -> Filters:
-    return parse_filters(principal, command)

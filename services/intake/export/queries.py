@@ -9,23 +9,23 @@ from contracts.intake.views.exports import ExportChunk, ExportView
 from services.intake.export import repository
 
 
-def export_state(database: Database, principal: Principal, query: GetExport) -> ExportView:
+def get_export(database: Database, principal: Principal, query: GetExport) -> ExportView:
     """Return an export's progress. Raises: NotFound if it has expired or belongs to another account."""
     with database.reading() as connection:
-        export = repository.export_of(connection, query.export_id, own_account(principal))
+        export = repository.find_export(connection, query.export_id, own_account(principal))
     if export is None:
         raise NotFound
-    return export.view()
+    return export.to_view()
 
 
-def export_chunk(database: Database, principal: Principal, query: GetExportChunk) -> ExportChunk:
+def get_export_chunk(database: Database, principal: Principal, query: GetExportChunk) -> ExportChunk:
     """Return one chunk of an export's file. Raises: NotFound."""
     with database.reading() as connection:
-        export = repository.export_of(connection, query.export_id, own_account(principal))
-        content = None if export is None else repository.part(connection, query.export_id, query.number)
+        export = repository.find_export(connection, query.export_id, own_account(principal))
+        content = None if export is None else repository.find_chunk(connection, query.export_id, query.number)
     if content is None:
         raise NotFound
     return ExportChunk(content=content)
 
 
-QUERIES = (answer(GetExport, export_state), answer(GetExportChunk, export_chunk))
+QUERIES = (answer(GetExport, get_export), answer(GetExportChunk, get_export_chunk))

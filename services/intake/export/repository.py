@@ -1,4 +1,4 @@
-"""Exports in PostgreSQL."""
+"""Stores exports and the chunks of their files."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -10,6 +10,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
 from chassis.data import bulk, direct
+from chassis.data.engine import Database
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import PageOrder
@@ -17,6 +18,7 @@ from services.intake.case.lists.filters import Cursor
 from services.intake.export.export import Export
 
 metadata = sa.MetaData()
+_DELETE_BATCH_SIZE = 20
 _TIME = TIMESTAMP(timezone=True)
 
 exports = sa.Table(
@@ -49,15 +51,14 @@ chunks = sa.Table(
     sa.Column("content", BYTEA, nullable=False),
 )
 
-_UNDER_WAY = "state IN ('queued', 'running')"
 # Two simultaneous requests of one account are counted one after the other.
 _LOCK = "SELECT pg_advisory_xact_lock(hashtext('export ' || %(account_id)s::text))"
-_OF_ACCOUNT = f"WHERE account_id = %(account_id)s AND {_UNDER_WAY}"
-_NEXT = f"WHERE {_UNDER_WAY} ORDER BY worked_at LIMIT 1 FOR UPDATE SKIP LOCKED"
+_OF_ACCOUNT = "WHERE account_id = %(account_id)s AND state IN ('queued', 'running')"
+_NEXT = "WHERE state IN ('queued', 'running') ORDER BY worked_at LIMIT 1 FOR UPDATE SKIP LOCKED"
 _ONE = "WHERE export_id = %(export_id)s AND account_id = %(account_id)s AND expires_at > cell_now()"
 _CHUNK = sa.text("SELECT content FROM case_export_chunk WHERE export_id = :export_id AND number = :number")
-_DROP_CHUNKS = sa.text("DELETE FROM case_export_chunk WHERE export_id = ANY(:ids)")
-_DROP_EXPIRED = sa.text(
+_DELETE_CHUNKS = sa.text("DELETE FROM case_export_chunk WHERE export_id = ANY(:ids)")
+_DELETE_EXPIRED = sa.text(
     "DELETE FROM case_export WHERE export_id IN (SELECT export_id FROM case_export "
     "WHERE expires_at <= cell_now() ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED) "
     "RETURNING export_id"
@@ -99,7 +100,7 @@ class PendingExports(Store[UUID, tuple[Export, ...]]):
         return tuple(Exports.read(self.connection, _OF_ACCOUNT, params))
 
 
-def lock_next(connection: Connection) -> Export | None:
+def claim_next(connection: Connection) -> Export | None:
     """Lock and return the export that has waited longest for its next chunk, or None."""
     found = Exports.read(connection, _NEXT, {})
     return found[0] if found else None
@@ -113,31 +114,34 @@ def save(connection: Connection, export: Export, content: bytes | None = None) -
         bulk.insert(connection, chunks, [part])
 
 
-def parts(connection: Connection, export: Export) -> Iterator[bytes]:
+def iter_chunks(connection: Connection, export: Export) -> Iterator[bytes]:
     """Yield the chunks of an export's file in order."""
     for number in range(export.chunks):
-        yield part(connection, export.export_id, number) or b""
+        yield find_chunk(connection, export.export_id, number) or b""
 
 
-def part(connection: Connection, export_id: UUID, number: int) -> bytes | None:
+def find_chunk(connection: Connection, export_id: UUID, number: int) -> bytes | None:
     """Return one chunk of an export's file, or None."""
     found = connection.scalar(_CHUNK, {"export_id": export_id, "number": number})
     return None if found is None else bytes(found)
 
 
-def drop_parts(connection: Connection, ids: list[UUID]) -> None:
+def delete_chunks(connection: Connection, ids: list[UUID]) -> None:
     """Delete the chunks of exports."""
-    connection.execute(_DROP_CHUNKS, {"ids": ids})
+    connection.execute(_DELETE_CHUNKS, {"ids": ids})
 
 
-def drop_expired(connection: Connection, *, limit: int) -> int:
-    """Delete some expired exports; return how many."""
-    ids = list(connection.scalars(_DROP_EXPIRED, {"limit": limit}))
-    drop_parts(connection, ids)
-    return len(ids)
+def delete_expired(database: Database) -> None:
+    """Delete the exports that are more than a day old, in batches."""
+    deleted = _DELETE_BATCH_SIZE
+    while deleted == _DELETE_BATCH_SIZE:
+        with database.engine.begin() as connection:
+            ids = list(connection.scalars(_DELETE_EXPIRED, {"limit": _DELETE_BATCH_SIZE}))
+            delete_chunks(connection, ids)
+        deleted = len(ids)
 
 
-def export_of(connection: Connection, export_id: UUID, account_id: UUID) -> Export | None:
+def find_export(connection: Connection, export_id: UUID, account_id: UUID) -> Export | None:
     """Return an account's export, or None."""
     return next(
         iter(Exports.read(connection, _ONE, {"export_id": export_id, "account_id": account_id})), None

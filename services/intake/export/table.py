@@ -11,8 +11,8 @@ from contracts.intake.views.cases import CaseSummary
 from contracts.intake.views.exports import Encoding
 from contracts.vocabulary import SATISFIED_FROM
 
-# What stands beside a line of a list.
-FURTHER = ("closed_at", "closure", "score")
+# The columns that an export needs in addition to a case's summary.
+EXTRA_COLUMNS = ("closed_at", "closure", "score")
 _COLUMNS = {
     "number": "案件编号",
     "state": "状态",
@@ -34,23 +34,23 @@ _RATED = "rated"
 _MARK = "\ufeff"
 
 
-def head(language: Language, encoding: Encoding) -> bytes:
+def encode_header(language: Language, encoding: Encoding) -> bytes:
     """Return the start of the file: the byte order mark for UTF-8, and the header row."""
     names = _COLUMNS.values() if language is Language.ZH else _COLUMNS
     mark = _MARK if encoding is Encoding.UTF_8 else ""
     return mark.encode(encoding) + _encode_csv([list(names)], encoding)
 
 
-def body(
+def encode_rows(
     lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding, *, plain_codes: bool = False
 ) -> bytes:
-    """Return the CSV rows of cases, each including the `FURTHER` columns."""
-    rows = ([cell(value, plain_codes=plain_codes) for value in _csv_row(*line)] for line in lines)
+    """Return the CSV rows of cases, each including the `EXTRA_COLUMNS` columns."""
+    rows = ([cell(value, plain_codes=plain_codes) for value in _build_row(*line)] for line in lines)
     return _encode_csv(rows, encoding)
 
 
-def _csv_row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
-    values = dict(zip(FURTHER, further, strict=True))
+def _build_row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
+    values = dict(zip(EXTRA_COLUMNS, further, strict=True))
     if values["score"] is not None and values["score"] < SATISFIED_FROM:
         values["closure"] = _RATED
     return [values[name] if name in values else getattr(summary, name) for name in _COLUMNS]

@@ -1,7 +1,7 @@
 """The short-lived process that groups cases into recurring problems."""
 
 from chassis.data.engine import Database
-from services.intake.background import run_program
+from chassis.jobs.child_process import run_program
 from services.intake.recurring import repository
 from services.intake.recurring.grouping import Report, regroup
 

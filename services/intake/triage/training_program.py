@@ -1,7 +1,7 @@
 """The short-lived process that trains the suggestions; it reads the database's URL from its input."""
 
 from chassis.data.engine import Database
-from services.intake.background import run_program
+from chassis.jobs.child_process import run_program
 from services.intake.suggestion import repository
 from services.intake.suggestion.training import train
 from services.intake.triage import examples

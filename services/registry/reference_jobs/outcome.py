@@ -6,11 +6,11 @@ from contracts.registry.events import Tier
 from contracts.registry.views.reference import CommunityAdditions, ReferenceChange, ReferenceOutcome
 from services.registry.places.organisation.place import Place
 
-_MOST_TOLD = 200
+_MAX_LISTED = 200
 
 
-def outcome_of(changes: Sequence[ReferenceChange], places: Mapping[str, Place]) -> ReferenceOutcome:
-    """Return the outcome of some changes; `places` includes those that they add."""
+def summarise_changes(changes: Sequence[ReferenceChange], places: Mapping[str, Place]) -> ReferenceOutcome:
+    """Group the new grids by community, and list the other changes. `places` includes the new places."""
     grids: dict[str, list[str]] = {}
     new, others = set(), []
     for change in changes:
@@ -29,4 +29,4 @@ def outcome_of(changes: Sequence[ReferenceChange], places: Mapping[str, Place]) 
         )
         for code, names in grids.items()
     )
-    return ReferenceOutcome(changed=len(changes), communities=communities, others=tuple(others[:_MOST_TOLD]))
+    return ReferenceOutcome(changed=len(changes), communities=communities, others=tuple(others[:_MAX_LISTED]))

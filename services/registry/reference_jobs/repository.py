@@ -1,4 +1,4 @@
-"""Files of reference data that wait or have been loaded, in PostgreSQL."""
+"""Stores the jobs that load files of reference data."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -14,6 +14,9 @@ from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.principal import Principal
 from contracts.registry.views.reference import ReferenceJobView
+from contracts.retention import period_of
+
+KEPT_FOR = period_of("registry", "reference_job")
 
 metadata = sa.MetaData()
 
@@ -29,17 +32,17 @@ jobs = sa.Table(
     sa.Column("content", BYTEA),
 )
 
-_IS_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(hashtext('reference jobs'))")
+_TRY_LOCK = sa.text("SELECT pg_try_advisory_xact_lock(hashtext('reference jobs'))")
 _NEXT = "WHERE content IS NOT NULL ORDER BY requested_at, job_id LIMIT 1"
 _WAITING = sa.text("SELECT count(*) FROM reference_job WHERE content IS NOT NULL")
 _VIEW = sa.text("SELECT view FROM reference_job WHERE job_id = :job_id AND principal->>'subject' = :account")
-_TRY = sa.text("UPDATE reference_job SET tries = tries + 1 WHERE job_id = :job_id")
-_TELL = sa.text("UPDATE reference_job SET view = CAST(:view AS jsonb) WHERE job_id = :job_id")
-_DROP_EXPIRED = sa.text("DELETE FROM reference_job WHERE expires_at <= cell_now() AND content IS NULL")
+_COUNT_ATTEMPT = sa.text("UPDATE reference_job SET tries = tries + 1 WHERE job_id = :job_id RETURNING tries")
+_SAVE_PROGRESS = sa.text("UPDATE reference_job SET view = CAST(:view AS jsonb) WHERE job_id = :job_id")
+_DELETE_EXPIRED = sa.text("DELETE FROM reference_job WHERE expires_at <= cell_now() AND content IS NULL")
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
-    """A file and what has become of it. `content` is the encrypted `LoadReference`, until it has run."""
+    """A queued file and its outcome. `content` is the encrypted `LoadReference`, until it has run."""
 
     job_id: UUID
     principal: Principal
@@ -64,7 +67,7 @@ def claim_next(connection: Connection) -> Job | None:
 
     The claim lasts until the transaction ends. The row stays unlocked, so that progress can be written to it.
     """
-    return next(iter(Jobs.read(connection, _NEXT, {})), None) if connection.scalar(_IS_ALONE) else None
+    return next(iter(Jobs.read(connection, _NEXT, {})), None) if connection.scalar(_TRY_LOCK) else None
 
 
 def count_waiting(connection: Connection) -> int:
@@ -72,25 +75,26 @@ def count_waiting(connection: Connection) -> int:
     return int(connection.scalar(_WAITING))
 
 
-def view_of(connection: Connection, job_id: UUID, account: str) -> ReferenceJobView | None:
+def find_view(connection: Connection, job_id: UUID, account: str) -> ReferenceJobView | None:
     """Return the view of an account's job, or None."""
     found = connection.scalar(_VIEW, {"job_id": job_id, "account": account})
     return None if found is None else msgspec.convert(found, ReferenceJobView)
 
 
-def count_try(database: Database, job_id: UUID) -> None:
-    """Count a start of a job, in a transaction of its own."""
-    with database.autocommitting() as connection:
-        connection.execute(_TRY, {"job_id": job_id})
+def count_attempt(connection: Connection, job: Job) -> int:
+    """Count a new attempt at a job; return the number of attempts."""
+    return int(connection.execute(_COUNT_ATTEMPT, {"job_id": job.job_id}).scalar_one())
 
 
 def save_progress(database: Database, view: ReferenceJobView) -> None:
     """Save a job's progress, in a transaction of its own."""
     with database.autocommitting() as connection:
-        connection.execute(_TELL, {"job_id": view.job_id, "view": msgspec.json.encode(view).decode()})
+        connection.execute(
+            _SAVE_PROGRESS, {"job_id": view.job_id, "view": msgspec.json.encode(view).decode()}
+        )
 
 
-def drop_expired(database: Database) -> None:
+def delete_expired(database: Database) -> None:
     """Delete the jobs that ended more than a day ago."""
     with database.engine.begin() as connection:
-        connection.execute(_DROP_EXPIRED)
+        connection.execute(_DELETE_EXPIRED)

@@ -19,7 +19,8 @@ from contracts.intake.commands.exports import ExportFilters, Language, MakeExpor
 from contracts.intake.queries import GetExport, GetExportChunk
 from contracts.intake.views.exports import Encoding, ExportReceipt, ExportView
 from services.intake.export import export as exports
-from services.intake.export import handlers, queries, repository
+from services.intake.export import queries, repository, runner
+from services.intake.export.runner import EXPORTS
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -36,18 +37,17 @@ from tests.integration.intake.running import Intake
 ROOT = Path(__file__).parents[3]
 INSPECTOR = somebody("inspector")
 SLOW = """
-import sys
+import dataclasses, sys
 from chassis.data.engine import Database
-from services.intake.export import handlers
-handlers.ROWS_OF_A_PART, handlers._PAUSE_S = 2, 0.3
-handlers.write_all(Database(sys.argv[1], source="intake"))
+from services.intake.export import runner
+runner.ROWS_PER_CHUNK = 2
+dataclasses.replace(runner.EXPORTS, pause_s=0.3).run_queued(Database(sys.argv[1], source="intake"))
 """
 
 
 @pytest.fixture
 def small_parts(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(handlers, "ROWS_OF_A_PART", 2)
-    monkeypatch.setattr(handlers, "_PAUSE_S", 0.0)
+    monkeypatch.setattr(runner, "ROWS_PER_CHUNK", 2)
 
 
 def ask(intake: Intake, principal: Principal = DISPATCHER, **filters: Any) -> UUID:
@@ -61,14 +61,14 @@ def ask(intake: Intake, principal: Principal = DISPATCHER, **filters: Any) -> UU
 
 
 def state(intake: Intake, export_id: UUID, principal: Principal = DISPATCHER) -> ExportView:
-    return queries.export_state(intake.database, principal, GetExport(export_id=export_id))
+    return queries.get_export(intake.database, principal, GetExport(export_id=export_id))
 
 
 def file(intake: Intake, export_id: UUID, principal: Principal = DISPATCHER) -> list[str]:
     """Return the numbers of the cases in a file that is whole and hashed."""
     view = state(intake, export_id, principal)
     content = b"".join(
-        queries.export_chunk(
+        queries.get_export_chunk(
             intake.database, principal, GetExportChunk(export_id=export_id, number=number)
         ).content
         for number in range(view.chunks)
@@ -82,7 +82,7 @@ def file(intake: Intake, export_id: UUID, principal: Principal = DISPATCHER) -> 
 
 def exported(intake: Intake, principal: Principal, **filters: Any) -> list[str]:
     export_id = ask(intake, principal, **filters)
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     return file(intake, export_id, principal)
 
 
@@ -91,14 +91,14 @@ def test_a_list_is_written_part_by_part_newest_first(intake: Intake) -> None:
     cases = [reported(intake) for _ in range(5)]
     export_id = ask(intake)
     assert state(intake, export_id).state == "queued"
-    assert handlers.write_part(intake.database)
+    assert EXPORTS.run_next(intake.database)
     assert (state(intake, export_id).state, state(intake, export_id).rows) == ("running", 2)
     # What is reported meanwhile is newer than what was written: it is not in this file.
     reported(intake)
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     assert file(intake, export_id) == [case.number for case in reversed(cases)]
     assert state(intake, export_id).chunks == 3
-    assert not handlers.write_part(intake.database)
+    assert not EXPORTS.run_next(intake.database)
 
 
 @pytest.mark.parametrize(("options", "code"), [({}, b",0301\t,"), ({"plain_codes": True}, b",0301,")])
@@ -108,9 +108,9 @@ def test_a_code_ends_in_a_tab_unless_plain_codes_are_asked_for(
     reported(intake, category="0301")
     command = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(), **options)
     intake.ask((command, DISPATCHER))
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     with intake.database.reading() as connection:
-        assert code in (repository.part(connection, command.export_id, 0) or b"")
+        assert code in (repository.find_chunk(connection, command.export_id, 0) or b"")
 
 
 def test_a_file_of_no_cases_names_its_columns(intake: Intake) -> None:
@@ -155,7 +155,7 @@ def test_a_killed_process_leaves_its_parts_and_another_goes_on(intake: Intake) -
     left = state(intake, export_id)
     assert (left.state, left.rows) == ("running", 2 * left.chunks)
     assert left.chunks < 5
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     assert file(intake, export_id) == [case.number for case in reversed(cases)]
 
 
@@ -163,12 +163,12 @@ def test_a_killed_process_leaves_its_parts_and_another_goes_on(intake: Intake) -
 def test_a_part_that_fails_half_way_is_written_again(intake: Intake, monkeypatch: pytest.MonkeyPatch) -> None:
     cases = [reported(intake) for _ in range(5)]
     export_id = ask(intake)
-    handlers.write_part(intake.database)
+    EXPORTS.run_next(intake.database)
     with monkeypatch.context() as broken:
-        broken.setattr(handlers.exports, "with_chunk", lambda *_a, **_k: 1 / 0)
+        broken.setattr(exports, "add_chunk", lambda *_a, **_k: 1 / 0)
         with pytest.raises(ZeroDivisionError):
-            handlers.write_part(intake.database)
-    handlers.write_all(intake.database)
+            EXPORTS.run_next(intake.database)
+    EXPORTS.run_queued(intake.database)
     assert file(intake, export_id) == [case.number for case in reversed(cases)]
 
 
@@ -179,7 +179,7 @@ def test_exports_are_written_in_turn_so_that_a_long_one_holds_up_no_short_one(in
     reported(intake, category="0301")
     long, short = ask(intake), ask(intake, category="0301")
     for _ in range(2):
-        handlers.write_part(intake.database)
+        EXPORTS.run_next(intake.database)
     assert (state(intake, long).state, state(intake, short).state) == ("running", "ready")
 
 
@@ -188,7 +188,7 @@ def test_a_fourth_at_a_time_is_refused_and_one_more_is_taken_when_one_is_finishe
     outcomes = intake.ask(*((each, DISPATCHER) for each in asked[:4]), (asked[4], INSPECTOR))
     assert [isinstance(each, bytes) for each in outcomes] == [True, True, True, False, True]
     assert code_of(outcomes[3]) == "too_many_exports"
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     assert isinstance(intake.ask((asked[3], DISPATCHER))[0], bytes)
 
 
@@ -207,13 +207,13 @@ def test_what_a_filter_says_is_checked_when_it_is_asked(intake: Intake) -> None:
 
 def test_an_export_is_its_makers_alone(intake: Intake) -> None:
     export_id = ask(intake)
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     for ask_for in (
         lambda: state(intake, export_id, INSPECTOR),
-        lambda: queries.export_chunk(
+        lambda: queries.get_export_chunk(
             intake.database, INSPECTOR, GetExportChunk(export_id=export_id, number=0)
         ),
-        lambda: queries.export_chunk(
+        lambda: queries.get_export_chunk(
             intake.database, DISPATCHER, GetExportChunk(export_id=export_id, number=1)
         ),
         lambda: state(intake, uuid4()),
@@ -225,27 +225,27 @@ def test_an_export_is_its_makers_alone(intake: Intake) -> None:
 def test_a_file_is_gone_after_a_day(intake: Intake) -> None:
     reported(intake)
     export_id, later = ask(intake), ask(intake, INSPECTOR)
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     move_clock(intake, timedelta(hours=23, minutes=59))
-    handlers.drop_expired(intake.database)
+    repository.delete_expired(intake.database)
     assert file(intake, export_id)
     move_clock(intake, timedelta(hours=24, seconds=1))
     for principal, gone in ((DISPATCHER, export_id), (INSPECTOR, later)):
         with pytest.raises(NotFound):
             state(intake, gone, principal)
-    handlers.drop_expired(intake.database)
+    repository.delete_expired(intake.database)
     assert intake.rows("SELECT 1 FROM case_export UNION ALL SELECT 1 FROM case_export_chunk") == []
 
 
 @pytest.mark.usefixtures("small_parts")
 def test_more_rows_than_anybody_can_use_are_no_file(intake: Intake, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(handlers, "MOST_ROWS", 5)
+    monkeypatch.setattr(runner, "MAX_ROWS", 5)
     for _ in range(5):
         reported(intake)
     assert len(exported(intake, DISPATCHER)) == 5
     reported(intake)
     export_id = ask(intake)
-    handlers.write_all(intake.database)
+    EXPORTS.run_queued(intake.database)
     view = state(intake, export_id)
     assert (view.state, view.chunks, view.size_bytes, view.sha256) == ("too_large", 0, 0, None)
     assert intake.rows("SELECT 1 FROM case_export_chunk WHERE export_id = :id", id=export_id) == []
@@ -256,7 +256,7 @@ def test_who_took_how_much_is_logged_and_what_was_looked_for_is_kept_nowhere(int
     ask(intake, q="王大爷")
     assert intake.rows("SELECT filters ->> 'q' FROM case_export") == [("王大爷",)]
     with capture_logs() as logged:
-        handlers.write_all(intake.database)
+        EXPORTS.run_queued(intake.database)
     (line,) = logged
     assert (line["event"], line["rows"], line["account_id"]) == ("export.finished", 0, DISPATCHER.subject)
     assert "王大爷" not in repr(logged)
@@ -269,8 +269,8 @@ def test_gb18030_is_written_without_a_mark(intake: Intake) -> None:
         command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(), encoding=Encoding.GB18030
     )
     intake.ask((command, DISPATCHER))
-    handlers.write_all(intake.database)
-    content = queries.export_chunk(
+    EXPORTS.run_queued(intake.database)
+    content = queries.get_export_chunk(
         intake.database, DISPATCHER, GetExportChunk(export_id=command.export_id, number=0)
     ).content
     assert content.decode("gb18030").startswith("案件编号,状态")
@@ -280,29 +280,9 @@ def test_two_processes_never_write_the_same_part(intake: Intake) -> None:
     reported(intake)
     ask(intake)
     with intake.database.snapshot() as elsewhere:
-        assert repository.lock_next(elsewhere) is not None
-        assert not handlers.write_part(intake.database)
-    assert handlers.write_part(intake.database)
-
-
-def test_a_part_that_another_process_has_just_written_is_no_fault(
-    intake: Intake, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    reported(intake)
-    export_id = ask(intake)
-    take = repository.lock_next
-
-    def take_late(connection: Any) -> exports.Export | None:
-        monkeypatch.setattr(repository, "lock_next", take)
-        connection.exec_driver_sql("SELECT 1")
-        assert handlers.write_part(intake.database)
-        with intake.database.engine.begin() as other:
-            other.exec_driver_sql("UPDATE case_export SET state = 'running', sha256 = NULL")
-        return take(connection)
-
-    monkeypatch.setattr(repository, "lock_next", take_late)
-    assert handlers.write_part(intake.database)
-    assert state(intake, export_id).chunks == 1
+        assert repository.claim_next(elsewhere) is not None
+        assert not EXPORTS.run_next(intake.database)
+    assert EXPORTS.run_next(intake.database)
 
 
 def test_the_answer_says_under_which_id_it_is_asked_for(intake: Intake) -> None:

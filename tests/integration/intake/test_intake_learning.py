@@ -7,10 +7,10 @@ from uuid import uuid4
 
 import pytest
 
+from chassis.jobs import child_process
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.commands.hotline import AddHistory, RemoveHistory
 from contracts.intake.views.hotline import HistoricalCase
-from services.intake import background
 from services.intake.suggestion import suggesting
 from services.intake.triage import examples
 from services.intake.triage.learning import training_job
@@ -58,7 +58,7 @@ def test_a_process_of_its_own_learns_what_dispatchers_decide_and_only_when_it_is
 
 
 def test_a_training_that_takes_too_long_is_ended(intake, monkeypatch):
-    monkeypatch.setattr(background, "LONGEST_RUN_S", 0.0)
+    monkeypatch.setattr(child_process, "MAX_RUN_S", 0.0)
     classify(intake, report(intake), "0202")
     assert run_trainer(intake)
     assert intake.rows("SELECT marker FROM suggestion_model") == []

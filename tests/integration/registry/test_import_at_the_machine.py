@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from ops.admin import people
 from ops.cell import Cell
 from ops.cli import main
-from services.registry.residents.imports import background
+from services.registry.residents.imports.runner import IMPORTS
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.test_import_jobs import WRONG
 from tests.integration.registry.test_imports import COUPLE, PERSONS, a_csv, counts
@@ -36,7 +36,7 @@ def run(estate: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     (tmp_path / "run").mkdir()
     servers = type("Servers", (), {"databases": _Databases(estate)})
     monkeypatch.setattr(people, "Servers", lambda _: servers)
-    monkeypatch.setattr(people.time, "sleep", lambda _: background.run_queued(estate))
+    monkeypatch.setattr(people.time, "sleep", lambda _: IMPORTS.run_queued(estate))
 
     def run(*arguments: str) -> Result:
         return CliRunner().invoke(main, ["people", "--cell", str(tmp_path), "import", *arguments])

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 
 from chassis.context import Context
+from chassis.jobs.runner import MAX_ATTEMPTS
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound, Refusal
 from contracts.registry.commands.reference import (
@@ -27,7 +28,8 @@ from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import Communities, PlaceStore
 from services.registry.places.reference import queries
 from services.registry.reference_jobs import handlers as jobs
-from services.registry.reference_jobs import repository
+from services.registry.reference_jobs import repository, runner
+from services.registry.reference_jobs.runner import REFERENCE_JOBS
 from services.registry.residents.property.repository import units
 from tests.integration.registry.test_reference_changes import OPERATOR, TODAY, be_on, change
 from tests.support.messages import data_of, rows, sent
@@ -57,7 +59,7 @@ def do(database, command, **fields):
 
 def run(database, content, **how):
     job_id = do(database, StartReferenceJob, job_id=uuid4(), content=content, **how).job_id
-    assert (jobs.run_next(database), jobs.run_next(database)) == (True, False)
+    assert (REFERENCE_JOBS.run_next(database), REFERENCE_JOBS.run_next(database)) == (True, False)
     return jobs.get_job(database, OPERATOR, GetReferenceJob(job_id=job_id))
 
 
@@ -126,10 +128,10 @@ def test_a_job_is_its_operators_alone_and_keeps_no_readable_file(empty):
     with pytest.raises(NotFound):
         jobs.get_job(empty, other, GetReferenceJob(job_id=asked.job_id))
     assert b"13800000001" not in bytes(rows(empty, "SELECT content FROM reference_job")[0][0])
-    jobs.run_queued(empty)
+    REFERENCE_JOBS.run_queued(empty)
     assert rows(empty, "SELECT content FROM reference_job") == [(None,)]
     be_on(empty, date(2026, 3, 4))
-    repository.drop_expired(empty)
+    repository.delete_expired(empty)
     assert rows(empty, "SELECT 1 FROM reference_job") == []
 
 
@@ -137,13 +139,16 @@ def test_a_job_tells_its_progress_and_is_given_up_if_it_always_breaks_off(empty,
     def break_off(*_):
         raise ConnectionError
 
-    monkeypatch.setattr(jobs, "outcome_of", break_off)
+    monkeypatch.setattr(runner, "summarise_changes", break_off)
     query = GetReferenceJob(job_id=do(empty, StartReferenceJob, job_id=uuid4(), content=LIST).job_id)
-    jobs.run_queued(empty)
+    with pytest.raises(ConnectionError):
+        REFERENCE_JOBS.run_queued(empty)
     seen = jobs.get_job(empty, OPERATOR, query)
     assert (seen.state, seen.rows) == (ImportState.WRITING, 5)
-    for _ in range(jobs.MOST_TRIES):
-        jobs.run_queued(empty)
+    for _ in range(MAX_ATTEMPTS - 1):
+        with pytest.raises(ConnectionError):
+            REFERENCE_JOBS.run_queued(empty)
+    REFERENCE_JOBS.run_queued(empty)
     assert (jobs.get_job(empty, OPERATOR, query).state, names(empty)) == (ImportState.FAILED, {})
 
 

@@ -21,7 +21,7 @@ from services.registry.places.organisation.place import check_tree
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
-from services.registry.residents.imports import background
+from services.registry.residents.imports.runner import IMPORTS
 from services.registry.residents.people.homes import find_homes
 from services.registry.residents.people.queries import list_persons
 from services.registry.residents.people.settings import person_settings
@@ -42,7 +42,7 @@ AT_HOME = "四矿小区1号楼1单元101"
 
 def imported(database: Database, content: bytes, by: Principal = OPERATOR, **terms: object) -> ImportView:
     receipt = started(database, content, by, **terms)
-    assert background.run_next(database)
+    assert IMPORTS.run_next(database)
     return seen(database, receipt, by)
 
 
@@ -235,7 +235,7 @@ def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
     receipt = started(
         estate, a_csv(("住址", "姓名", "身份证号", "备注"), *people), CLERK, choice=ASK, dry_run=True
     )
-    background.run_next(estate)
+    IMPORTS.run_next(estate)
     try:
         for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
             monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
@@ -335,7 +335,7 @@ class TestOnThePage:
         imported(estate, her_row("备注", ""), CLERK)
         ((person_id,),) = rows(estate, "SELECT person_id FROM residence")
         receipt = started(estate, her_row("死亡日期", "前年"), CLERK, choice=ASK)
-        background.run_next(estate)
+        IMPORTS.run_next(estate)
         assert [(each.name, each.words) for each in seen(estate, receipt, CLERK).quotes] == [
             ("王小花", "前年")
         ]

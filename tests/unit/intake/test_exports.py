@@ -58,8 +58,8 @@ def asked(**filters: Any) -> MakeExport:
     return MakeExport(command_id=an_id("make"), export_id=an_id("export"), filters=ExportFilters(**filters))
 
 
-def begun(principal: Principal = DISPATCHER, under_way: int = 0, **filters: Any) -> exports.Export:
-    return exports.create(asked(**filters), principal, under_way, now=NOW)
+def begun(principal: Principal = DISPATCHER, unfinished: int = 0, **filters: Any) -> exports.Export:
+    return exports.create(asked(**filters), principal, unfinished, now=NOW)
 
 
 @pytest.mark.parametrize("principal", [DISPATCHER, INSPECTOR, CLERK])
@@ -95,14 +95,14 @@ def test_filters_that_make_no_sense_are_refused_at_once(filters: dict[str, Any])
 
 
 def test_three_are_made_at_a_time() -> None:
-    assert begun(under_way=2)
+    assert begun(unfinished=2)
     with pytest.raises(TooManyExports):
-        begun(under_way=3)
+        begun(unfinished=3)
 
 
 def test_what_was_looked_for_is_forgotten_once_the_file_is_whole() -> None:
     last = Cursor(NOW, an_id("case"), PageOrder.NEWEST)
-    grown = exports.with_chunk(begun(q="路灯"), rows=2, size_bytes=99, last=last, now=NOW)
+    grown = exports.add_chunk(begun(q="路灯"), rows=2, size_bytes=99, last=last, now=NOW)
     assert (grown.state, grown.rows, grown.size_bytes, grown.chunks, grown.behind) == (
         "running",
         2,
@@ -110,11 +110,11 @@ def test_what_was_looked_for_is_forgotten_once_the_file_is_whole() -> None:
         1,
         last,
     )
-    assert exports.with_chunk(grown, rows=0, size_bytes=0, last=None, now=NOW).behind == last
-    ready = exports.finished(grown, sha256="ab" * 32)
+    assert exports.add_chunk(grown, rows=0, size_bytes=0, last=None, now=NOW).behind == last
+    ready = exports.mark_ready(grown, sha256="ab" * 32)
     assert (ready.state, ready.filters, ready.rows) == ("ready", None, 2)
-    assert exports.too_large(grown).view().chunks == 0
-    assert exports.too_large(grown).filters is None
+    assert exports.mark_too_large(grown).to_view().chunks == 0
+    assert exports.mark_too_large(grown).filters is None
 
 
 # The file.
@@ -128,7 +128,7 @@ def read(content: bytes, encoding: Encoding) -> list[list[str]]:
 
 @pytest.mark.parametrize("encoding", Encoding)
 def test_a_file_has_a_row_a_case_and_nothing_that_anybody_wrote(encoding: Encoding) -> None:
-    content = table.head(Language.EN, encoding) + table.body([a_line()], encoding)
+    content = table.encode_header(Language.EN, encoding) + table.encode_rows([a_line()], encoding)
     assert content.startswith(b"\xef\xbb\xbf") == (encoding is Encoding.UTF_8)
     names, row = read(content, encoding)
     assert dict(zip(names, row, strict=True)) == {
@@ -153,7 +153,7 @@ def test_a_file_has_a_row_a_case_and_nothing_that_anybody_wrote(encoding: Encodi
 @pytest.mark.parametrize("encoding", Encoding)
 def test_the_columns_are_named_in_chinese_unless_asked_otherwise(encoding: Encoding) -> None:
     assert begun().language is Language.ZH
-    (names,) = read(table.head(Language.ZH, encoding), encoding)
+    (names,) = read(table.encode_header(Language.ZH, encoding), encoding)
     assert names[:3] == ["案件编号", "状态", "步骤"]
     assert len(set(names)) == 14
 
@@ -162,7 +162,7 @@ def test_the_columns_are_named_in_chinese_unless_asked_otherwise(encoding: Encod
 def test_a_low_score_is_not_called_satisfied(score: int, written: str) -> None:
     summary, _ = a_line()
     ((*_, closure, _score),) = read(
-        table.body([(summary, (NOW, "satisfied", score))], Encoding.UTF_8), Encoding.UTF_8
+        table.encode_rows([(summary, (NOW, "satisfied", score))], Encoding.UTF_8), Encoding.UTF_8
     )
     assert closure == written
 
@@ -170,7 +170,7 @@ def test_a_low_score_is_not_called_satisfied(score: int, written: str) -> None:
 def test_what_is_not_there_is_an_empty_cell() -> None:
     summary, _ = a_line(category=None, lead=None, urgency=None, due_at=None)
     ((*_, closed_at, closure, score),) = read(
-        table.body([(summary, (None, None, None))], Encoding.UTF_8), Encoding.UTF_8
+        table.encode_rows([(summary, (None, None, None))], Encoding.UTF_8), Encoding.UTF_8
     )
     assert (closed_at, closure, score) == ("", "", "")
 
@@ -178,7 +178,7 @@ def test_what_is_not_there_is_an_empty_cell() -> None:
 @given(value=st.text(st.sampled_from("=+-@\t\r\"',\nab1"), min_size=1, max_size=8))
 def test_no_cell_is_a_formula_and_every_cell_is_read_back(value: str) -> None:
     ((*_, lead, _urgency, _cycle, _reported, _due, _closed, _closure, _score),) = read(
-        table.body([a_line(lead=value)], Encoding.UTF_8), Encoding.UTF_8
+        table.encode_rows([a_line(lead=value)], Encoding.UTF_8), Encoding.UTF_8
     )
     assert lead in (value, f"'{value}")
     assert not lead.startswith(("=", "+", "-", "@", "\t", "\r"))

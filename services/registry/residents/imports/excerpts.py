@@ -13,7 +13,7 @@ from chassis.tables.cells import compact
 from chassis.tables.reader import Line, Table
 from contracts.registry.views.imports import RowMention, RowQuote
 from contracts.registry.views.people import ImportReport
-from services.registry.residents.imports.job import LARGEST_BYTES, Excerpts
+from services.registry.residents.imports.job import MAX_BYTES, Excerpts
 from services.registry.residents.imports.presence import read_as
 from services.registry.residents.people.settings import person_settings
 
@@ -51,7 +51,7 @@ def open_excerpts(sealed: bytes | None) -> Excerpts:
     """Decrypt excerpts; there are none if their key has been retired since."""
     if sealed is not None:
         with suppress(UnreadableFileError):
-            opened = person_settings().vault.open_file(sealed, largest=LARGEST_BYTES)
+            opened = person_settings().vault.open_file(sealed, largest=MAX_BYTES)
             return msgspec.json.decode(opened, type=Excerpts)
     return Excerpts()
 

@@ -16,12 +16,10 @@ from contracts.retention import period_of
 from contracts.tables import NO_CHOICE, TableChoice, TableMatch
 from services.registry.residents.imports.screening import QUESTION
 
-AT_A_TIME = 3
+MAX_UNFINISHED = 3
 KEPT_FOR = period_of("registry", "import_job")
-MOST_ROWS, LARGEST_BYTES = 50_000, 20 * 1024 * 1024
-# An import that stops a process so often would stop every other one too.
-MOST_TRIES = 5
-_MOST_TOLD = 100
+MAX_ROWS, MAX_BYTES = 50_000, 20 * 1024 * 1024
+_MAX_LISTED = 100
 
 
 class TooManyImports(Refusal):
@@ -66,7 +64,12 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
     content: bytes | None = None
     result: bytes | None = None
 
-    def receipt(self) -> ImportReceipt:
+    @property
+    def job_id(self) -> UUID:
+        """The import's id."""
+        return self.import_id
+
+    def to_receipt(self) -> ImportReceipt:
         """Return the answer to the command."""
         return ImportReceipt(import_id=self.import_id, state=self.state, rows=self.rows)
 
@@ -79,10 +82,12 @@ class Progress(msgspec.Struct, frozen=True, kw_only=True):
     handled: int = 0
 
 
-def new_job(command: StartImport, principal: Principal, *, rows: int, under_way: int, now: datetime) -> Job:
+def create_job(
+    command: StartImport, principal: Principal, *, rows: int, unfinished: int, now: datetime
+) -> Job:
     """Return a new queued import. Raises: TooManyImports."""
-    if under_way >= AT_A_TIME:
-        raise TooManyImports(at_a_time=AT_A_TIME)
+    if unfinished >= MAX_UNFINISHED:
+        raise TooManyImports(at_a_time=MAX_UNFINISHED)
     return Job(
         import_id=command.import_id,
         principal=principal,
@@ -106,29 +111,29 @@ def new_job(command: StartImport, principal: Principal, *, rows: int, under_way:
 def finish(job: Job, report: ImportReport, result: bytes, *, now: datetime) -> Job:
     """Return the import as finished, without its input file."""
     faulty = len({each.row for each in report.faults})
-    faults = tuple(each for at, each in enumerate(report.faults) if at < _MOST_TOLD or each.code == QUESTION)
+    faults = tuple(each for at, each in enumerate(report.faults) if at < _MAX_LISTED or each.code == QUESTION)
     return msgspec.structs.replace(
         job,
         state=ImportState.REFUSED if faulty and not job.skip_faulty else ImportState.DONE,
         expires_at=now + KEPT_FOR,
         faulty=faulty,
-        report=msgspec.structs.replace(report, faults=faults, warnings=report.warnings[:_MOST_TOLD]),
+        report=msgspec.structs.replace(report, faults=faults, warnings=report.warnings[:_MAX_LISTED]),
         content=None,
         result=result,
     )
 
 
 def refuse(job: Job) -> Job:
-    """Return the import as refused, because its sheet or a column has yet to be chosen."""
+    """Return the import as refused, because the user must first choose its sheet or a column."""
     return msgspec.structs.replace(job, state=ImportState.REFUSED, content=None)
 
 
 def fail(job: Job) -> Job:
-    """Return the import as failed after too many tries, without its input file. Nothing was imported."""
+    """Return the import as failed after too many attempts, without its input file. Nothing was imported."""
     return msgspec.structs.replace(job, state=ImportState.FAILED, content=None)
 
 
-def view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
+def build_view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
     """Return the API view of an import and its progress."""
     is_over = job.content is None
     report = job.report or ImportReport(kind=job.kind, rows=job.rows, new=0, known=0, faults=())
@@ -145,7 +150,7 @@ def view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
         known=report.known,
         corrected=report.corrected,
         faulty=job.faulty,
-        faults=report.faults[:_MOST_TOLD],
+        faults=report.faults[:_MAX_LISTED],
         questions=tuple(each.row for each in report.faults if each.code == QUESTION),
         warnings=report.warnings,
         warned=report.warned,

@@ -1,4 +1,4 @@
-"""Imports in the background, in PostgreSQL."""
+"""Stores background imports and their progress."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,10 +9,10 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from contracts.registry.views.imports import ImportState
+from services.registry.residents.imports import repository
 from services.registry.residents.imports.job import Job, Progress
 
 metadata = sa.MetaData()
@@ -43,20 +43,26 @@ jobs = sa.Table(
     sa.Column("result", BYTEA),
 )
 
-_OF = "principal->>'subject' = %(account)s"
 # Two simultaneous requests of one account are counted one after the other.
-_LOCK = "SELECT pg_advisory_xact_lock(hashtext('import ' || %(account)s))"
-_UNDER_WAY = f"SELECT count(*) FROM import_job WHERE {_OF} AND content IS NOT NULL"  # noqa: S608
+_LOCK_ACCOUNT = sa.text("SELECT pg_advisory_xact_lock(hashtext('import ' || :account))")
+_COUNT_UNFINISHED = sa.text(
+    "SELECT count(*) FROM import_job WHERE principal->>'subject' = :account AND content IS NOT NULL"
+)
 _NEXT = "WHERE content IS NOT NULL ORDER BY requested_at LIMIT 1 FOR UPDATE SKIP LOCKED"
-_ONE = f"WHERE import_id = %(import_id)s AND {_OF} AND (content IS NOT NULL OR expires_at > cell_now())"
-_PROGRESS = "SELECT tries, state, handled FROM import_progress WHERE import_id = %(import_id)s"
-_BEGIN = sa.text(
+_ONE = (
+    "WHERE import_id = %(import_id)s AND principal->>'subject' = %(account)s "
+    "AND (content IS NOT NULL OR expires_at > cell_now())"
+)
+_PROGRESS = sa.text("SELECT tries, state, handled FROM import_progress WHERE import_id = :import_id")
+_COUNT_ATTEMPT = sa.text(
     "INSERT INTO import_progress (import_id, tries, state, handled) VALUES (:import_id, 1, 'checking', 0) "
     "ON CONFLICT (import_id) DO UPDATE "
     "SET tries = import_progress.tries + 1, state = 'checking', handled = 0 RETURNING tries"
 )
-_TELL = sa.text("UPDATE import_progress SET state = :state, handled = :handled WHERE import_id = :import_id")
-_DROP_EXPIRED = sa.text(
+_SAVE_PROGRESS = sa.text(
+    "UPDATE import_progress SET state = :state, handled = :handled WHERE import_id = :import_id"
+)
+_DELETE_EXPIRED = sa.text(
     "WITH gone AS (DELETE FROM import_job WHERE expires_at <= cell_now() AND content IS NULL "
     "RETURNING import_id) "
     "DELETE FROM import_progress USING gone WHERE import_progress.import_id = gone.import_id"
@@ -74,40 +80,41 @@ class Jobs(TableStore[UUID, Job], table=jobs, upsert=True):
 
 def count_unfinished(connection: Connection, account: str) -> int:
     """Count an account's unfinished imports, locking it against adding another concurrently."""
-    direct.execute(connection, _LOCK, {"account": account})
-    ((found,),) = direct.rows(connection, _UNDER_WAY, {"account": account})
-    return int(found)
+    connection.execute(_LOCK_ACCOUNT, {"account": account})
+    return int(connection.scalar(_COUNT_UNFINISHED, {"account": account}))
 
 
 def claim_next(connection: Connection) -> Job | None:
-    """Lock and return the oldest queued import, or None."""
+    """Lock and return the oldest queued import; None if there is none, or if any import is running."""
+    if not repository.try_lock_imports(connection):
+        return None
     return next(iter(Jobs.read(connection, _NEXT, {})), None)
 
 
-def job_of(connection: Connection, import_id: UUID, account: str) -> Job | None:
+def find_job(connection: Connection, import_id: UUID, account: str) -> Job | None:
     """Return an account's import, or None."""
     return next(iter(Jobs.read(connection, _ONE, {"import_id": import_id, "account": account})), None)
 
 
-def progress_of(connection: Connection, import_id: UUID) -> Progress:
+def load_progress(connection: Connection, import_id: UUID) -> Progress:
     """Return the progress of an import."""
-    found = direct.values(connection, Progress, _PROGRESS, {"import_id": import_id})
-    return found[0] if found else Progress()
+    row = connection.execute(_PROGRESS, {"import_id": import_id}).mappings().first()
+    return Progress() if row is None else msgspec.convert(row, Progress)
 
 
-def count_attempt(database: Database, import_id: UUID) -> int:
-    """Count a new attempt at an import in a separate transaction; return the number of attempts."""
-    with database.autocommitting() as connection:
-        return int(connection.execute(_BEGIN, {"import_id": import_id}).scalar_one())
+def count_attempt(connection: Connection, job: Job) -> int:
+    """Count a new attempt at an import and reset its progress; return the number of attempts."""
+    return int(connection.execute(_COUNT_ATTEMPT, {"import_id": job.import_id}).scalar_one())
 
 
 def save_progress(database: Database, import_id: UUID, state: ImportState, handled: int) -> None:
     """Save an import's progress in a separate transaction."""
-    given = {"import_id": import_id, "state": state.value, "handled": handled}
+    params = {"import_id": import_id, "state": state.value, "handled": handled}
     with database.autocommitting() as connection:
-        connection.execute(_TELL, given)
+        connection.execute(_SAVE_PROGRESS, params)
 
 
-def drop_expired(connection: Connection) -> None:
-    """Delete the expired imports."""
-    connection.execute(_DROP_EXPIRED)
+def delete_expired(database: Database) -> None:
+    """Delete the imports that ended more than a day ago, with their results."""
+    with database.engine.begin() as connection:
+        connection.execute(_DELETE_EXPIRED)

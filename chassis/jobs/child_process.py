@@ -1,4 +1,7 @@
-"""Runs heavy work in a short-lived process of low priority, and rests between two runs."""
+"""Runs CPU-heavy work in a short-lived child process of low priority, with a pause between two runs.
+
+Unlike a job, the work is not requested by anybody and has no row: it is due when its result is out of date.
+"""
 
 import os
 import subprocess
@@ -19,15 +22,15 @@ _COMMAND = (sys.executable, "-W", "ignore", "-m")
 _PACKAGES = Path(__file__).parents[2]
 _ONE_THREAD = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
 _NICENESS = 10
-LONGEST_RUN_S = 3600.0
+MAX_RUN_S = 3600.0
 _TIMEOUT_S = 120.0
-# Each job takes at most a fortieth of one core.
+# Each program takes at most a fortieth of one core.
 _REST_PER_CPU_S = 40
 _REST_AFTER_FAILURE_S = 300.0
 
 
-class BackgroundJob:
-    """Runs one process of the module `program` at a time, and never waits for it."""
+class ChildProcess:
+    """Runs the module `program` whenever `is_due` says so, one process at a time. Let a timer call `tick`."""
 
     def __init__(self, program: str, is_due: Callable[[Database], bool]) -> None:
         self._program = program
@@ -41,7 +44,7 @@ class BackgroundJob:
         return self._process is not None
 
     def tick(self, database: Database) -> None:
-        """Note the end of a run, or start one if it is due."""
+        """Check on the running process, or start one if the work is due. Never waits."""
         if self._process is not None:
             self._collect(self._process)
         elif time.monotonic() >= self._rests_until and self._is_due(database):
@@ -63,35 +66,39 @@ class BackgroundJob:
         self._process.stdin.flush()
 
     def _collect(self, process: "subprocess.Popen[bytes]") -> None:
+        """Kill the process if it has run too long; if it has ended, set the pause before the next run."""
         if process.poll() is None:
-            if time.monotonic() - self._began_at > LONGEST_RUN_S:
+            if time.monotonic() - self._began_at > MAX_RUN_S:
                 process.kill()
             return
         self._process = None
         with process:
             assert process.stdout is not None, "it is a pipe"
-            said = process.stdout.read().decode()
+            output = process.stdout.read().decode()
         if process.returncode:
             log.warning(
-                "background_job.failed", program=self._program, exit_code=process.returncode, error=said
+                "background_job.failed", program=self._program, exit_code=process.returncode, error=output
             )
             self._rests_until = time.monotonic() + _REST_AFTER_FAILURE_S
         else:
-            self._rests_until = time.monotonic() + _REST_PER_CPU_S * float(said)
+            self._rests_until = time.monotonic() + _REST_PER_CPU_S * float(output)
 
 
-def _end_with_parent() -> None:
-    """Wait for the input to close, as it does however the service ends."""
+def _exit_with_parent() -> None:
+    """Exit when standard input closes, which happens even if the parent is killed."""
     os.read(sys.stdin.fileno(), 1)
     os._exit(1)
 
 
 def run_program(work: Callable[[Database], None]) -> None:
-    """Work on the database whose URL is the input; print the seconds of CPU, or the kind of error."""
-    # A message could quote a report.
+    """Run `work` in the child, on the database whose URL is on standard input.
+
+    Prints the CPU seconds used, or the type of the error.
+    """
+    # The error's message is left out, because it could quote personal text.
     sys.excepthook = lambda kind, *_: sys.stdout.write(kind.__name__)
     url = sys.stdin.readline().strip()
-    threading.Thread(target=_end_with_parent, daemon=True).start()
+    threading.Thread(target=_exit_with_parent, daemon=True).start()
     with closing(Database(url, pool_size=1, timeout_s=_TIMEOUT_S)) as database:
         work(database)
     sys.stdout.write(str(time.process_time()))

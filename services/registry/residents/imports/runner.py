@@ -1,0 +1,131 @@
+"""Runs the queued imports, one at a time.
+
+An import's changes and its final state are written in one transaction, so an interrupted one starts again.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import TypeVar
+
+import msgspec
+import structlog
+
+from chassis.crypto.transit import UnreadableFileError, seal_for
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.jobs.runner import AttemptLimit, JobRunner, iter_with_progress
+from chassis.local_time import local_day
+from chassis.refusal import Invalid
+from chassis.tables.errors import UnfitFile
+from chassis.tables.matching import Forms, Match, match_file
+from chassis.tables.reader import aligned_table_of
+from contracts.registry.views.imports import ImportState, RowMention, RowQuote
+from contracts.registry.views.people import ImportKind
+from contracts.tables import TableChoice
+from services.registry.residents.imports import job as imports
+from services.registry.residents.imports import job_repository, mappings, repository
+from services.registry.residents.imports.excerpts import quotes_in, seal_excerpts
+from services.registry.residents.imports.handlers import write
+from services.registry.residents.imports.job import MAX_BYTES, MAX_ROWS, Excerpts, Job
+from services.registry.residents.imports.job_repository import Jobs
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.plan import (
+    ImportOptions,
+    Plan,
+    compare_rows,
+    compare_valid_rows,
+    lines_of,
+)
+from services.registry.residents.imports.presence import read_as
+from services.registry.residents.imports.result_file import result_file
+from services.registry.residents.imports.screening import QUESTION, mentions_in
+from services.registry.residents.people.authority import imported_community
+from services.registry.residents.people.settings import person_settings
+
+log = structlog.get_logger()
+T = TypeVar("T")
+
+
+def match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, remembered: Forms) -> Match:
+    """Decrypt a file, and match its columns to the layout of its kind. Raises: UnfitFile."""
+    try:
+        found = person_settings().vault.open_file(content, largest=MAX_BYTES + 1)
+    except UnreadableFileError as error:
+        raise Invalid("the file was not encrypted for registry", field="file") from error
+    if len(found) > MAX_BYTES:
+        raise UnfitFile("too_large")
+    return match_file(found, LAYOUTS[kind], choice, remembered={}, forms=remembered, most_rows=MAX_ROWS)
+
+
+def _run(job: Job, uow: UnitOfWork, database: Database) -> None:
+    _save_outcome(_import_file(job, uow, database), uow)
+
+
+def _fail(job: Job, uow: UnitOfWork) -> None:
+    _save_outcome(imports.fail(job), uow)
+
+
+def _save_outcome(job: Job, uow: UnitOfWork) -> None:
+    """Save an import that has ended, and log it after the commit."""
+    uow.store(Jobs).put(job.import_id, job)
+    uow.after_commit(
+        lambda: log.info("import.finished", import_id=str(job.import_id), state=job.state, rows=job.rows)
+    )
+
+
+def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
+    """Check a job's file, write its rows unless it is refused or a dry run, and return the ended job."""
+
+    def track(state: ImportState) -> Callable[[Iterable[T]], Iterator[T]]:
+        def save_progress(done: int) -> None:
+            # Flush the changes so far, because one statement for a whole file would time out.
+            uow.keep()
+            uow.flush()
+            job_repository.save_progress(database, job.import_id, state, done)
+
+        return lambda rows: iter_with_progress(rows, save_progress)
+
+    assert job.content is not None, "a finished import is never claimed"
+    community = imported_community(job.principal, correct=job.correct)
+    remembered = mappings.remembered(uow.connection, job.choice, kind=job.kind, community=community)
+    match = match_encrypted_file(job.content, job.kind, job.choice, remembered)
+    if not match.is_settled:
+        return imports.refuse(_add_excerpts(job, match))
+    table = aligned_table_of(match, most_rows=MAX_ROWS)
+    lines = lines_of(table, job.kind, grid=job.grid)
+    options = ImportOptions(
+        job.kind,
+        job.correct,
+        community,
+        local_day(uow.now),
+        frozenset(job.present_rows),
+        is_previewed=job.choice.ask,
+        estates=job.estates,
+    )
+    compare = compare_valid_rows if job.skip_faulty else compare_rows
+    plan: Plan = compare(uow.connection, table, lines, options, track(ImportState.CHECKING))
+    if not job.dry_run and (job.skip_faulty or not plan.report.faults):
+        repository.prefer_indexes(uow.connection)
+        write(plan, uow, track(ImportState.WRITING))
+        mappings.remember(uow.connection, match, job.choice, kind=job.kind, community=community)
+    result = seal_for(person_settings().vault.recipient().public, result_file(table, lines, plan.report, job))
+    asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
+    mentions = mentions_in(table, job.kind, asked) if job.dry_run else ()
+    ended = imports.finish(job, plan.report, result, now=uow.now)
+    return _add_excerpts(ended, match, mentions, quotes_in(table, lines, ended.report or plan.report))
+
+
+def _add_excerpts(
+    job: Job, match: Match, mentions: tuple[RowMention, ...] = (), quotes: tuple[RowQuote, ...] = ()
+) -> Job:
+    """Add the encrypted excerpts for the preview to a job, if its caller asked for a preview."""
+    if not job.choice.ask:
+        return job
+    excerpts = Excerpts(match=match.view(read_as), mentions=mentions, quotes=quotes)
+    return msgspec.structs.replace(job, excerpts=seal_excerpts(excerpts))
+
+
+IMPORTS = JobRunner(
+    claim=job_repository.claim_next,
+    run=_run,
+    attempts=AttemptLimit(count=job_repository.count_attempt, fail=_fail),
+)
