@@ -6,10 +6,8 @@
 # Imported first, because it replaces the blocking sockets.
 from chassis import run  # isort: skip
 
-import importlib
 import os
 import sys
-from typing import Any
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventProcessor, on
@@ -32,10 +30,10 @@ def react(event: FaultEvent, _uow: UnitOfWork) -> None:
 
 def main() -> int:
     """Run the service named by the first argument with the additional event type."""
-    module: Any = importlib.import_module(sys.argv[1].partition(":")[0])
-    events: EventProcessor = module.EVENTS
+    service = run.load_class(sys.argv[1])
+    events: EventProcessor = service.events
     known = {route.payload: route for route in events.routes.values()}
-    module.EVENTS = EventProcessor(events.service, (*known.values(), on(FaultEvent, react)))
+    service.events = EventProcessor(events.service, (*known.values(), on(FaultEvent, react)))
     return run.main()
 
 

@@ -6,7 +6,6 @@ from typing import Any
 
 import rfc8785
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from nameko.extensions import DependencyProvider
 
 from chassis.config import Settings
 
@@ -50,15 +49,3 @@ def signing_key() -> SigningKey:
     """Return the key of this process. Raises: NoSigningKeyError."""
     settings = Settings.from_env()
     return SigningKey(settings.signing_key, district=settings.district)
-
-
-class SigningKeyDependency(DependencyProvider):  # type: ignore[misc]
-    """The nameko dependency that provides the signing key. The service does not start without a key."""
-
-    def setup(self) -> None:
-        """Read the key. Raises: NoSigningKeyError."""
-        signing_key()
-
-    def get_dependency(self, worker_ctx: Any) -> SigningKey:  # noqa: ARG002 - nameko's signature
-        """Return the key."""
-        return signing_key()

@@ -12,11 +12,10 @@ from chassis.bus.dynamic_consumer import DynamicConsumer
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import Link
 from chassis.data.engine import Database
-from chassis.entrypoints.container import database_of, new_leases, settings_of
+from chassis.entrypoints.container import create_leases, get_database, get_settings
 from chassis.processing.faults import is_infrastructure_error
 from contracts import naming
 
-Decorator = Callable[..., Any]
 # Each message can have twenty events, and after a crash they are handled one by one.
 _EVENT_PREFETCH = 100
 
@@ -31,26 +30,26 @@ class _BatchEntrypoint(Entrypoint):  # type: ignore[misc]
         self._linger_s = linger_s
         self._consumer: Consumer | None = None
 
-    def queues(self) -> Sequence[str]:
+    def list_queues(self) -> Sequence[str]:
         """Return the queues to consume; known once the container is bound."""
         raise AssertionError
 
     def start(self) -> None:
-        """Consume in a managed green thread."""
+        """Start consuming, in a green thread that nameko manages."""
         self._consumer = self._create_consumer(
-            settings_of(self.container).amqp_uri, self.container.service_name
+            get_settings(self.container).amqp_uri, self.container.service_name
         )
         if self._consumer is not None:
             self.container.config["health"].add_consumer(self._consumer)
             self.container.spawn_managed_thread(self._consumer.run)
 
     def _create_consumer(self, uri: str, service: str) -> Consumer | None:
-        queues = self.queues()
+        queues = self.list_queues()
         # There are more processes than partitions: this one only handles requests.
         if not queues:
             return None
         return Consumer(
-            uri, queues, self._on_batch, service=service, linger_s=self._linger_s, prefetch=self.prefetch
+            uri, queues, self._handle_batch, service=service, linger_s=self._linger_s, prefetch=self.prefetch
         )
 
     def stop(self) -> None:
@@ -58,7 +57,7 @@ class _BatchEntrypoint(Entrypoint):  # type: ignore[misc]
         if self._consumer is not None:
             self._consumer.stop()
 
-    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:  # noqa: ARG002 - commands reply on it
+    def _handle_batch(self, link: Link, batch: list[Inbound]) -> None:  # noqa: ARG002 - commands reply on it
         self._run_worker(batch)
 
     def _run_worker(self, batch: list[Inbound]) -> Any:
@@ -74,7 +73,7 @@ class _BatchEntrypoint(Entrypoint):  # type: ignore[misc]
 
         self.container.spawn_worker(self, (batch,), {}, handle_result=handle_result)
         result = done.wait()
-        database_of(self.container).changed_at = time.monotonic()
+        get_database(self.container).changed_at = time.monotonic()
         return result
 
 
@@ -83,9 +82,9 @@ class EventBatch(_BatchEntrypoint):
 
     prefetch = _EVENT_PREFETCH
 
-    def queues(self) -> Sequence[str]:
+    def list_queues(self) -> Sequence[str]:
         """Return the inbox queues of the partitions that this process owns."""
-        settings = settings_of(self.container)
+        settings = get_settings(self.container)
         partitions = naming.partitions_of(settings.process, settings.processes)
         return [naming.inbox_queue(self.container.service_name, i) for i in partitions]
 
@@ -104,18 +103,19 @@ class ReplyBatch(_BatchEntrypoint):
     def _create_consumer(self, uri: str, service: str) -> Consumer:
         return DynamicConsumer(
             uri,
-            self._own_queues,
-            self._on_batch,
+            self._find_own_queues,
+            self._handle_batch,
             service=service,
             window=self._window,
-            leases=new_leases(settings_of(self.container)),
+            leases=create_leases(get_settings(self.container)),
             linger_s=self._linger_s,
         )
 
-    def _own_queues(self) -> Sequence[str]:
-        settings = settings_of(self.container)
+    def _find_own_queues(self) -> Sequence[str]:
+        """Return the listed queues that this process consumes; none while the database is unavailable."""
+        settings = get_settings(self.container)
         try:
-            found = self._find(database_of(self.container))
+            found = self._find(get_database(self.container))
             return [each for each in found if naming.is_queue_of(each, settings.process, settings.processes)]
         except Exception as error:
             if not is_infrastructure_error(error):
@@ -127,14 +127,9 @@ class ReplyBatch(_BatchEntrypoint):
 class CommandBatch(_BatchEntrypoint):
     """Consumes this service's commands. The method returns the replies, which are sent after the commit."""
 
-    def queues(self) -> Sequence[str]:
+    def list_queues(self) -> Sequence[str]:
         """Return the command queue."""
         return [naming.command_queue(self.container.service_name)]
 
-    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:
+    def _handle_batch(self, link: Link, batch: list[Inbound]) -> None:
         link.reply_to_all(batch, self._run_worker(batch))
-
-
-event_batch: Callable[..., Decorator] = EventBatch.decorator
-command_batch: Decorator = CommandBatch.decorator
-reply_batch: Callable[..., Decorator] = ReplyBatch.decorator

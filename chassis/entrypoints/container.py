@@ -1,5 +1,6 @@
 """Access to the settings and the database of a nameko service container."""
 
+from collections.abc import Callable, Sequence
 from typing import Any, cast
 
 from nameko.extensions import DependencyProvider
@@ -10,12 +11,12 @@ from chassis.data.engine import Database
 from chassis.data.leases import Leases
 
 
-def settings_of(container: Any) -> Settings:
+def get_settings(container: Any) -> Settings:
     """Return the settings that the runner has put into the container's configuration."""
     return cast("Settings", container.config["settings"])
 
 
-def new_leases(settings: Settings) -> Leases | None:
+def create_leases(settings: Settings) -> Leases | None:
     """Return leases with a connection of their own; None on a single host, which needs none."""
     return Leases(settings.database_url) if settings.host_number else None
 
@@ -24,10 +25,10 @@ class DatabaseDependency(DependencyProvider):  # type: ignore[misc]
     """The nameko dependency that provides the service's database, shared by the whole process."""
 
     def setup(self) -> None:
-        """Connect. Refuses to start a production cell whose clock was moved."""
-        settings = settings_of(self.container)
+        """Connect to the database, and refuse to start a production cell whose clock was moved."""
+        settings = get_settings(self.container)
         self.database = Database(settings.database_url, source=self.container.service_name)
-        self.leases = new_leases(settings)
+        self.leases = create_leases(settings)
         with self.database.reading() as connection:
             refuse_moved_clock(connection, mode=settings.mode)
         self.container.config["health"].add_database(
@@ -45,17 +46,29 @@ class DatabaseDependency(DependencyProvider):  # type: ignore[misc]
         return self.database
 
 
-def database_of(container: Any) -> Database:
+class StartupChecks(DependencyProvider):  # type: ignore[misc]
+    """The nameko dependency that runs the features' checks of their settings before the service starts."""
+
+    def __init__(self, checks: Sequence[Callable[[], object]]) -> None:
+        self._checks = checks
+
+    def setup(self) -> None:
+        """Run the checks; an exception stops the process."""
+        for check in self._checks:
+            check()
+
+
+def get_database(container: Any) -> Database:
     """Return the database of a container that has been set up."""
-    return _dependency_of(container).database
+    return _find_database_dependency(container).database
 
 
 def is_leader(container: Any) -> bool:
     """Return whether this host runs the service's exclusive timers, taking them over if no host does."""
-    leases = _dependency_of(container).leases
+    leases = _find_database_dependency(container).leases
     return leases is None or bool(leases.acquire(["timers"]))
 
 
-def _dependency_of(container: Any) -> DatabaseDependency:
+def _find_database_dependency(container: Any) -> DatabaseDependency:
     (found,) = [each for each in container.dependencies if isinstance(each, DatabaseDependency)]
     return found

@@ -1,6 +1,5 @@
 """The entrypoint for RPC queries: one connection receives them, and each runs in its own worker."""
 
-from collections.abc import Callable
 from typing import Any, cast
 
 import structlog
@@ -11,7 +10,7 @@ from chassis.bus.connection import LINK_ERRORS
 from chassis.bus.consumer import Acks, Consumer
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import Link
-from chassis.entrypoints.container import settings_of
+from chassis.entrypoints.container import get_settings
 from chassis.refusal import Internal
 from contracts import naming
 
@@ -28,11 +27,11 @@ class QueryEntrypoint(Entrypoint):  # type: ignore[misc]
         self._consumer: Consumer | None = None
 
     def start(self) -> None:
-        """Consume in a managed green thread."""
+        """Start consuming, in a green thread that nameko manages."""
         self._consumer = Consumer(
-            settings_of(self.container).amqp_uri,
+            get_settings(self.container).amqp_uri,
             [naming.query_queue(self.container.service_name)],
-            self._on_batch,
+            self._handle_batch,
             service=self.container.service_name,
             acks=Acks.HANDLER,
             linger_s=0.0,
@@ -46,7 +45,7 @@ class QueryEntrypoint(Entrypoint):  # type: ignore[misc]
         if self._consumer is not None:
             self._consumer.stop()
 
-    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:
+    def _handle_batch(self, link: Link, batch: list[Inbound]) -> None:
         for message in batch:
             self._spawn_worker(link, message)
 
@@ -71,6 +70,3 @@ def _send_reply(link: Link, message: Inbound, body: bytes) -> None:
     except LINK_ERRORS:
         # The connection was lost, so the request is delivered again, or expires.
         log.info("query.answer_lost", request=message.routing_key)
-
-
-answer_queries: Callable[..., Any] = QueryEntrypoint.decorator

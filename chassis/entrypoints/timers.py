@@ -9,12 +9,13 @@ from typing import Any
 from eventlet import Timeout
 from nameko.timer import Timer
 
-from chassis.entrypoints.container import database_of, is_leader, settings_of
+from chassis.entrypoints.container import get_database, get_settings, is_leader
 
-RESTS_AFTER_S, RESTING_INTERVAL_S = 15.0, 15.0
+IDLE_AFTER_S, IDLE_INTERVAL_S = 15.0, 15.0
+# With `max_interval_s`, the interval grows to this many times the duration of the last run.
 INTERVAL_PER_RUN = 25
-# Timers that run at the same moment each need a database connection, which the pool then keeps.
-_APART_S, _WITHIN_S = 0.037, 1.0
+# Timers are staggered, because those that run at the same moment each keep a connection in the pool.
+_STAGGER_S, _MAX_STAGGER_S = 0.037, 1.0
 _numbers = count()
 
 
@@ -30,18 +31,19 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         self.gt = self.container.spawn_managed_thread(self._loop)
 
     def _loop(self) -> None:
-        shift_s = next(_numbers) * _APART_S % min(self.interval, _WITHIN_S)
+        """Run the method at each tick until the timer is stopped. Missed ticks are skipped."""
+        shift_s = next(_numbers) * _STAGGER_S % min(self.interval, _MAX_STAGGER_S)
         due = time.monotonic() + shift_s + (0.0 if self.eager else self.interval)
-        while not self._is_stopped_within(due - time.monotonic()):
+        while not self._wait_for_stop(due - time.monotonic()):
             began = time.monotonic()
             if self._is_needed():
                 self.handle_timer_tick()
                 self.worker_complete.wait()
                 self.worker_complete.reset()
             now = time.monotonic()
-            due = max(due + self._interval_after(now - began), now)
+            due = max(due + self._compute_interval_s(now - began), now)
 
-    def _interval_after(self, took_s: float) -> float:  # noqa: ARG002 - for subclasses
+    def _compute_interval_s(self, took_s: float) -> float:  # noqa: ARG002 - for subclasses
         """Return the seconds between runs, given that the last run took `took_s`."""
         return float(self.interval)
 
@@ -49,21 +51,16 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         """Return whether to run the method at this tick. Subclasses may skip ticks."""
         return True
 
-    def _is_stopped_within(self, seconds: float) -> bool:
+    def _wait_for_stop(self, seconds: float) -> bool:
+        """Wait up to `seconds`, and return whether the timer was stopped meanwhile."""
         with Timeout(max(0.0, seconds), exception=False):
             self.should_stop.wait()
             return True
         return False
 
 
-class Every(_MonotonicTimer):
-    """A timer that runs a method every `seconds`. An exception is logged and does not stop the timer.
-
-    With `eager` it also runs at startup. With `first_only` it runs only in the first process of a service on
-    each host: use that for database gauges, which Prometheus would otherwise add up. With `exclusive` it runs
-    in that process of one host only: use that for rate-limited or heavy work.
-    With `only_if` it runs only if that returns true at startup.
-    """
+class EveryTimer(_MonotonicTimer):
+    """Runs a timer that is declared as `chassis.features.Every`, which explains the options."""
 
     def __init__(
         self,
@@ -72,7 +69,7 @@ class Every(_MonotonicTimer):
         eager: bool = False,
         first_only: bool = False,
         exclusive: bool = False,
-        only_if: Callable[[], bool] = lambda: True,
+        only_if: Callable[[], bool] | None = None,
         **kwargs: Any,
     ) -> None:
         super().__init__(interval=seconds, eager=eager, **kwargs)
@@ -81,7 +78,8 @@ class Every(_MonotonicTimer):
         self._only_if = only_if
 
     def _loop(self) -> None:
-        if self._only_if() and not (self._first_only and settings_of(self.container).process):
+        is_enabled = self._only_if is None or self._only_if()
+        if is_enabled and not (self._first_only and get_settings(self.container).process):
             super()._loop()
 
     def _is_needed(self) -> bool:
@@ -89,44 +87,36 @@ class Every(_MonotonicTimer):
         return not self._exclusive or is_leader(self.container)
 
 
-class AfterChanges(_MonotonicTimer):
-    """A timer for work that only arises after the service has handled or sent a message.
+class AfterChangesTimer(_MonotonicTimer):
+    """Runs a timer that is declared as `chassis.features.AfterChanges`, which explains the options."""
 
-    It runs every `seconds` while the process is active, and every 15 seconds while it is idle, to pick up
-    work left by a killed process. With `longest_s`, slow runs lengthen the interval up to that limit, so that
-    batches grow under load.
-    """
-
-    def __init__(self, seconds: float, *, eager: bool = False, longest_s: float = 0.0, **kwargs: Any) -> None:
+    def __init__(
+        self, seconds: float, *, eager: bool = False, max_interval_s: float = 0.0, **kwargs: Any
+    ) -> None:
         super().__init__(interval=seconds, eager=eager, **kwargs)
-        self._longest_s = longest_s
+        self._max_interval_s = max_interval_s
         self._began_at = -math.inf
 
-    def _interval_after(self, took_s: float) -> float:
+    def _compute_interval_s(self, took_s: float) -> float:
         """Return the seconds between runs, which grow with the duration of the last run."""
-        return max(super()._interval_after(took_s), min(took_s * INTERVAL_PER_RUN, self._longest_s))
+        return max(super()._compute_interval_s(took_s), min(took_s * INTERVAL_PER_RUN, self._max_interval_s))
 
     def _is_needed(self) -> bool:
         """Return whether to run at this tick: always while the process is active, rarely while idle."""
-        now, changed_at = time.monotonic(), database_of(self.container).changed_at
-        is_at_rest = changed_at + RESTS_AFTER_S < self._began_at
-        if is_at_rest and now - self._began_at < RESTING_INTERVAL_S:
+        now, changed_at = time.monotonic(), get_database(self.container).changed_at
+        is_idle = changed_at + IDLE_AFTER_S < self._began_at
+        if is_idle and now - self._began_at < IDLE_INTERVAL_S:
             return False
         self._began_at = now
         return True
 
 
-class WhenDue(_MonotonicTimer):
-    """A timer for deadlines on the cell clock; its interval is the setting `due_poll_s`."""
+class WhenDueTimer(_MonotonicTimer):
+    """Runs a timer that is declared as `chassis.features.WhenDue`."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(interval=0.0, **kwargs)
 
     def setup(self) -> None:
         """Read the interval, which is known once the container is bound."""
-        self.interval = settings_of(self.container).due_poll_s
-
-
-every: Callable[..., Callable[..., Any]] = Every.decorator
-after_changes: Callable[..., Callable[..., Any]] = AfterChanges.decorator
-when_due: Callable[..., Any] = WhenDue.decorator
+        self.interval = get_settings(self.container).due_poll_s

@@ -7,7 +7,6 @@ service so that it reads the second version. With `writes` it also publishes it.
 # Imported first, because it replaces the blocking sockets.
 from chassis import run  # isort: skip
 
-import importlib
 import sys
 from datetime import date
 from typing import Any, ClassVar
@@ -42,9 +41,9 @@ class CaseClassifiedV2(AcceptedCaseEvent, frozen=True, kw_only=True):
         return CaseClassified(**said, lead=lead, co_handlers=tuple(others))
 
 
-def _read(module: Any) -> None:
-    old: EventProcessor = module.EVENTS
-    module.EVENTS = EventProcessor(old.service, [_newer(route) for route in old.routes.values()])
+def _read(service: Any) -> None:
+    old: EventProcessor = service.events
+    service.events = EventProcessor(old.service, [_newer(route) for route in old.routes.values()])
 
 
 def _newer(route: EventRoute) -> EventRoute:
@@ -70,7 +69,7 @@ def _write() -> None:
 
 if __name__ == "__main__":
     does, service = sys.argv[1:]
-    _read(importlib.import_module(service.partition(":")[0]))
+    _read(run.load_class(service))
     if does == "writes":
         _write()
     sys.argv[1:] = [service]

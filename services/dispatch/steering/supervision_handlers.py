@@ -206,7 +206,7 @@ COMMANDS = (
     command(commands.EndCaseSupervision, end_for_case, loads=(_CASE,)),
     command(commands.ReportCentreProgress, report_progress),
 )
-# An event has one route: the first two replace those of the work orders, whose handlers `case_ended` calls.
+# An event has one route, so `case_ended` also calls the work orders' handlers of the first two.
 EVENTS = (
     on(CaseMerged, case_ended, loads=(_CASE, _SUPERVISION)),
     on(CaseCancelled, case_ended, loads=(_CASE, _SUPERVISION)),

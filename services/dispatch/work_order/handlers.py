@@ -10,7 +10,6 @@ from chassis.local_time import local_day
 from chassis.processing.events import EventRoute, on
 from contracts.intake.events import (
     AcceptedCaseEvent,
-    CaseCancelled,
     CaseCategoryCorrected,
     CaseClassified,
     CaseConfidentialityChanged,
@@ -180,12 +179,11 @@ _LOADS = (
     (Cases, lambda event: event.case_id),
     (Responsibilities, lambda event: event.category),
 )
+# An event has one route, so those of merged and cancelled cases are in `steering.supervision_handlers`.
 EVENTS: tuple[EventRoute, ...] = (
     on(CaseClassified, case_classified, loads=_LOADS),
     on(CaseReworked, case_reworked, loads=_LOADS),
     on(CaseReopened, case_reopened, loads=_LOADS),
-    on(CaseMerged, case_merged, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseCancelled, corrections.case_withdrawn, loads=((Cases, lambda event: event.case_id),)),
     on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
     on(CaseDangerConfirmed, corrections.danger_confirmed, loads=((Cases, lambda event: event.case_id),)),
     on(CaseDangerDismissed, corrections.danger_dismissed, loads=((Cases, lambda event: event.case_id),)),

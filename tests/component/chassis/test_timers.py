@@ -9,7 +9,7 @@ import eventlet
 import pytest
 
 from chassis.entrypoints import timers
-from chassis.entrypoints.timers import AfterChanges, Every
+from chassis.entrypoints.timers import AfterChangesTimer, EveryTimer
 
 HOURS_S = 8 * 3600.0
 TIMEOUT_S = 60.0
@@ -30,7 +30,7 @@ class Wall:
 class Ticking:
     """A container that runs one timer; what a tick does is `during`."""
 
-    def __init__(self, *, seconds: float, kind: Any = Every, **options: Any) -> None:
+    def __init__(self, *, seconds: float, kind: Any = EveryTimer, **options: Any) -> None:
         self.ticks: list[float] = []
         self.during: Callable[[], None] = lambda: None
         self.timer: Any = kind(seconds, **options)
@@ -129,25 +129,25 @@ def test_a_timer_whose_condition_is_false_never_runs():
 @pytest.fixture
 def database_at_rest(monkeypatch):
     database = SimpleNamespace(changed_at=time.monotonic() - HOURS_S)
-    monkeypatch.setattr(timers, "database_of", lambda _container: database)
+    monkeypatch.setattr(timers, "get_database", lambda _container: database)
     return database
 
 
 def test_a_timer_rests_until_something_changes(database_at_rest):
-    ticking = Ticking(seconds=TICK_S, kind=AfterChanges)
+    ticking = Ticking(seconds=TICK_S, kind=AfterChangesTimer)
     ticking.wait_for(1)
     eventlet.sleep(5 * TICK_S)
     assert len(ticking.ticks) == 1
     database_at_rest.changed_at = time.monotonic()
     ticking.wait_for(4)
     ticking.timer.stop()
-    assert ticking.ticks[3] < timers.RESTING_INTERVAL_S
+    assert ticking.ticks[3] < timers.IDLE_INTERVAL_S
 
 
 @pytest.mark.usefixtures("database_at_rest")
 def test_a_resting_timer_still_looks_for_what_another_process_has_left(monkeypatch):
-    monkeypatch.setattr(timers, "RESTING_INTERVAL_S", 5 * TICK_S)
-    ticking = Ticking(seconds=TICK_S, kind=AfterChanges)
+    monkeypatch.setattr(timers, "IDLE_INTERVAL_S", 5 * TICK_S)
+    ticking = Ticking(seconds=TICK_S, kind=AfterChangesTimer)
     ticking.wait_for(2)
     ticking.timer.stop()
 
@@ -158,18 +158,18 @@ def test_timers_of_one_interval_run_at_different_moments():
         each.wait_for(1)
         each.timer.stop()
     moments = sorted(each.began + each.ticks[0] for each in tickings)
-    assert moments[-1] - moments[0] > timers._APART_S
+    assert moments[-1] - moments[0] > timers._STAGGER_S
 
 
 @pytest.mark.parametrize(("took_s", "interval_s"), [(0.01, 1.0), (0.1, 2.5), (3.0, 5.0)])
 def test_the_interval_grows_with_the_time_that_a_run_takes(took_s, interval_s):
-    assert AfterChanges(1.0, longest_s=5.0)._interval_after(took_s) == interval_s
-    assert AfterChanges(1.0)._interval_after(took_s) == 1.0
+    assert AfterChangesTimer(1.0, max_interval_s=5.0)._compute_interval_s(took_s) == interval_s
+    assert AfterChangesTimer(1.0)._compute_interval_s(took_s) == 1.0
 
 
 def test_a_timer_waits_longer_after_a_long_run(database_at_rest):
     database_at_rest.changed_at = time.monotonic()
-    ticking = Ticking(seconds=TICK_S, kind=AfterChanges, longest_s=10 * TICK_S)
+    ticking = Ticking(seconds=TICK_S, kind=AfterChangesTimer, max_interval_s=10 * TICK_S)
     ticking.during = lambda: eventlet.sleep(TICK_S)
     ticking.wait_for(2)
     ticking.timer.stop()

@@ -15,7 +15,8 @@ from contracts.dispatch.commands import HandInStatement
 from contracts.intake.events import CaseEvent
 from contracts.registry.events import CategoryDefined, DepartmentDefined
 from contracts.vocabulary import Kind, Urgency
-from services.dispatch.service import COMMANDS, EVENTS, REPLIES
+from services.dispatch.service import COMMANDS, EVENTS
+from services.dispatch.work_order.feature import REPLIES
 from services.dispatch.work_order.work_order import order_id_of
 from tests.support.messages import a_command, an_event, answer_of, data_of, rows, sent
 from tests.unit.dispatch.builders import (

@@ -16,10 +16,10 @@ from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurrin
 from contracts.vocabulary import WRONGDOING, Kind
 from services.intake.desk_counts import desk_counts
 from services.intake.recurring import grouping_program, repository
+from services.intake.recurring.feature import GROUPING
 from services.intake.recurring.grouping import regroup
 from services.intake.recurring.grouping_program import group_all
 from services.intake.recurring.queries import get_problem, list_problems
-from services.intake.service import GROUPING
 from tests.integration.intake.district import (
     DISPATCHER,
     WORKER,

@@ -9,6 +9,7 @@ from chassis.rpc_client import RpcClient
 from contracts.naming import EVENTS_EXCHANGE
 from contracts.streams import follows
 from demo.http_client import Client
+from services.dispatch.work_order.feature import REPLIES
 from tests.support.messages import rows
 from tests.support.statements import noted_statements
 
@@ -47,7 +48,7 @@ class InlineCell(RpcClient):
         """Hand a department's message to dispatch."""
         self.messages["from the department"] += 1
         with self.running("dispatch"):
-            self._services["dispatch"].REPLIES.process(self._databases["dispatch"], [message])
+            REPLIES.process(self._databases["dispatch"], [message])
         self.deliver()
 
     def _new_events(self, source):

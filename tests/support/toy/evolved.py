@@ -11,7 +11,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.entrypoints import command_batch, event_batch, every
+from chassis.entrypoints.batches import CommandBatch, EventBatch
+from chassis.entrypoints.timers import EveryTimer
 from chassis.processing.commands import CommandProcessor, command
 from chassis.processing.events import EventProcessor, on
 from tests.support.toy.service import NAME, Bump, Bumped, Hearing, Hearings, Thing, Things, Toy, go
@@ -68,15 +69,15 @@ SECOND = CommandProcessor(NAME, [command(Bump, writing(_second), loads=_LOADS)])
 class Reader(Toy):
     """Reads both versions, writes the first: what is rolled out first."""
 
-    @command_batch
+    @CommandBatch.decorator
     def execute(self, batch: Any) -> list[bytes]:
         return FIRST.process(self.database, batch)
 
-    @event_batch
+    @EventBatch.decorator
     def receive(self, batch: Any) -> None:
         EVENTS.process(self.database, batch)
 
-    @every(seconds=0.5, eager=True)
+    @EveryTimer.decorator(seconds=0.5, eager=True)
     def replay_unknown_versions(self) -> None:
         EVENTS.replay_unknown_versions(self.database)
 
@@ -84,6 +85,6 @@ class Reader(Toy):
 class Writer(Reader):
     """Reads both, writes the second."""
 
-    @command_batch
+    @CommandBatch.decorator
     def execute(self, batch: Any) -> list[bytes]:
         return SECOND.process(self.database, batch)

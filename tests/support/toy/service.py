@@ -21,7 +21,10 @@ from chassis.data import bulk
 from chassis.data.engine import Database
 from chassis.data.store import Change, Journal, Store
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.entrypoints import DatabaseDependency, answer_queries, command_batch, event_batch, every
+from chassis.entrypoints.batches import CommandBatch, EventBatch
+from chassis.entrypoints.container import DatabaseDependency
+from chassis.entrypoints.queries import QueryEntrypoint
+from chassis.entrypoints.timers import EveryTimer
 from chassis.processing.commands import CommandProcessor, command
 from chassis.processing.events import EventProcessor, on
 from chassis.processing.queries import QueryProcessor, answer_anyone
@@ -233,21 +236,21 @@ class Toy:
     name = NAME
     database = DatabaseDependency()
 
-    @command_batch
+    @CommandBatch.decorator
     def execute(self, batch: Any) -> list[bytes]:
         _note_batch("commands", batch)
         return COMMANDS.process(self.database, batch)
 
-    @event_batch
+    @EventBatch.decorator
     def receive(self, batch: Any) -> None:
         _note_batch("events", batch)
         EVENTS.process(self.database, batch)
 
-    @answer_queries
+    @QueryEntrypoint.decorator
     def answer(self, message: Inbound) -> bytes:
         return QUERIES.process(self.database, message)
 
-    @every(seconds=float(os.environ.get("TOY_TICK_S", "3600")))
+    @EveryTimer.decorator(seconds=float(os.environ.get("TOY_TICK_S", "3600")))
     def tick(self) -> None:
         note("tick")
         raise RuntimeError("as told")

@@ -9,6 +9,7 @@ import msgspec
 
 from chassis.data.working_years import WorkingYears
 from chassis.principal import Principal, the_system
+from chassis.processing.events import on
 from chassis.refusal import NotFound, Refusal
 from chassis.working_calendar import Calendar
 from contracts.dispatch import commands as dispatch
@@ -17,6 +18,7 @@ from contracts.governance.commands import conference as governance
 from contracts.intake.commands import cases as intake
 from contracts.intake.commands import corrections
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
+from contracts.intake.events import CaseCancelled, CaseMerged
 from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
 from contracts.vocabulary import (
@@ -33,6 +35,7 @@ from services.dispatch.responsibility.matrix import Assignment, Matrix
 from services.dispatch.work_order import handlers as dispatch_handlers
 from services.dispatch.work_order import repository as orders
 from services.dispatch.work_order import routes
+from services.dispatch.work_order.corrections.handlers import case_withdrawn
 from services.dispatch.work_order.work_order import WorkOrder
 from services.governance.meeting import handlers as governance_handlers
 from services.governance.meeting import repository as conference
@@ -256,7 +259,11 @@ def _intake() -> MemoryService:
 def _dispatch() -> MemoryService:
     service = MemoryService(
         "dispatch",
-        events=dispatch_handlers.EVENTS,
+        events=(
+            *dispatch_handlers.EVENTS,
+            on(CaseMerged, dispatch_handlers.case_merged),
+            on(CaseCancelled, case_withdrawn),
+        ),
         commands=routes.COMMANDS,
         methods={
             **_MONDAY_TO_FRIDAY,

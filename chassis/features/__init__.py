@@ -1,0 +1,20 @@
+"""What a `feature.py` needs to declare its part of a service."""
+
+from chassis.features.feature import Feature
+from chassis.features.hooks import Hook
+from chassis.features.tables import NAMES_STAFF, ONLY_IDS, erased, impersonal, kept
+from chassis.features.tasks import AfterChanges, Every, ReplyQueues, WhenDue
+
+__all__ = [
+    "NAMES_STAFF",
+    "ONLY_IDS",
+    "AfterChanges",
+    "Every",
+    "Feature",
+    "Hook",
+    "ReplyQueues",
+    "WhenDue",
+    "erased",
+    "impersonal",
+    "kept",
+]

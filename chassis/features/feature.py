@@ -1,0 +1,30 @@
+"""The declaration of one feature of a service."""
+
+from collections.abc import Callable
+
+import msgspec
+
+from chassis.features.hooks import Attachment
+from chassis.features.tables import Tables
+from chassis.features.tasks import ReplyQueues, Timer
+from chassis.processing.commands import CommandRoute
+from chassis.processing.events import EventRoute
+from chassis.processing.queries import QueryRoute
+
+
+class Feature(msgspec.Struct, frozen=True, kw_only=True):
+    """Everything that one folder adds to its service.
+
+    `tables` are those that the feature owns. `hooks` say what it does when something happens in another
+    feature, such as the deletion of a person. A function of `startup_checks` raises if a setting is wrong,
+    which stops the process before it handles any message.
+    """
+
+    commands: tuple[CommandRoute, ...] = ()
+    queries: tuple[QueryRoute, ...] = ()
+    events: tuple[EventRoute, ...] = ()
+    timers: tuple[Timer, ...] = ()
+    reply_queues: tuple[ReplyQueues, ...] = ()
+    tables: tuple[Tables, ...] = ()
+    hooks: tuple[Attachment, ...] = ()
+    startup_checks: tuple[Callable[[], object], ...] = ()

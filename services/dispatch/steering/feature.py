@@ -1,0 +1,12 @@
+"""Notes on orders, supervision and duty phones."""
+
+from chassis.features import NAMES_STAFF, Every, Feature, erased, kept
+from services.dispatch.steering import handlers, queries, reminders, supervision_handlers
+
+STEERING = Feature(
+    commands=(*handlers.COMMANDS, *supervision_handlers.COMMANDS),
+    queries=queries.QUERIES,
+    events=(*handlers.EVENTS, *supervision_handlers.EVENTS),
+    timers=(Every("remind_of_supervisions", reminders.send_due, seconds=30.0),),
+    tables=(erased("supervision", "work_order_note"), kept("duty_phone", "staff_unit", why=NAMES_STAFF)),
+)

@@ -1,0 +1,50 @@
+"""Work orders 工单, their deadlines, and the messages to and from departments."""
+
+from chassis.data.engine import Database
+from chassis.features import ONLY_IDS, Every, Feature, ReplyQueues, WhenDue, erased, impersonal, kept
+from services.dispatch import metrics
+from services.dispatch.responsibility import queries as responsibility_queries
+from services.dispatch.work_order import (
+    deadline_queries,
+    desk_counts,
+    handlers,
+    queries,
+    routes,
+    timer_handlers,
+)
+from services.dispatch.work_order.replies import outcomes
+from services.dispatch.work_order.replies.handlers import ReplyProcessor
+
+REPLIES = ReplyProcessor("dispatch")
+
+
+def _count_open(database: Database) -> None:
+    """Refresh the gauges of open orders and of orders waiting for the guidance centre."""
+    metrics.show_open(queries.count_open(database))
+    metrics.show_backlog(queries.count_backlog(database))
+    metrics.show_waiting(queries.count_waiting(database))
+
+
+WORK_ORDERS = Feature(
+    commands=routes.COMMANDS,
+    queries=(*queries.QUERIES, *outcomes.QUERIES, *desk_counts.QUERIES, *deadline_queries.QUERIES),
+    events=handlers.EVENTS,
+    timers=(
+        Every("count_open", _count_open, seconds=5.0, first_only=True),
+        WhenDue("watch_the_clock", timer_handlers.run_all_due),
+    ),
+    reply_queues=(
+        ReplyQueues(
+            name="departments",
+            run=REPLIES.process,
+            find=responsibility_queries.reply_queues,
+            window=16,
+            linger_s=0.1,
+        ),
+    ),
+    tables=(
+        erased("work_order", "work_order_result", "work_order_statement", "work_order_timeline"),
+        kept("work_order_case", why=ONLY_IDS),
+        impersonal("deadline", "due", "refused_reply", "work_order_part", "work_order_told"),
+    ),
+)

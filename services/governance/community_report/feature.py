@@ -1,0 +1,10 @@
+"""The reports that communities post."""
+
+from chassis.features import Feature, kept
+from services.governance.community_report import handlers, queries
+
+COMMUNITY_REPORTS = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    tables=(kept("community_report_text"), kept("community_report", why="it is a posted document")),
+)

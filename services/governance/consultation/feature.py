@@ -1,0 +1,10 @@
+"""Consultations of households."""
+
+from chassis.features import Feature, impersonal, kept
+from services.governance.consultation import handlers, queries
+
+CONSULTATIONS = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    tables=(kept("consultation_answer"), impersonal("consultation")),
+)

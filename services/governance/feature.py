@@ -1,0 +1,11 @@
+"""What spans all kinds of decision: their record, titles, own statements and the nightly clean-up."""
+
+from chassis.features import ONLY_IDS, Every, Feature, kept
+from services import retention
+from services.governance import own_statements, titles
+
+GENERAL = Feature(
+    queries=(*own_statements.QUERIES, *titles.QUERIES),
+    timers=(Every("delete_old", retention.every_night, seconds=3600.0),),
+    tables=(kept("civic_record", why=ONLY_IDS),),
+)

@@ -1,0 +1,11 @@
+"""The money of communities, and its supervisors."""
+
+from chassis.features import Feature, kept
+from services.governance.funds import handlers, queries, supervisors
+
+FUNDS = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    events=supervisors.EVENTS,
+    tables=(kept("ledger", "supervisory_committee"),),
+)

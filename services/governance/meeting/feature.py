@@ -1,0 +1,30 @@
+"""The joint conference and its resolutions."""
+
+from chassis.data.engine import Database
+from chassis.features import NAMES_STAFF, Every, Feature, impersonal, kept
+from services.governance import metrics
+from services.governance.meeting import handlers, queries
+
+
+def _count_open(database: Database) -> None:
+    """Refresh the gauge of agenda items without a resolution."""
+    metrics.show_open(queries.count_open(database))
+
+
+MEETINGS = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    events=handlers.EVENTS,
+    timers=(Every("count_open", _count_open, seconds=5.0, first_only=True),),
+    tables=(
+        kept(
+            "agenda_timeline",
+            "certification",
+            "conference_attendance",
+            "meeting",
+            "resolution",
+            why=NAMES_STAFF,
+        ),
+        impersonal("agenda_item"),
+    ),
+)

@@ -1,0 +1,11 @@
+"""Topics that residents raise and support."""
+
+from chassis.features import Feature, kept
+from services.governance.topic import handlers, news, queries
+
+TOPICS = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    events=news.EVENTS,
+    tables=(kept("topic", "topic_support"),),
+)

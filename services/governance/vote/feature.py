@@ -1,0 +1,59 @@
+"""Votes, from the draft to the signed bundle."""
+
+from chassis.crypto.signing import signing_key
+from chassis.data.engine import Database
+from chassis.features import NAMES_STAFF, AfterChanges, Every, Feature, WhenDue, impersonal, kept
+from services.governance.vote import (
+    box_handlers,
+    box_queries,
+    casting_handlers,
+    handlers,
+    paper_handlers,
+    paper_queries,
+    queries,
+    result_handlers,
+    timers,
+)
+from services.governance.vote.bundle import queries as bundle_queries
+from services.governance.vote.bundle import timers as bundle_timers
+from services.governance.vote.late_papers import handlers as late_papers_handlers
+
+
+def _sign_bundles(database: Database) -> None:
+    """Sign the bundle of every vote that was counted."""
+    bundle_timers.sign_all(database, signing_key())
+
+
+VOTES = Feature(
+    commands=(
+        *handlers.COMMANDS,
+        *casting_handlers.COMMANDS,
+        *paper_handlers.COMMANDS,
+        *late_papers_handlers.COMMANDS,
+        *result_handlers.COMMANDS,
+        *box_handlers.COMMANDS,
+    ),
+    queries=(*queries.QUERIES, *bundle_queries.QUERIES, *paper_queries.QUERIES, *box_queries.QUERIES),
+    events=handlers.EVENTS,
+    timers=(
+        WhenDue("run_votes", timers.run_all),
+        Every("remind_of_counts", timers.remind_all, seconds=60.0),
+        AfterChanges("sign_bundles", _sign_bundles, seconds=1.0),
+        AfterChanges("sweep_ballot_boxes", timers.sweep_boxes, seconds=5.0),
+    ),
+    tables=(
+        kept("late_papers", "open_ballot", "polling", "roll_entry"),
+        kept(
+            "bundle_part",
+            "mandate",
+            "objection",
+            "paper_slip",
+            "participation",
+            "vote",
+            why="a published result must stay open to checking",
+        ),
+        kept("hand_in_correction", "hand_out", "vote_correction", "vote_timeline", why=NAMES_STAFF),
+        impersonal("ballot", "ballot_box", "bundle", "roll"),
+    ),
+    startup_checks=(signing_key,),
+)

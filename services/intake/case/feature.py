@@ -1,0 +1,48 @@
+"""Cases from report 上报 to archive 归档."""
+
+from chassis.data.engine import Database
+from chassis.features import ONLY_IDS, Every, Feature, WhenDue, erased, impersonal, kept
+from services.intake import metrics
+from services.intake.case import (
+    danger_handlers,
+    danger_timers,
+    handlers,
+    queries,
+    reorganisation_handlers,
+    timers,
+)
+from services.intake.case.lists import own_reports, workload
+
+OPEN_CASES = metrics.OpenCases()
+
+
+def _escalate(database: Database) -> None:
+    """Wake the duty list for unsigned dangers, and the dispatchers for unheard recordings."""
+    danger_timers.escalate_all(database)
+    danger_timers.call_all_listeners(database)
+
+
+def _show_open_cases(database: Database) -> None:
+    """Refresh the gauge of open cases."""
+    OPEN_CASES.show(queries.open_by_state(database))
+
+
+CASES = Feature(
+    commands=(*handlers.COMMANDS, *danger_handlers.COMMANDS),
+    queries=(*queries.QUERIES, *workload.QUERIES, *danger_handlers.QUERIES, *own_reports.QUERIES),
+    events=handlers.EVENTS,
+    timers=(
+        WhenDue("archive_rested", timers.archive_all_due),
+        WhenDue("confirm_dangers", danger_timers.confirm_all_overdue),
+        WhenDue("escalate", _escalate),
+        WhenDue("move_cases", reorganisation_handlers.move_all),
+        Every("sum_up_week", workload.publish_weekly_summary, seconds=600.0),
+        Every("adopt_orphans", timers.adopt_all_orphans, seconds=600.0, eager=True, exclusive=True),
+        Every("show_open_cases", _show_open_cases, seconds=5.0, first_only=True),
+    ),
+    tables=(
+        erased("cases", "case_timeline", "case_words"),
+        kept("case_supporter", why=ONLY_IDS),
+        impersonal("case_number", "case_salt", "case_seal", "case_wait", "summed_week", "used_photo"),
+    ),
+)

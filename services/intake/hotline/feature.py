@@ -1,0 +1,27 @@
+"""Questions answered on the spot, the city's tickets and historical cases."""
+
+from chassis.features import NAMES_STAFF, Feature, erased, impersonal, kept
+from services.intake.hotline import columns, dangers, history, progress, questions, tickets
+
+HOTLINE = Feature(
+    commands=(
+        *questions.COMMANDS,
+        *tickets.COMMANDS,
+        *dangers.COMMANDS,
+        *columns.COMMANDS,
+        *history.COMMANDS,
+    ),
+    queries=(
+        *questions.QUERIES,
+        *tickets.QUERIES,
+        *dangers.QUERIES,
+        *progress.QUERIES,
+        *columns.QUERIES,
+        *history.QUERIES,
+    ),
+    tables=(
+        erased("answered_question", "historical_case", "ticket_danger"),
+        kept("history_import", why=NAMES_STAFF),
+        impersonal("city_ticket", "column_mapping"),
+    ),
+)

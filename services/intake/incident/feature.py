@@ -1,0 +1,31 @@
+"""Incidents, and the answers to the reports that were merged."""
+
+from chassis.features import AfterChanges, Feature, WhenDue, erased, kept
+from services.intake.incident.answers import handlers as answer_handlers
+from services.intake.incident.joining import handlers as joining_handlers
+from services.intake.incident.overview import handlers as overview_handlers
+from services.intake.incident.running import handlers as running_handlers
+from services.intake.incident.running.proposals import propose_all
+from services.intake.incident.running.timers import advance_all
+
+INCIDENTS = Feature(
+    commands=(
+        *running_handlers.COMMANDS,
+        *joining_handlers.COMMANDS,
+        *answer_handlers.COMMANDS,
+        *overview_handlers.COMMANDS,
+    ),
+    queries=(
+        *running_handlers.QUERIES,
+        *joining_handlers.QUERIES,
+        *answer_handlers.QUERIES,
+        *overview_handlers.QUERIES,
+    ),
+    timers=(
+        WhenDue("run_incidents", advance_all),
+        AfterChanges("propose_incidents", propose_all, seconds=5.0, max_interval_s=15.0),
+        AfterChanges("join_incidents", joining_handlers.tick, seconds=2.0),
+        AfterChanges("ask_households", answer_handlers.tick, seconds=3.0),
+    ),
+    tables=(erased("incident", "incident_log", "shared_result"), kept("merged_answer")),
+)

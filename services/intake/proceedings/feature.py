@@ -1,0 +1,30 @@
+"""Applications, mediations and petitions."""
+
+from chassis.data.engine import Database
+from chassis.features import Feature, WhenDue, impersonal
+from services.intake.case import timers as case_timers
+from services.intake.proceedings import handlers
+from services.intake.proceedings.application import handlers as application_handlers
+from services.intake.proceedings.common import persons
+from services.intake.proceedings.mediation import handlers as mediation_handlers
+from services.intake.proceedings.petition import handlers as petition_handlers
+from services.intake.proceedings.petition.reminders import remind_of_notices
+
+
+def _watch_limits(database: Database) -> None:
+    """Send reminders of time limits, and cancel cases whose reporter has not answered in time."""
+    case_timers.enforce_all_limits(database)
+    remind_of_notices(database)
+
+
+PROCEEDINGS = Feature(
+    commands=(
+        *handlers.COMMANDS,
+        *application_handlers.COMMANDS,
+        *mediation_handlers.COMMANDS,
+        *petition_handlers.COMMANDS,
+    ),
+    queries=(*handlers.QUERIES, *application_handlers.QUERIES, *petition_handlers.QUERIES, *persons.QUERIES),
+    timers=(WhenDue("watch_limits", _watch_limits),),
+    tables=(impersonal("catalogue_item"),),
+)

@@ -1,0 +1,15 @@
+"""Recurring problems."""
+
+from chassis.features import Every, Feature, impersonal, kept
+from chassis.jobs.child_process import ChildProcess
+from services.intake.recurring import handlers, queries
+from services.intake.recurring.repository import is_outdated
+
+GROUPING = ChildProcess("services.intake.recurring.grouping_program", is_outdated)
+
+RECURRING = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    timers=(Every("group_cases", GROUPING.tick, seconds=60.0, exclusive=True),),
+    tables=(kept("recurring_problem"), impersonal("recurring_grouping")),
+)

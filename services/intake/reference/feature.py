@@ -1,0 +1,13 @@
+"""Intake's copy of registry's reference data."""
+
+from chassis.features import NAMES_STAFF, Feature, impersonal, kept
+from services.intake.reference import handlers, queries
+
+REFERENCE = Feature(
+    queries=queries.QUERIES,
+    events=handlers.EVENTS,
+    tables=(
+        kept("public_categories", why=NAMES_STAFF),
+        impersonal("categories", "departments", "grid_change", "places", "working_hours", "working_year"),
+    ),
+)

@@ -1,0 +1,10 @@
+"""Ready replies of staff."""
+
+from chassis.features import NAMES_STAFF, Feature, kept
+from services.intake.reply import replies
+
+REPLIES = Feature(
+    commands=replies.COMMANDS,
+    queries=replies.QUERIES,
+    tables=(kept("ready_reply", why=NAMES_STAFF),),
+)

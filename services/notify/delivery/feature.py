@@ -1,0 +1,12 @@
+"""People's preferences, and the deliveries that registry is asked to send."""
+
+from chassis.features import ONLY_IDS, Every, Feature, erased, kept
+from services.notify.delivery import handlers, preferences
+
+DELIVERY = Feature(
+    commands=preferences.COMMANDS,
+    queries=preferences.QUERIES,
+    events=handlers.EVENTS,
+    timers=(Every("hand_over_deliveries", handlers.hand_over, seconds=2.0),),
+    tables=(erased("planned_delivery", "preference"), kept("reach", why=ONLY_IDS)),
+)

@@ -1,0 +1,13 @@
+"""Messages 通知 to people, made from the events of the other services."""
+
+from chassis.features import ONLY_IDS, Every, Feature, erased, impersonal, kept
+from services import retention
+from services.notify.message import community_handlers, handlers, matter_handlers, queries, vote_handlers
+
+MESSAGES = Feature(
+    commands=handlers.COMMANDS,
+    queries=queries.QUERIES,
+    events=(*handlers.EVENTS, *vote_handlers.EVENTS, *community_handlers.EVENTS, *matter_handlers.EVENTS),
+    timers=(Every("delete_old", retention.every_night, seconds=3600.0),),
+    tables=(erased("message"), kept("case_circle", why=ONLY_IDS), impersonal("case_subject")),
+)

@@ -1,0 +1,44 @@
+"""Text messages, e-mails and the other channels to people."""
+
+from functools import partial
+
+from chassis.features import ONLY_IDS, Every, Feature, erased, kept
+from services.registry.messaging import contact_queries, preview, sender, trial
+from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.settings import any_configured, configured
+from services.registry.messaging.delivery.startup import check_delivery_settings
+from services.registry.messaging.notices import handlers as notice_handlers
+
+
+def _declare_sender(name: str, channel: Channel, *, seconds: float) -> Every:
+    """Return the timer that sends a channel's due messages, if the channel is configured."""
+    send = partial(sender.send_due, channel=channel, every_s=seconds)
+    return Every(name, send, seconds=seconds, exclusive=True, only_if=partial(configured, channel))
+
+
+MESSAGING = Feature(
+    queries=(*trial.QUERIES, *contact_queries.QUERIES, *preview.QUERIES),
+    events=notice_handlers.EVENTS,
+    timers=(
+        _declare_sender("send_text_messages", Channel.SMS, seconds=1.0),
+        _declare_sender("send_emails", Channel.EMAIL, seconds=2.0),
+        _declare_sender("send_wechat_messages", Channel.WECHAT, seconds=2.0),
+        _declare_sender("send_wecom_messages", Channel.WECOM, seconds=2.0),
+        _declare_sender("forward_messages", Channel.WEBHOOK, seconds=2.0),
+        Every(
+            "mark_overdue_deliveries",
+            sender.mark_overdue,
+            seconds=2.0,
+            exclusive=True,
+            only_if=any_configured,
+        ),
+        Every(
+            "measure_delivery_failures", sender.measure_failures, seconds=10.0, eager=True, first_only=True
+        ),
+        Every("tell_reach", notice_handlers.publish_reach_changes, seconds=20.0, eager=True),
+        Every("follow_up_deliveries", sender.follow_up, seconds=sender.FOLLOW_UP_S, exclusive=True),
+        Every("forget_old_deliveries", sender.forget_old, seconds=3600.0),
+    ),
+    tables=(erased("contact", "delivery"), kept("reach", why=ONLY_IDS)),
+    startup_checks=(check_delivery_settings,),
+)
