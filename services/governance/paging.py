@@ -1,10 +1,13 @@
 """Cursor paging of lists, newest first, optionally filtered by community. Pure."""
 
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
+import sqlalchemy as sa
+
 from chassis.cursors import Cursors
+from chassis.data.sql import Query
 from chassis.refusal import Invalid
 
 LARGEST_PAGE = 100
@@ -28,16 +31,21 @@ def checked_limit(limit: int) -> int:
     return limit
 
 
-def page_clause(time: str, key: str = "id") -> str:
-    """Return the conditions, the order and the limit of a query for a page, sorted by `time`."""
-    return (
-        "(%(community)s::text IS NULL OR community = %(community)s) "
-        f"AND (%(at)s::timestamptz IS NULL OR ({time}, {key}) < (%(at)s, %(id)s)) "
-        f"ORDER BY {time} DESC, {key} DESC LIMIT %(limit)s"
-    )
+def select_page(
+    query: Query,
+    time: sa.Column[datetime],
+    *,
+    community: str | None,
+    behind: Cursor | None,
+    limit: int,
+) -> Query:
+    """Restrict a query to one page, sorted by the column `time` and then by its table's primary key.
 
-
-def parameters(community: str | None, behind: Cursor | None, limit: int) -> dict[str, Any]:
-    """Return the parameters of `page_clause`. One extra row tells whether there is a next page."""
-    at, last = (None, None) if behind is None else behind
-    return {"community": community, "at": at, "id": last, "limit": limit + 1}
+    The page has one extra row, which shows whether there is a next page.
+    """
+    (key,) = time.table.primary_key
+    if community is not None:
+        query = query.where(time.table.c.community == community)
+    if behind is not None:
+        query = query.where(sa.tuple_(time, key) < (behind.at, behind.id))
+    return query.order_by(time.desc(), key.desc()).limit(limit + 1)

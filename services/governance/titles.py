@@ -1,13 +1,14 @@
 """The query for the titles that messages about matters begin with."""
 
-from chassis.data import direct
+import sqlalchemy as sa
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.governance.queries import GetMatterTitles
 from contracts.governance.views.topics import MatterTitles
 
-_TITLES = """
+_TITLES = sa.text("""
 SELECT id, title FROM (
     SELECT id, title FROM topic
     UNION ALL SELECT id, title FROM consultation
@@ -15,14 +16,14 @@ SELECT id, title FROM (
     UNION ALL SELECT id, title FROM meeting
     UNION ALL SELECT id, CASE WHEN length(text) > 40 THEN left(text, 40) || '…' ELSE text END
     FROM committee_task
-) AS matter WHERE id = ANY(%(ids)s)
-"""
+) AS matter WHERE id = ANY(:ids)
+""")
 
 
 def matter_titles(database: Database, _principal: Principal, query: GetMatterTitles) -> MatterTitles:
     """Return the titles of those matters that exist; a task goes by the beginning of its text."""
     with database.reading() as connection:
-        return MatterTitles(titles=dict(direct.rows(connection, _TITLES, {"ids": list(query.ids)})))
+        return MatterTitles(titles=dict(connection.execute(_TITLES, {"ids": list(query.ids)}).all()))
 
 
 QUERIES = (answer(GetMatterTitles, matter_titles),)

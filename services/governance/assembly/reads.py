@@ -12,13 +12,13 @@ from contracts.governance.views.assemblies import (
     AssemblyView,
     PointView,
 )
+from services.governance import paging
 from services.governance.assembly.assembly import AgendaPoint, Assembly
 from services.governance.assembly.deciding import doubted_subjects
 from services.governance.assembly.repository import Assemblies
 from services.governance.decided_work import reads as work_reads
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
 
-_PAGE = f"WHERE {page_clause('convened_at')}"
 _ALIKE = tuple(name for name in AssemblySummary.__struct_fields__ if name != "assembly_id")
 _OF_POINT = tuple(
     name for name in PointView.__struct_fields__ if name not in {"point_id", "doubted_subjects"}
@@ -27,7 +27,10 @@ _OF_POINT = tuple(
 
 def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> AssemblyPage:
     """Return a page of assemblies, newest first."""
-    found = Assemblies.read(connection, _PAGE, parameters(community, behind, limit))
+    query = paging.select_page(
+        Assemblies.select(), Assemblies.table.c.convened_at, community=community, behind=behind, limit=limit
+    )
+    found = Assemblies.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
     return AssemblyPage(
         items=tuple(AssemblySummary(**_summary_fields(each)) for each in items), next_cursor=next_cursor

@@ -1,8 +1,10 @@
 """Queries for the posted reports, and for governance's part of a draft."""
 
-from chassis.data import direct
+import sqlalchemy as sa
+
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values
 from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -11,30 +13,31 @@ from contracts.governance.views.community_reports import CivicSummary, Community
 from contracts.vocabulary import Role
 from services.governance.authority import authorize
 from services.governance.community_report.report import period_of
-from services.governance.community_report.repository import DraftTexts, Reports
-from services.governance.funds.queries import statements
+from services.governance.community_report.repository import DraftTexts, Reports, report
+from services.governance.funds.reads import list_statements
 
-_OURS = "community = %(community)s"
-_IN_PERIOD = "<@ tstzrange(%(begin)s, %(end)s)"
-_COUNTS = f"""
+_COUNTS = sa.text("""
 SELECT
-    (SELECT count(*) FROM consultation WHERE {_OURS} AND reason IS NULL AND asked_at {_IN_PERIOD})
+    (SELECT count(*) FROM consultation
+     WHERE community = :community AND reason IS NULL AND asked_at <@ tstzrange(:begin, :end))
         AS consultations,
-    (SELECT count(*) FROM hearing WHERE {_OURS} AND closed_at {_IN_PERIOD})
-        + (SELECT count(*) FROM small_hearing WHERE {_OURS} AND state = 'recorded' AND held_at {_IN_PERIOD})
+    (SELECT count(*) FROM hearing WHERE community = :community AND closed_at <@ tstzrange(:begin, :end))
+        + (SELECT count(*) FROM small_hearing
+           WHERE community = :community AND state = 'recorded' AND held_at <@ tstzrange(:begin, :end))
         AS hearings,
     count(*) AS work_decided, count(*) FILTER (WHERE case_state IN ('closed', 'archived')) AS work_done
-FROM work_item WHERE {_OURS} AND certified_at {_IN_PERIOD}
-"""  # noqa: S608 - constants, as below
-_DECISIONS = f"""
+FROM work_item WHERE community = :community AND certified_at <@ tstzrange(:begin, :end)
+""")
+_DECISIONS = sa.text("""
 SELECT kind, title, state FROM (
     SELECT 'vote' AS kind, title, state, coalesce(published_at, closes_at) AS at, community FROM vote
     UNION ALL SELECT 'assembly', title, state, held_at, community FROM assembly
 ) AS decision
-WHERE {_OURS} AND state IN ('published', 'certified', 'rejected', 'failed_quorum') AND at {_IN_PERIOD}
+WHERE community = :community AND state IN ('published', 'certified', 'rejected', 'failed_quorum')
+AND at <@ tstzrange(:begin, :end)
 ORDER BY at
-"""  # noqa: S608
-_OF_DRAFT = f"WHERE {_OURS} AND year = %(year)s AND quarter = %(quarter)s"
+""")
+_OF_DRAFT = "WHERE community = %(community)s AND year = %(year)s AND quarter = %(quarter)s"
 
 
 def civic_summary(database: Database, principal: Principal, query: GetCivicSummary) -> CivicSummary:
@@ -42,24 +45,27 @@ def civic_summary(database: Database, principal: Principal, query: GetCivicSumma
     authorize(principal, query.code, Role.COMMITTEE, Role.CLERK)
     with database.snapshot() as connection:
         since, until = period_of(query.year, query.quarter, today=local_day(cell_now(connection)))
-        given = {"community": query.code, "begin": first_moment(since), "end": first_moment(until)}
+        params = {"community": query.code, "begin": first_moment(since), "end": first_moment(until)}
         draft = {"community": query.code, "year": query.year, "quarter": query.quarter}
         return CivicSummary(
             since=since,
             until=until,
             texts={each.subject: each.text for each in DraftTexts.read(connection, _OF_DRAFT, draft)},
-            counts=direct.records(connection, _COUNTS, given)[0],
-            decisions=tuple(direct.values(connection, ReportedDecision, _DECISIONS, given)),
-            funds=statements(connection, query.code, since=since, until=until),
+            counts=connection.execute(_COUNTS, params).one()._asdict(),
+            decisions=tuple(fetch_values(connection, ReportedDecision, _DECISIONS, params)),
+            funds=list_statements(connection, query.code, since=since, until=until),
         )
 
 
 def community_reports(database: Database, query: ListCommunityReports) -> CommunityReports:
     """Return a community's posted reports, or all that are on display."""
-    condition = _OURS if query.community else "posted_until > %(now)s"
+    newest = Reports.select().order_by(report.c.posted_at.desc(), report.c.report_id)
     with database.reading() as connection:
-        given = {"community": query.community, "now": cell_now(connection)}
-        found = Reports.read(connection, f"WHERE {condition} ORDER BY posted_at DESC, report_id", given)
+        if query.community:
+            condition = report.c.community == query.community
+        else:
+            condition = report.c.posted_until > cell_now(connection)
+        found = Reports.fetch(connection, newest.where(condition))
     return CommunityReports(items=tuple(found))
 
 

@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Sequence
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -19,12 +19,12 @@ from services.governance import paging
 from services.governance.authority import actor
 from services.governance.consultation.consultation import Consultation
 from services.governance.consultation.repository import Answers, Consultations
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
 
-_COUNTS = """
+_COUNTS = sa.text("""
 SELECT consultation_id, option, count(*), count(*) FILTER (WHERE at_door) FROM consultation_answer
-WHERE consultation_id = ANY(%(ids)s) AND option IS NOT NULL GROUP BY consultation_id, option
-"""
+WHERE consultation_id = ANY(:ids) AND option IS NOT NULL GROUP BY consultation_id, option
+""")
 _ANSWERS = "WHERE consultation_id = %(id)s AND option IS NOT NULL ORDER BY household"
 _ALIKE = ("community", "topic_id", "title", "text", "places", "asked_at", "closes_at", "reason", "amendments")
 
@@ -32,9 +32,15 @@ _ALIKE = ("community", "topic_id", "title", "text", "places", "asked_at", "close
 def list_consultations(database: Database, query: ListConsultations) -> views.ConsultationPage:
     """Return a page of consultations, newest first. Raises: Invalid, MalformedCursor."""
     behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    page = paging.select_page(
+        Consultations.select(),
+        Consultations.table.c.asked_at,
+        community=query.community,
+        behind=behind,
+        limit=limit,
+    )
     with database.reading() as connection:
-        given = parameters(query.community, behind, limit)
-        found = Consultations.read(connection, f"WHERE {page_clause('asked_at')}", given)
+        found = Consultations.fetch(connection, page)
         items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.asked_at, last.id))
         return views.ConsultationPage(items=_views(connection, items), next_cursor=next_cursor)
 
@@ -80,7 +86,7 @@ def _find(connection: Connection, consultation_id: UUID) -> Consultation:
 
 def _views(connection: Connection, found: Sequence[Consultation]) -> tuple[views.ConsultationView, ...]:
     chosen, at_door = Counter[tuple[UUID, int]](), Counter[UUID]()
-    for key, option, count, entered in direct.rows(connection, _COUNTS, {"ids": [each.id for each in found]}):
+    for key, option, count, entered in connection.execute(_COUNTS, {"ids": [each.id for each in found]}):
         chosen[key, option] = count
         at_door[key] += entered
     now = cell_now(connection)

@@ -4,41 +4,45 @@ import re
 from collections.abc import Sequence
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from contracts.governance.views.assemblies import WorkOfCases, WorkPage, WorkView
-from services.governance.decided_work.repository import WorkItems
+from services.governance import paging
+from services.governance.decided_work.repository import WorkItems, work_item
 from services.governance.decided_work.work import Origin, WorkItem
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
 
-_PAGE = f"WHERE {page_clause('certified_at', 'case_id')}"
 _OF = "WHERE origin_id = ANY(%(origins)s) ORDER BY certified_at, case_id"
 _MOST_FOUND = 20
-_CONTAINING = """
-WHERE (%(community)s::text IS NULL OR community = %(community)s) AND text ILIKE ALL (%(patterns)s)
-ORDER BY certified_at DESC, case_id DESC LIMIT %(limit)s
-"""
 # Letters and digits only, so that no word has a special meaning in a pattern.
 _WORD = re.compile(r"[^\W_]+")
-_ASSEMBLIES = """
+_ASSEMBLIES = sa.text("""
 SELECT point.id, assembly.id FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid)
-WHERE point.id = ANY(%(points)s)
-"""
+WHERE point.id = ANY(:points)
+""")
 
 
 def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> WorkPage:
     """Return a page of decided work, newest first."""
-    found = WorkItems.read(connection, _PAGE, parameters(community, behind, limit))
+    query = paging.select_page(
+        WorkItems.select(), work_item.c.certified_at, community=community, behind=behind, limit=limit
+    )
+    found = WorkItems.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.certified_at, last.case_id))
     return WorkPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
 
 
 def containing(connection: Connection, search: str, *, community: str | None) -> tuple[WorkView, ...]:
     """Return the newest work whose text has every word of a search."""
-    patterns = [f"%{word}%" for word in _WORD.findall(search)]
-    given = {"community": community, "patterns": patterns, "limit": _MOST_FOUND}
-    return tuple(map(view_of, WorkItems.read(connection, _CONTAINING, given))) if patterns else ()
+    matches = [work_item.c.text.ilike(f"%{word}%") for word in _WORD.findall(search)]
+    if not matches:
+        return ()
+    query = WorkItems.select().where(*matches)
+    if community is not None:
+        query = query.where(work_item.c.community == community)
+    newest = query.order_by(work_item.c.certified_at.desc(), work_item.c.case_id.desc()).limit(_MOST_FOUND)
+    return tuple(map(view_of, WorkItems.fetch(connection, newest)))
 
 
 def for_decisions(connection: Connection, origins: Sequence[UUID]) -> tuple[WorkView, ...]:
@@ -50,7 +54,7 @@ def for_cases(connection: Connection, case_ids: Sequence[UUID]) -> WorkOfCases:
     """Return the work behind those of these cases that have any."""
     items = WorkItems.find(connection, case_ids).values()
     points = [each.origin_id for each in items if each.origin is Origin.ASSEMBLY]
-    assemblies = direct.rows(connection, _ASSEMBLIES, {"points": points}) if points else []
+    assemblies = connection.execute(_ASSEMBLIES, {"points": points}).all() if points else []
     return WorkOfCases(items=tuple(map(view_of, items)), assemblies=dict(assemblies))
 
 

@@ -28,9 +28,6 @@ election = sa.Table(
     sa.Index("election_running", "community", unique=True, postgresql_where=sa.text(_RUNNING)),
 )
 
-_LATEST = (
-    "WHERE %(community)s::text IS NULL OR community = %(community)s ORDER BY formed_at DESC, id LIMIT 100"
-)
 _OF_MEMBER = """
 WHERE members @> jsonb_build_array(jsonb_build_object('person_id', %(person)s::text, 'left_at', null))
 ORDER BY formed_at DESC, id LIMIT 100
@@ -49,7 +46,10 @@ class Elections(TableStore[UUID, Election], table=election, lock="UPDATE"):
 
 def latest(connection: sa.Connection, community: str | None) -> list[Election]:
     """Return the latest elections of a community or of the district, newest first."""
-    return Elections.read(connection, _LATEST, {"community": community})
+    query = Elections.select().order_by(election.c.formed_at.desc(), election.c.id).limit(100)
+    if community is not None:
+        query = query.where(election.c.community == community)
+    return Elections.fetch(connection, query)
 
 
 def of_member(connection: sa.Connection, person_id: UUID) -> list[Election]:

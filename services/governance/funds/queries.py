@@ -4,10 +4,9 @@ from datetime import date
 from typing import Any, NamedTuple
 
 import msgspec
-from sqlalchemy import Connection
+from sqlalchemy import Connection, RowMapping
 
 from chassis.cursors import Cursors
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
@@ -15,56 +14,15 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.governance.queries import GetAccounts, GetBooks, ListBalances
-from contracts.governance.views.funds import Accounts, Balance, Balances, FundStatement, LedgerLine, TaskMoney
+from contracts.governance.views.funds import Accounts, Balances, LedgerLine, TaskMoney
 from contracts.vocabulary import Role
 from services.governance import paging
+from services.governance.funds import reads
 from services.governance.funds.supervisors import supervises
 from services.governance.reference.reorganisations import is_known
 from services.governance.task.repository import Tasks
 
 _YEARS = range(2000, 2100)
-_IN_YEAR = "day >= %(since)s AND day < %(until)s"
-_IS_BUDGET = f"{_IN_YEAR} AND kind IN ('budget', 'reorganisation') AND fund <> 'task'"
-_BALANCES = f"""
-SELECT holder AS community, coalesce(sum(amount_fen) FILTER (WHERE {_IS_BUDGET}), 0)::bigint AS budget_fen,
-       sum(amount_fen)::bigint AS balance_fen
-FROM posting WHERE holder NOT LIKE '%%:%%' GROUP BY holder ORDER BY holder
-"""  # noqa: S608 - constants, as below
-_OUTSIDE = """
-SELECT coalesce(-sum(amount_fen) FILTER (WHERE holder <> 'outside:payees'), 0)::bigint,
-       coalesce(sum(amount_fen) FILTER (WHERE holder = 'outside:payees'), 0)::bigint
-FROM posting WHERE holder LIKE '%%:%%'
-"""
-_BUDGET = f"""
-SELECT coalesce(sum(amount_fen), 0)::bigint,
-       coalesce(sum(amount_fen) FILTER (WHERE fund = 'party'), 0)::bigint
-FROM posting WHERE holder = %(community)s AND {_IS_BUDGET}
-"""  # noqa: S608
-# A reversal is taken off the side of the entry that it reverses.
-_IS_RECEIVED = "(amount_fen > 0) = (reverses IS NULL)"
-_STATEMENT = f"""
-SELECT fund, coalesce(sum(amount_fen) FILTER (WHERE day < %(since)s), 0)::bigint AS opening_fen,
-       coalesce(sum(amount_fen) FILTER (WHERE {_IN_YEAR} AND {_IS_RECEIVED}), 0)::bigint AS received_fen,
-       coalesce(-sum(amount_fen) FILTER (WHERE {_IN_YEAR} AND NOT ({_IS_RECEIVED})), 0)::bigint AS paid_fen,
-       coalesce(sum(amount_fen) FILTER (WHERE day < %(until)s), 0)::bigint AS closing_fen
-FROM unnest(ARRAY['work', 'party', 'task']) WITH ORDINALITY AS funds (fund, rank)
-LEFT JOIN (SELECT * FROM posting WHERE holder = %(community)s) AS own USING (fund)
-GROUP BY fund, rank ORDER BY rank
-"""  # noqa: S608
-_STANDS = "NOT EXISTS (SELECT FROM ledger later WHERE later.reverses = posting.entry_id)"
-_OF_TASKS = f"""
-SELECT task_id, day, sum(amount_fen)::bigint,
-       coalesce(sum(amount_fen) FILTER (WHERE kind = 'arrival' AND reverses IS NULL AND {_STANDS}), 0)::bigint
-FROM posting WHERE task_id = ANY(%(ids)s) AND holder NOT LIKE '%%:%%' GROUP BY 1, 2
-"""  # noqa: S608
-_LINES = f"""
-SELECT position, entry_id, day, kind, fund, amount_fen, purpose, payee, to_person, document, reverses,
-       CASE WHEN other NOT LIKE 'outside:%%' THEN replace(other, 'department:', '') END AS other,
-       NOT {_STANDS} AS is_reversed
-FROM posting WHERE holder = %(community)s AND {_IN_YEAR}
-AND (%(behind)s::bigint IS NULL OR position < %(behind)s)
-ORDER BY position DESC LIMIT %(limit)s
-"""  # noqa: S608
 _MASKED = dict.fromkeys(("purpose", "payee", "document"))
 
 
@@ -81,9 +39,9 @@ def balances(database: Database, _query: ListBalances) -> Balances:
     """Return each community's balance, and the totals received and paid."""
     with database.snapshot() as connection:
         year = local_day(cell_now(connection)).year
-        ((received, paid),) = direct.rows(connection, _OUTSIDE, {})
-        items = direct.values(connection, Balance, _BALANCES, _year_bounds(year))
-    return Balances(year=year, received_fen=received, paid_fen=paid, items=tuple(items))
+        received, paid = reads.sum_received_and_paid(connection)
+        items = reads.list_balances(connection, **_year_bounds(year))
+    return Balances(year=year, received_fen=received, paid_fen=paid, items=items)
 
 
 def accounts(database: Database, query: GetAccounts) -> Accounts:
@@ -104,14 +62,6 @@ def books(database: Database, principal: Principal, query: GetBooks) -> Accounts
     return _load_accounts(database, query, masked=False)
 
 
-def statements(
-    connection: Connection, community: str, *, since: date, until: date
-) -> tuple[FundStatement, ...]:
-    """Return a community's funds from `since` up to, not including, `until`."""
-    given = {"community": community, "since": since, "until": until}
-    return tuple(direct.values(connection, FundStatement, _STATEMENT, given))
-
-
 def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
     """Load a community's accounts; if `masked` is true, hide the details of payments to individuals."""
     behind, limit = _CURSORS.decode(query.cursor), paging.checked_limit(query.limit)
@@ -122,13 +72,12 @@ def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked:
         year = query.year or today.year
         if year not in _YEARS:
             raise Invalid(f"from {_YEARS[0]} to {_YEARS[-1]}", field="year")
-        given = {"community": query.code, **_year_bounds(year)}
-        ((budget, party),) = direct.rows(connection, _BUDGET, given)
-        funds = statements(connection, query.code, **_year_bounds(year))
+        bounds = _year_bounds(year)
+        budget, party = reads.sum_budget(connection, query.code, **bounds)
+        funds = reads.list_statements(connection, query.code, **bounds)
         tasks = _load_funded_tasks(connection, query.code, year, today)
-        rows = direct.records(
-            connection, _LINES, {**given, "behind": behind and behind.position, "limit": limit + 1}
-        )
+        position = None if behind is None else behind.position
+        rows = reads.list_lines(connection, query.code, **bounds, before=position, limit=limit + 1)
     lines, next_cursor = _CURSORS.page(rows, limit, lambda last: _Cursor(last["position"]))
     due = [(each, on_time) for each, on_time in tasks if each.funding_on.year == year]
     return Accounts(
@@ -152,7 +101,7 @@ def _load_funded_tasks(
     clause = "WHERE community = %(community)s AND funding_fen > 0 ORDER BY proposed_at DESC, id"
     tasks = Tasks.read(connection, clause, {"community": community})
     days: dict[Any, list[tuple[date, int, int]]] = {each.id: [] for each in tasks}
-    for task_id, day, left, arrived in direct.rows(connection, _OF_TASKS, {"ids": list(days)}):
+    for task_id, day, left, arrived in reads.sum_task_money_by_day(connection, list(days)):
         days[task_id].append((day, left, arrived))
     found = []
     for task in tasks:
@@ -175,8 +124,9 @@ def _load_funded_tasks(
     return found
 
 
-def _ledger_line(row: dict[str, Any], *, masked: bool) -> LedgerLine:
-    return msgspec.convert(row | (_MASKED if masked and row["to_person"] else {}), LedgerLine)
+def _ledger_line(row: RowMapping, *, masked: bool) -> LedgerLine:
+    line = msgspec.convert(row, LedgerLine)
+    return msgspec.structs.replace(line, **_MASKED) if masked and row["to_person"] else line
 
 
 def _year_bounds(year: int) -> dict[str, date]:

@@ -3,16 +3,18 @@
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import fetch_values
 from contracts.governance.views import hearings as views
 from contracts.governance.views.hearings import HearingState as State
 from contracts.governance.views.topics import TopicState
+from services.governance import paging
 from services.governance.decided_work import reads as work_reads
 from services.governance.hearing.hearing import Hearing, Minutes, Registration
 from services.governance.hearing.repository import Hearings, Registrations
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
 from services.governance.topic.repository import Topics
 
 _AFTER_SIGNING = frozenset(
@@ -49,24 +51,27 @@ _ALIKE = (
     "earlier_venues",
     "earlier_titles",
 )
-_LINE = """
-SELECT h.id AS hearing_id, h.topic_id, h.community, h.title, h.state, h.sitting, h.seats, h.noticed_at,
-       h.held_at, h.opened_at, h.venue, h.registration_until, h.drafted_at,
-       (SELECT count(*) FROM hearing_registration r WHERE r.hearing_id = h.id AND r.withdrawn_at IS NULL)
-           AS registered,
-       (SELECT count(*) FROM hearing_registration r WHERE r.hearing_id = h.id AND r.present) AS present
-FROM hearing h
-"""
-_STEPS = "SELECT at, step, state FROM civic_record WHERE about = %(hearing_id)s ORDER BY position"
-_PAGE = f"{_LINE} WHERE (h.noticed_at IS NOT NULL) = %(published)s AND {page_clause('h.drafted_at', 'h.id')}"
+_hearing, _registration = Hearings.table.c, Registrations.table.c
+_HEAD_COUNT = sa.select(sa.func.count()).where(_registration.hearing_id == _hearing.id)
+_SUMMARIES = sa.select(
+    _hearing.id.label("hearing_id"),
+    *_hearing["topic_id", "community", "title", "state", "sitting", "seats", "noticed_at"],
+    *_hearing["held_at", "opened_at", "venue", "registration_until", "drafted_at"],
+    _HEAD_COUNT.where(_registration.withdrawn_at.is_(None)).label("registered"),
+    _HEAD_COUNT.where(_registration.present).label("present"),
+)
+_STEPS = sa.text("SELECT at, step, state FROM civic_record WHERE about = :hearing_id ORDER BY position")
 
 
 def page(
     connection: Connection, *, community: str | None, published: bool, behind: Cursor | None, limit: int
 ) -> views.HearingPage:
     """Return a page of published hearings, or of drafts, newest first."""
-    given = {**parameters(community, behind, limit), "published": published}
-    found = direct.records(connection, _PAGE, given)
+    condition = _hearing.noticed_at.is_not(None) if published else _hearing.noticed_at.is_(None)
+    query = paging.select_page(
+        _SUMMARIES.where(condition), _hearing.drafted_at, community=community, behind=behind, limit=limit
+    )
+    found = connection.execute(query).mappings().all()
     lines, next_cursor = CURSORS.page(
         found, limit, lambda last: Cursor(last["drafted_at"], last["hearing_id"])
     )
@@ -149,7 +154,7 @@ def _earlier_minutes_view(minutes: Minutes) -> views.EarlierMinutes:
 
 def steps(connection: Connection, hearing_id: UUID) -> tuple[views.HearingStep, ...]:
     """Return a hearing's steps in order, without who took them."""
-    return tuple(direct.values(connection, views.HearingStep, _STEPS, {"hearing_id": hearing_id}))
+    return tuple(fetch_values(connection, views.HearingStep, _STEPS, {"hearing_id": hearing_id}))
 
 
 def work_open(connection: Connection, hearing: Hearing) -> int:

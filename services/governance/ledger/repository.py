@@ -34,9 +34,15 @@ ledger = sa.Table(
     sa.Column("made_by", sa.UUID),
     *(sa.Index(f"ledger_by_{each}", each) for each in ("entry_id", "giver", "taker", "task_id", "reverses")),
 )
+# A view that has each transfer twice: as it is for its giver, and for its taker.
+posting = sa.table(
+    "posting",
+    sa.column("holder", sa.Text),
+    sa.column("other", sa.Text),
+    *(sa.column(each.name, each.type) for each in ledger.c if each.name not in {"giver", "taker", "made_by"}),
+)
 
 _ALONE = "SELECT pg_advisory_xact_lock(20120602)"
-# `posting` has each transfer twice: as it is for its giver, and for its taker.
 _BALANCES = """
 SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting WHERE holder = ANY(%(holders)s)
 AND position < ALL(SELECT position FROM ledger WHERE entry_id = %(before)s) GROUP BY 1, 2, 3

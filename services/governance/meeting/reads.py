@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import equals_any, fetch_values, inline
 from contracts.governance.views.conference import (
     Agenda,
     AgendaItem,
@@ -22,23 +22,28 @@ from services.governance.decided_work import reads as work_reads
 from services.governance.meeting.attendance import Attendance, has_quorum
 from services.governance.meeting.lifecycle import State
 from services.governance.meeting.meeting import Meeting
+from services.governance.meeting.models import agenda_item, meeting, resolution
 from services.governance.meeting.repository import Attendances, Meetings
 
 V = TypeVar("V")
-_ITEM = """
-SELECT i.id AS item_id, i.case_id, i.number, i.category, i.community, i.escalated_at, i.meeting_id,
-       r.outcome, i.resolution_id, r.lead, r.due_on, r.text
-FROM agenda_item i LEFT JOIN resolution r ON r.id = i.resolution_id
-"""
+_ITEMS = (
+    sa.select(
+        agenda_item.c.id.label("item_id"),
+        *agenda_item.c["case_id", "number", "category", "community", "escalated_at"],
+        *agenda_item.c["meeting_id", "resolution_id"],
+        *resolution.c["outcome", "lead", "due_on", "text"],
+    )
+    .outerjoin(resolution, resolution.c.id == agenda_item.c.resolution_id)
+    .order_by(agenda_item.c.escalated_at, agenda_item.c.id)
+)
+# Inline, so that the partial index `agenda_item_waiting` is used.
+_WAITING = _ITEMS.where(agenda_item.c.state == inline("waiting"))
+_ITEMS_OF_MEETINGS = _ITEMS.where(equals_any(agenda_item.c.meeting_id, "meetings"))
+_MEETINGS = Meetings.select().order_by(meeting.c.held_on.desc(), meeting.c.convened_at.desc())
 _TEXTS = sa.text("SELECT id, text FROM resolution WHERE id = ANY(:ids)")
-_WAITING = f"{_ITEM} WHERE i.state = 'waiting' ORDER BY i.escalated_at, i.id LIMIT %(limit)s"
-_NEWEST = "ORDER BY held_on DESC, convened_at DESC LIMIT %(limit)s"
-_MEETINGS = f"WHERE %(of)s::text[] IS NULL OR communities ?| %(of)s::text[] {_NEWEST}"
-_CLOSED = f"WHERE closed_at IS NOT NULL {_NEWEST}"
-_ITEMS = f"{_ITEM} WHERE i.meeting_id = ANY(%(meetings)s) ORDER BY i.escalated_at, i.id"
-_CERTIFIED = (
+_CERTIFIED = sa.text(
     "SELECT meeting_id, id AS resolution_id, case_id, grid, category, text, recorded_at, due_on "
-    "FROM certification WHERE meeting_id = ANY(%(meetings)s) ORDER BY recorded_at, id"
+    "FROM certification WHERE meeting_id = ANY(:meetings) ORDER BY recorded_at, id"
 )
 _OPEN = sa.text(
     "SELECT state, count(*) AS number FROM agenda_item WHERE state IN ('waiting', 'on_agenda') GROUP BY state"
@@ -50,15 +55,16 @@ def agenda(connection: Connection, *, items: int, meetings: int) -> Agenda:
 
     `items` and `meetings` are the maximum numbers to return.
     """
-    waiting = direct.values(connection, AgendaItem, _WAITING, {"limit": items})
-    found = Meetings.read(connection, _MEETINGS, {"of": None, "limit": meetings})
+    waiting = fetch_values(connection, AgendaItem, _WAITING.limit(items))
+    found = Meetings.fetch(connection, _MEETINGS.limit(meetings))
     return Agenda(waiting=tuple(waiting), meetings=_views(connection, found))
 
 
 def agenda_of(connection: Connection, communities: Sequence[str], *, items: int, meetings: int) -> Agenda:
     """Return the agenda as a committee sees it: without other communities' items and replies."""
-    waiting = direct.values(connection, AgendaItem, _WAITING, {"limit": items})
-    found = Meetings.read(connection, _MEETINGS, {"of": list(communities), "limit": meetings})
+    waiting = fetch_values(connection, AgendaItem, _WAITING.limit(items))
+    is_invited = meeting.c.communities.has_any(sa.literal(list(communities), sa.ARRAY(sa.Text)))
+    found = Meetings.fetch(connection, _MEETINGS.where(is_invited).limit(meetings))
     return Agenda(
         waiting=tuple(each for each in waiting if each.community in communities),
         meetings=tuple(
@@ -74,7 +80,8 @@ def agenda_of(connection: Connection, communities: Sequence[str], *, items: int,
 
 def results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ...]:
     """Return what is public of the latest meetings that were held and closed."""
-    views = _views(connection, Meetings.read(connection, _CLOSED, {"limit": meetings}))
+    closed = _MEETINGS.where(meeting.c.closed_at.is_not(None)).limit(meetings)
+    views = _views(connection, Meetings.fetch(connection, closed))
     work = work_reads.for_decisions(connection, [each.meeting_id for each in views])
     alike = ("meeting_id", "held_on", "title", "members", "present", "departments", "communities", "deferred")
     return tuple(
@@ -91,7 +98,7 @@ def results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ..
 
 def _views(connection: Connection, found: Sequence[Meeting]) -> tuple[MeetingView, ...]:
     ids = [row.id for row in found]
-    by_meeting = _views_by_meeting(connection, _ITEMS, AgendaItem, ids)
+    by_meeting = _views_by_meeting(connection, _ITEMS_OF_MEETINGS, AgendaItem, ids)
     certified = _views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
     attended = Attendances.find(connection, ids)
     return tuple(
@@ -135,10 +142,10 @@ def count_open(connection: Connection) -> dict[str, int]:
 
 
 def _views_by_meeting(
-    connection: Connection, sql: str, view: type[V], meetings: list[UUID]
+    connection: Connection, query: sa.Executable, view: type[V], meetings: list[UUID]
 ) -> dict[UUID, list[V]]:
     """Run a query for these meetings, and return its rows as views, grouped by meeting id."""
     found: dict[UUID, list[V]] = defaultdict(list)
-    for row in direct.records(connection, sql, {"meetings": meetings}):
+    for row in connection.execute(query, {"meetings": meetings}).mappings():
         found[row["meeting_id"]].append(msgspec.convert(row, view))
     return found

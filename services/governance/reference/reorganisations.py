@@ -1,66 +1,30 @@
-"""The status of reorganised communities, and the SQL that moves open decisions to their heirs.
+"""Which communities exist, and which of them a reorganisation has founded or dissolved."""
 
-An heir 接收单位 is the community that takes over from a dissolved community.
-"""
-
-import json
+from collections.abc import Sequence
 from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import first_moment
 from chassis.refusal import Forbidden
-from contracts.governance.views.funds import UnderWay
 from contracts.registry.events import ReorganisationInForce
 
-_HEIR = "%(heirs)s::jsonb ->> community"
-# Whoever takes over every grid in which the places lie, or else the heir.
-_WITH_PLACES = f"""coalesce((
-    SELECT min(taker) FROM jsonb_to_recordset(places) AS place (grid text),
-        LATERAL (SELECT %(grids)s::jsonb ->> place.grid AS taker) AS moved
-    HAVING count(taker) = count(*) AND count(DISTINCT taker) = 1
-), {_HEIR})"""  # noqa: S608 - a constant
-# By table: what has not ended yet, and who finishes it. The vote of a grid goes with the grid.
-_UNDER_WAY = {
-    "topic": ("state IN ('raised', 'admitted')", _HEIR),
-    "consultation": ("reason IS NULL AND closes_at > %(since)s", _WITH_PLACES),
-    "small_hearing": ("state = 'announced'", _WITH_PLACES),
-    "hearing": ("state NOT IN ('archived', 'cancelled')", _HEIR),
-    "assembly": ("state NOT IN ('certified', 'cancelled')", _HEIR),
-    "vote": (
-        "state NOT IN ('failed_quorum', 'certified', 'rejected', 'voided')",
-        f"coalesce(%(grids)s::jsonb ->> place, {_HEIR})",
-    ),
-}
-_LISTED = " UNION ALL ".join(
-    f"SELECT '{table}' AS kind, id AS about, title, community, {heir} AS heir FROM {table} "  # noqa: S608
-    f"WHERE {is_open} AND {heir} <> community"
-    for table, (is_open, heir) in _UNDER_WAY.items()
+_RECORD_CHANGES = sa.text("""
+INSERT INTO reorganised_community (code, has_ended, has_representatives)
+SELECT code, code = ANY(:ended), code <> ALL(:unrepresented) AND code <> ALL(:ended)
+FROM unnest(CAST(:codes AS text[])) AS code ON CONFLICT (code)
+DO UPDATE SET has_ended = EXCLUDED.has_ended, has_representatives = EXCLUDED.has_representatives
+""")
+_FIRST_TIME = sa.text("INSERT INTO reorganisation VALUES (:id) ON CONFLICT DO NOTHING RETURNING 1")
+_APPLIED = sa.text("SELECT 1 FROM reorganisation WHERE id = :id")
+_ELECTED = sa.text(
+    "UPDATE reorganised_community SET has_representatives = true WHERE code = :code AND NOT has_ended"
 )
-_FOLLOWING = (
-    *(
-        f"UPDATE {table} SET community = {heir} WHERE {is_open} AND {heir} <> community"  # noqa: S608
-        for table, (is_open, heir) in _UNDER_WAY.items()
-    ),
-    f"UPDATE committee_task SET community = {_HEIR} WHERE {_HEIR} IS NOT NULL",  # noqa: S608
-    "UPDATE consultation_answer SET grid = %(successors)s::jsonb ->> grid WHERE %(successors)s::jsonb ? grid",
-    """INSERT INTO reorganised_community (code, has_ended, has_representatives)
-       SELECT code, %(heirs)s::jsonb ? code, code <> ALL(%(unrepresented)s) AND NOT %(heirs)s::jsonb ? code
-       FROM unnest(%(codes)s::text[]) AS code ON CONFLICT (code)
-       DO UPDATE SET has_ended = EXCLUDED.has_ended, has_representatives = EXCLUDED.has_representatives""",
-)
-_FIRST_TIME = "INSERT INTO reorganisation VALUES (%(id)s) ON CONFLICT DO NOTHING RETURNING 1"
-_APPLIED = "SELECT FROM reorganisation WHERE id = %(id)s"
-_ELECTED = (
-    "UPDATE reorganised_community SET has_representatives = true WHERE code = %(code)s AND NOT has_ended"
-)
-_REORGANISED = "SELECT has_ended, has_representatives FROM reorganised_community WHERE code = %(code)s"
-_DEFINED = "SELECT FROM community WHERE code = %(code)s"
+_REORGANISED = sa.text("SELECT has_ended, has_representatives FROM reorganised_community WHERE code = :code")
+_DEFINED = sa.text("SELECT 1 FROM community WHERE code = :code")
 
 metadata = sa.MetaData()
 
@@ -88,31 +52,25 @@ class ChangedCommunities(TableStore[str, ChangedCommunity], table=_changed):
 
 def record_if_new(connection: Connection, reorganisation_id: UUID) -> bool:
     """Record a reorganisation; return False for a duplicate, as sent by a restored registry."""
-    return bool(direct.rows(connection, _FIRST_TIME, {"id": reorganisation_id}))
+    return bool(connection.scalar(_FIRST_TIME, {"id": reorganisation_id}))
 
 
 def is_applied(connection: Connection, reorganisation_id: UUID) -> bool:
     """Return whether a reorganisation has been applied here."""
-    return bool(direct.rows(connection, _APPLIED, {"id": reorganisation_id}))
+    return bool(connection.scalar(_APPLIED, {"id": reorganisation_id}))
 
 
-def move_to_heirs(connection: Connection, event: ReorganisationInForce) -> None:
-    """Move tasks and open decisions to the communities that take them over. Votes keep their rolls."""
-    given = _sql_parameters(event)
-    for statement in _FOLLOWING:
-        direct.execute(connection, statement, given)
-
-
-def open_decisions(connection: Connection, event: ReorganisationInForce) -> list[UnderWay]:
-    """Return the open decisions that a reorganisation would move to another committee."""
-    return direct.values(
-        connection, UnderWay, f"{_LISTED} ORDER BY community, kind, title", _sql_parameters(event)
-    )
+def record_changed_communities(connection: Connection, event: ReorganisationInForce) -> None:
+    """Record the communities that a reorganisation founds or dissolves."""
+    ended = list(dict.fromkeys(each.community for each in event.ended))
+    unrepresented = list(event.without_representatives)
+    params = {"codes": [*event.founded, *ended], "ended": ended, "unrepresented": unrepresented}
+    connection.execute(_RECORD_CHANGES, params)
 
 
 def record_representatives(connection: Connection, community: str) -> None:
     """Record that a new community has elected its representatives."""
-    direct.execute(connection, _ELECTED, {"code": community})
+    connection.execute(_ELECTED, {"code": community})
 
 
 def has_representatives(connection: Connection, community: str) -> bool:
@@ -148,18 +106,6 @@ def refuse_if_ended(community: str, uow: UnitOfWork) -> None:
         raise Forbidden("this community has ended")
 
 
-def _query_by_code(connection: Connection, query: str, code: str) -> list[tuple[bool, ...]]:
+def _query_by_code(connection: Connection, query: sa.TextClause, code: str) -> Sequence[Sequence[bool]]:
     """Run a query for a place code; a code that contains NUL matches nothing."""
-    return [] if "\0" in code else direct.rows(connection, query, {"code": code})
-
-
-def _sql_parameters(event: ReorganisationInForce) -> dict[str, object]:
-    heirs = {each.community: each.heir for each in event.ended}
-    return {
-        "heirs": json.dumps(heirs),
-        "grids": json.dumps({each.grid: each.community_after for each in event.grids}),
-        "successors": json.dumps({each.grid: each.successor for each in event.grids}),
-        "since": first_moment(event.on),
-        "codes": [*event.founded, *heirs],
-        "unrepresented": list(event.without_representatives),
-    }
+    return [] if "\0" in code else connection.execute(query, {"code": code}).all()

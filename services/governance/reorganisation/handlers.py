@@ -25,6 +25,7 @@ from services.governance.ledger import repository as ledger_repository
 from services.governance.ledger.ledger import Transfer, apply_transfers
 from services.governance.ledger.repository import Ledger
 from services.governance.reference import reorganisations
+from services.governance.reorganisation import heirs
 from services.governance.reorganisation.transfers import transfers_of
 from services.governance.small_hearing.repository import SmallHearings
 
@@ -38,7 +39,8 @@ def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     undone = _reversible_transfers(uow.connection, event, ledger.about(event.undoes) if event.undoes else [])
     for each in transfers_of(event, ledger.balances(_affected_holders(event, undone)), undone=undone):
         ledger.append(each)
-    reorganisations.move_to_heirs(uow.connection, event)
+    heirs.move_to_heirs(uow.connection, event)
+    reorganisations.record_changed_communities(uow.connection, event)
     _follow_places(event, uow)
 
 
@@ -46,11 +48,11 @@ def _follow_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     """Keep consultations and small hearings that are not over with the households that they concern."""
     since = {"since": first_moment(event.on)}
     kinds: tuple[tuple[TableStore[UUID, Any], str], ...] = (
-        (uow.store(Consultations), "closes_at > %(since)s"),
-        (uow.store(SmallHearings), "state = 'announced'"),
+        (uow.store(Consultations), "WHERE closes_at > %(since)s ORDER BY id FOR UPDATE"),
+        (uow.store(SmallHearings), "WHERE state = 'announced' ORDER BY id FOR UPDATE"),
     )
-    for store, is_open in kinds:
-        for locked in store.lock_where(f"WHERE {is_open} ORDER BY id FOR UPDATE", since):
+    for store, clause in kinds:
+        for locked in store.lock_where(clause, since):
             matter = store.get(locked.id) or locked
             places = tuple(reorganised(each, event) for each in matter.places)
             store.put(matter.id, replace(matter, places=places))
@@ -80,7 +82,7 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
             if is_applied
             else transfers_of(event, balances, undone=undone)
         )
-        under_way = () if is_applied else tuple(reorganisations.open_decisions(connection, event))
+        under_way = () if is_applied else heirs.list_decisions_to_move(connection, event)
     had, has = Counter[str](), Counter[str]()
     for held, accounts in ((had, balances), (has, apply_transfers(balances, moved))):
         for account, balance in accounts.items():

@@ -11,7 +11,7 @@ from contracts.governance.queries import GetSmallHearing, ListSmallHearings
 from contracts.governance.views.courtyard import SmallHearingPage, SmallHearingView
 from services.governance import paging
 from services.governance.decided_work import reads as work_reads
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
 from services.governance.small_hearing.repository import SmallHearings
 from services.governance.small_hearing.small_hearing import SmallHearing
 
@@ -21,9 +21,15 @@ _ALIKE = {*SmallHearingView.__struct_fields__} & {*SmallHearing.__struct_fields_
 def list_small_hearings(database: Database, query: ListSmallHearings) -> SmallHearingPage:
     """Return a page of small hearings, newest first. Raises: Invalid, MalformedCursor."""
     behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    page = paging.select_page(
+        SmallHearings.select(),
+        SmallHearings.table.c.announced_at,
+        community=query.community,
+        behind=behind,
+        limit=limit,
+    )
     with database.reading() as connection:
-        given = parameters(query.community, behind, limit)
-        found = SmallHearings.read(connection, f"WHERE {page_clause('announced_at')}", given)
+        found = SmallHearings.fetch(connection, page)
         items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.announced_at, last.id))
         return SmallHearingPage(items=_views(connection, items), next_cursor=next_cursor)
 

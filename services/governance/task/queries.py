@@ -3,11 +3,13 @@
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
+import sqlalchemy as sa
 from msgspec.structs import replace
+from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values, json_at, text_at
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -36,39 +38,39 @@ from contracts.procedures import GUIDANCE_CENTRE
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.authority import community_of
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.paging import CURSORS, Cursor
+from services.governance.task.repository import committee_task
 from services.governance.task.task import ENTRY_LIST
 
 # As long as released names, since a file can hold names too.
 _FILES_OPEN_FOR = timedelta(days=30)
 _RULING_DAYS = 7
-_RULE_BY = f"(disputed_at AT TIME ZONE 'Asia/Shanghai')::date + {_RULING_DAYS} AS rule_by"
-_PUBLIC = """
-id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused, done_at,
-disputed_at, withdrawn_at
-"""
-_PAGE = f"""
-SELECT {_PUBLIC}
-FROM committee_task WHERE (%(department)s::text IS NULL OR department = %(department)s)
-AND {page_clause("proposed_at")}
-"""  # noqa: S608 - nothing that is given is written into it
-_OPEN = """
-SELECT count(*), min(proposed_at), count(*) FILTER (WHERE due_on < %(today)s)
-FROM committee_task WHERE community = %(community)s AND done_at IS NULL AND NOT paused
+_MAX_LISTED = 500
+_task = committee_task.c
+_PUBLIC = sa.select(
+    _task.id.label("task_id"),
+    *_task["department", "community", "item", "text", "due_on", "funding_fen"],
+    *_task["proposed_at", "paused", "done_at", "disputed_at", "withdrawn_at"],
+)
+_DISPUTED_ON = sa.cast(sa.func.timezone("Asia/Shanghai", _task.disputed_at), sa.Date)
+_DETAILED = _PUBLIC.add_columns(
+    *_task["request", "canvass_id", "disputes", "releases"], (_DISPUTED_ON + _RULING_DAYS).label("rule_by")
+).limit(_MAX_LISTED)
+_OWN = _DETAILED.add_columns(_task.reports).order_by(
+    sa.func.coalesce(_task.done_at, _task.withdrawn_at).desc().nulls_first(), _task.due_on, _task.id
+)
+_EMPTY_LIST = sa.func.jsonb_build_array(type_=JSONB)
+_DISPUTED = (
+    _DETAILED.add_columns(_EMPTY_LIST.label("reports"))
+    .where(_task.disputes != _EMPTY_LIST)
+    .order_by(_task.disputed_at.nulls_last(), text_at(json_at(_task.disputes, -1), "at").desc())
+)
+_OPEN = sa.text("""
+SELECT count(*), min(proposed_at), count(*) FILTER (WHERE due_on < :today)
+FROM committee_task WHERE community = :community AND done_at IS NULL AND NOT paused
 AND disputed_at IS NULL AND withdrawn_at IS NULL
-"""
-_OWN = f"""
-SELECT {_PUBLIC}, reports, request, canvass_id, disputes, releases, {_RULE_BY}
-FROM committee_task WHERE (department = %(department)s OR community = %(community)s)
-AND (%(id)s::uuid IS NULL OR id = %(id)s)
-ORDER BY coalesce(done_at, withdrawn_at) DESC NULLS FIRST, due_on, id LIMIT 500
-"""  # noqa: S608 - nothing that is given is written into it
-_DISPUTED = f"""
-SELECT {_PUBLIC}, '[]'::jsonb AS reports, request, canvass_id, disputes, releases, {_RULE_BY}
-FROM committee_task WHERE disputes <> '[]' AND department <> %(excluded)s
-ORDER BY disputed_at NULLS LAST, disputes -> -1 ->> 'at' DESC LIMIT 500
-"""  # noqa: S608 - nothing that is given is written into it
-_BURDEN = """
+""")
+_BURDEN = sa.text("""
 SELECT department, count(*) AS tasks, count(DISTINCT community) AS communities,
     coalesce(sum(funding_fen) FILTER (WHERE withdrawn_at IS NULL), 0)::bigint AS funding_fen,
     coalesce(sum(arrived) FILTER (WHERE withdrawn_at IS NULL), 0)::bigint AS arrived_fen,
@@ -76,11 +78,12 @@ SELECT department, count(*) AS tasks, count(DISTINCT community) AS communities,
     count(withdrawn_at) AS withdrawn
 FROM committee_task task, LATERAL (
     SELECT sum(amount_fen) AS arrived FROM posting
-    WHERE task_id = task.id AND kind = 'arrival' AND holder NOT LIKE '%%:%%'
+    WHERE task_id = task.id AND kind = 'arrival' AND holder NOT LIKE '%:%'
 ) money
-WHERE (proposed_at AT TIME ZONE 'Asia/Shanghai')::date BETWEEN %(since)s::date AND %(until)s::date - 1
+WHERE (proposed_at AT TIME ZONE 'Asia/Shanghai')::date
+    BETWEEN CAST(:since AS date) AND CAST(:until AS date) - 1
 GROUP BY department ORDER BY tasks DESC, department
-"""
+""")
 
 
 def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
@@ -102,9 +105,13 @@ def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
 def tasks(database: Database, query: ListTasks) -> TaskPage:
     """Return a page of the tasks assigned to committees, newest first. Raises: Invalid, MalformedCursor."""
     behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
-    given = parameters(query.community, behind, limit) | {"department": query.department}
+    page = paging.select_page(
+        _PUBLIC, _task.proposed_at, community=query.community, behind=behind, limit=limit
+    )
+    if query.department is not None:
+        page = page.where(_task.department == query.department)
     with database.reading() as connection:
-        found = direct.values(connection, TaskView, _PAGE, given)
+        found = fetch_values(connection, TaskView, page)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.proposed_at, last.task_id))
     return TaskPage(items=items, next_cursor=next_cursor)
 
@@ -124,10 +131,14 @@ def own_task(database: Database, principal: Principal, query: GetOwnTask) -> Own
 
 def _read_own(database: Database, principal: Principal, *, only: UUID | None) -> tuple[OwnTask, ...]:
     department = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
-    community = None if department else community_of(principal, Role.COMMITTEE, Role.CLERK)
-    given = {"department": department, "community": community, "id": only}
+    if department:
+        query = _OWN.where(_task.department == department)
+    else:
+        query = _OWN.where(_task.community == community_of(principal, Role.COMMITTEE, Role.CLERK))
+    if only is not None:
+        query = query.where(_task.id == only)
     with database.reading() as connection:
-        found = direct.values(connection, OwnTask, _OWN, given)
+        found = fetch_values(connection, OwnTask, query)
         now = cell_now(connection)
     return tuple(_without_earlier_files(each, now) if department else each for each in found)
 
@@ -145,26 +156,28 @@ def disputed_tasks(database: Database, principal: Principal, _query: ListDispute
     """Return the disputed tasks that the caller's role rules on. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
-    given = {"excluded": "" if principal.has(Role.INSPECTOR) else GUIDANCE_CENTRE}
+    query = (
+        _DISPUTED if principal.has(Role.INSPECTOR) else _DISPUTED.where(_task.department != GUIDANCE_CENTRE)
+    )
     with database.reading() as connection:
-        return OwnTasks(items=tuple(direct.values(connection, OwnTask, _DISPUTED, given)))
+        return OwnTasks(items=tuple(fetch_values(connection, OwnTask, query)))
 
 
 def burden(database: Database, principal: Principal, query: GetTaskBurden) -> TaskBurdens:
     """Return what each department has asked of communities. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR):
         raise Forbidden
-    given = {"since": query.since or date.min, "until": query.until or date.max}
+    params = {"since": query.since or date.min, "until": query.until or date.max}
     with database.reading() as connection:
-        return TaskBurdens(items=tuple(direct.values(connection, TaskBurden, _BURDEN, given)))
+        return TaskBurdens(items=tuple(fetch_values(connection, TaskBurden, _BURDEN, params)))
 
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return how many tasks wait for the caller's committee, if any do. Raises: Forbidden."""
     community = community_of(principal, Role.COMMITTEE)
     with database.reading() as connection:
-        given = {"community": community, "today": local_day(cell_now(connection))}
-        ((waiting, oldest, late),) = direct.rows(connection, _OPEN, given)
+        params = {"community": community, "today": local_day(cell_now(connection))}
+        waiting, oldest, late = connection.execute(_OPEN, params).one()
     count = DeskCount(desk=Desk.TASKS, waiting=waiting, oldest=oldest, late=late)
     return DeskCounts(items=(count,) if waiting else ())
 

@@ -2,57 +2,63 @@
 
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import fetch_values
 from contracts.governance.views.topics import Proceeding, TopicCourse
 from services.governance.decided_work import reads as work_reads
 
 # `origin` is the id under which a proceeding's work is kept.
-_PROCEEDINGS = """
-WITH proceeding (topic_id, rank, kind, about, origin, title, cancelled, adopted) AS (
-    SELECT topic_id, 1, 'consultation', id, id, title, reason IS NOT NULL, NULL::boolean FROM consultation
-    UNION ALL
-    SELECT topic_id, 2, 'small_hearing', id, id, title, state = 'cancelled', NULL FROM small_hearing
-    UNION ALL
-    SELECT topic_id, 3, 'hearing', id, id, title, state = 'cancelled', NULL FROM hearing
-    WHERE noticed_at IS NOT NULL
-    UNION ALL
-    SELECT point.topic_id, 4, 'assembly', assembly.id, point.id, title, state = 'cancelled',
-        CASE WHEN state = 'certified' THEN point.passed END
-    FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid, topic_id uuid, passed boolean)
-    UNION ALL
-    SELECT topic_id, 5, 'vote', id, id, title, state = 'voided',
-        CASE state WHEN 'certified' THEN true WHEN 'rejected' THEN false END
-    FROM vote WHERE opens_at IS NOT NULL
+_ALL = sa.text("""
+SELECT topic_id, 1 AS rank, 'consultation' AS kind, id AS about, id AS origin, title,
+    reason IS NOT NULL AS cancelled, NULL::boolean AS adopted
+FROM consultation
+UNION ALL
+SELECT topic_id, 2, 'small_hearing', id, id, title, state = 'cancelled', NULL FROM small_hearing
+UNION ALL
+SELECT topic_id, 3, 'hearing', id, id, title, state = 'cancelled', NULL FROM hearing
+WHERE noticed_at IS NOT NULL
+UNION ALL
+SELECT point.topic_id, 4, 'assembly', assembly.id, point.id, title, state = 'cancelled',
+    CASE WHEN state = 'certified' THEN point.passed END
+FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid, topic_id uuid, passed boolean)
+UNION ALL
+SELECT topic_id, 5, 'vote', id, id, title, state = 'voided',
+    CASE state WHEN 'certified' THEN true WHEN 'rejected' THEN false END
+FROM vote WHERE opens_at IS NOT NULL
+""")
+_COLUMNS = ("topic_id", "rank", "kind", "about", "origin", "title", "cancelled", "adopted")
+_proceeding = _ALL.columns(*map(sa.column, _COLUMNS)).subquery("proceeding").c
+_OF_TOPIC = (
+    sa.select(*_proceeding["kind", "about", "title", "cancelled", "adopted"])
+    .where(_proceeding.topic_id == sa.bindparam("id"))
+    .order_by(_proceeding.rank, _proceeding.about)
 )
-"""
-_OF_TOPIC = f"""{_PROCEEDINGS}
-SELECT kind, about, title, cancelled, adopted FROM proceeding WHERE topic_id = %(id)s ORDER BY rank, about
-"""  # noqa: S608 - a constant
-_ORIGINS = f"{_PROCEEDINGS} SELECT origin FROM proceeding WHERE topic_id = %(id)s"  # noqa: S608 - a constant
-_TOPIC = f"{_PROCEEDINGS} SELECT topic_id FROM proceeding WHERE origin = %(id)s"  # noqa: S608 - a constant
+_ORIGINS = sa.select(_proceeding.origin).where(_proceeding.topic_id == sa.bindparam("id"))
+_TOPIC = sa.select(_proceeding.topic_id).where(_proceeding.origin == sa.bindparam("id"))
 
 
 def course_of(connection: Connection, topic_id: UUID) -> TopicCourse:
     """Return the published proceedings on a topic, and their work."""
     return TopicCourse(
-        proceedings=tuple(direct.values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})),
+        proceedings=tuple(fetch_values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})),
         work=work_reads.for_decisions(connection, origins_of(connection, topic_id)),
     )
 
 
 def was_taken_up(connection: Connection, topic_id: UUID) -> bool:
     """Return whether a proceeding that needs an admitted topic was published for this one."""
-    found = direct.values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})
+    found = fetch_values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})
     return any(each.kind in ("hearing", "assembly", "vote") for each in found)
 
 
 def origins_of(connection: Connection, topic_id: UUID) -> list[UUID]:
     """Return the ids of the decisions on a topic that can lead to work."""
-    return [row[0] for row in direct.rows(connection, _ORIGINS, {"id": topic_id})]
+    return list(connection.scalars(_ORIGINS, {"id": topic_id}))
 
 
 def topic_of(connection: Connection, origin_id: UUID) -> UUID | None:
     """Return the id of the topic that a decision is about, if it has one."""
-    return next((row[0] for row in direct.rows(connection, _TOPIC, {"id": origin_id})), None)
+    found: UUID | None = connection.scalar(_TOPIC, {"id": origin_id})
+    return found

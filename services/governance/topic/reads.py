@@ -6,7 +6,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from contracts.governance.views.topics import TopicPage, TopicState, TopicView
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance import paging
+from services.governance.paging import CURSORS, Cursor
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, may_be_decided
 
@@ -16,7 +17,6 @@ _HEARD_NOW = sa.text(
     "SELECT EXISTS (SELECT 1 FROM hearing WHERE topic_id = :topic_id "
     "AND state NOT IN ('archived', 'cancelled'))"
 )
-_PAGE = f"WHERE state = ANY(%(states)s) AND {page_clause('raised_at')}"
 
 
 def page(
@@ -28,8 +28,11 @@ def page(
     limit: int,
 ) -> TopicPage:
     """Return a page of topics, newest first."""
-    given = {**parameters(community, behind, limit), "states": list(states)}
-    found = Topics.read(connection, _PAGE, given)
+    in_states = Topics.select().where(Topics.table.c.state.in_(states))
+    query = paging.select_page(
+        in_states, Topics.table.c.raised_at, community=community, behind=behind, limit=limit
+    )
+    found = Topics.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.raised_at, last.id))
     return TopicPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
 

@@ -15,7 +15,7 @@ import sqlalchemy as sa
 
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
-from chassis.data.table_store import TableStore, columns
+from chassis.data.table_store import TableStore
 from contracts.governance.views.votes import BallotMode
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import OpenBallot, Participation
@@ -23,11 +23,11 @@ from services.governance.vote.models import ballot, ballot_box, open_ballot, par
 from services.governance.vote.vote import Vote
 
 Key = tuple[UUID, UUID]
-_PAIRS = "unnest(CAST(:votes AS uuid[]), CAST(:entitlements AS uuid[])) AS asked(vote_id, entitlement_id)"
-_NAMED = sa.text(
-    f"SELECT {columns(open_ballot, 'b')} FROM {_PAIRS} JOIN open_ballot b USING (vote_id, entitlement_id) "  # noqa: S608
-    "ORDER BY b.vote_id, b.entitlement_id, b.conflicting"
-)
+_NAMED = sa.text("""
+SELECT id, vote_id, entitlement_id, area_hundredths_m2, choice, nonce, cast_by, cast_at, conflicting
+FROM unnest(CAST(:votes AS uuid[]), CAST(:entitlements AS uuid[])) AS asked (vote_id, entitlement_id)
+JOIN open_ballot USING (vote_id, entitlement_id) ORDER BY vote_id, entitlement_id, conflicting
+""")
 _TAKEN = sa.text(
     "SELECT id, vote_id, choice, nonce FROM ballot_box WHERE id = ANY(:keys) "
     "UNION ALL SELECT id, vote_id, choice, nonce FROM ballot WHERE id = ANY(:keys)"
@@ -36,9 +36,9 @@ _BOTH = (
     "SELECT id, choice, nonce, on_paper FROM ballot_box WHERE vote_id = %(vote_id)s "
     "UNION ALL SELECT id, choice, nonce, on_paper FROM ballot WHERE vote_id = %(vote_id)s"
 )
-_COUNTED = (
+_COUNTED = sa.text(
     "SELECT id, choice, nonce, entitlement_id, area_hundredths_m2 FROM open_ballot b "
-    "WHERE vote_id = %(vote_id)s AND NOT EXISTS (SELECT 1 FROM open_ballot c WHERE c.conflicting "
+    "WHERE vote_id = :vote_id AND NOT EXISTS (SELECT 1 FROM open_ballot c WHERE c.conflicting "
     "AND (c.vote_id, c.entitlement_id) = (b.vote_id, b.entitlement_id))"
 )
 _QUARANTINED = sa.text("SELECT count(*) FROM open_ballot WHERE vote_id = :vote_id AND conflicting")
@@ -181,9 +181,8 @@ def ballots_of(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
     """Return the ballots that count, in no particular order."""
     if vote.mode is BallotMode.SECRET:
         return tuple(each.ballot for each in _secret_ballots(connection, vote.id))
-    names = ("id", "choice", "nonce", "entitlement_id", "area_hundredths_m2")
-    rows = direct.rows(connection, _COUNTED, {"vote_id": vote.id})
-    return tuple(_ballot_from_columns(**dict(zip(names, row, strict=True))) for row in rows)
+    rows = connection.execute(_COUNTED, {"vote_id": vote.id}).mappings()
+    return tuple(_ballot_from_columns(**row) for row in rows)
 
 
 def _secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:

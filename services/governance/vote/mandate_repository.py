@@ -7,8 +7,8 @@ import msgspec
 import sqlalchemy as sa
 
 from chassis.data import bulk, direct
+from chassis.data.sql import fetch_values
 from chassis.data.store import Change, Journal, Store
-from chassis.data.table_store import columns
 from contracts.governance.views.elections import MandateView, OwnMandate
 from services.governance.vote.casting import Mandate
 
@@ -25,19 +25,21 @@ mandate = sa.Table(
     sa.Column("sha256", sa.Text, nullable=False),
 )
 
-_OF_VOTES = f"SELECT {columns(mandate)} FROM mandate WHERE vote_id = ANY(%(keys)s)"  # noqa: S608 - the model's names
-_LIST = (
-    "SELECT giver_name AS giver, holder_name AS holder FROM mandate WHERE vote_id = %(vote_id)s "
+_OF_VOTES = """
+SELECT vote_id, giver, holder, giver_name, holder_name, sha256 FROM mandate WHERE vote_id = ANY(%(keys)s)
+"""
+_LIST = sa.text(
+    "SELECT giver_name AS giver, holder_name AS holder FROM mandate WHERE vote_id = :vote_id "
     "ORDER BY holder_name, holder, giver_name"
 )
-_OWN = """
+_OWN = sa.text("""
 SELECT m.giver, m.giver_name, m.holder_name
 FROM mandate m JOIN vote v ON v.id = m.vote_id
-JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors @> ARRAY[m.giver, CAST(%(account)s AS uuid)]
-WHERE m.vote_id = %(vote_id)s AND NOT EXISTS (
+JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors @> ARRAY[m.giver, CAST(:account AS uuid)]
+WHERE m.vote_id = :vote_id AND NOT EXISTS (
     SELECT FROM participation p WHERE p.vote_id = v.id AND p.entitlement_id = e.entitlement_id)
 ORDER BY m.giver_name, m.giver
-"""
+""")
 _SHARING = sa.text(
     "SELECT unnest(electors) FROM roll_entry "
     "WHERE roll_id = :roll_id AND electors @> ARRAY[CAST(:elector AS uuid)]"
@@ -95,12 +97,12 @@ def electors_among(connection: sa.Connection, roll_id: UUID, accounts: Sequence[
 
 def public_list(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
     """Return the public list of a vote's mandates."""
-    return tuple(direct.values(connection, MandateView, _LIST, {"vote_id": vote_id}))
+    return tuple(fetch_values(connection, MandateView, _LIST, {"vote_id": vote_id}))
 
 
 def own_mandates(connection: sa.Connection, vote_id: UUID, account: UUID) -> tuple[OwnMandate, ...]:
     """Return the unused mandates that an elector or another adult of their household has given."""
-    return tuple(direct.values(connection, OwnMandate, _OWN, {"vote_id": vote_id, "account": account}))
+    return tuple(fetch_values(connection, OwnMandate, _OWN, {"vote_id": vote_id, "account": account}))
 
 
 def sharing_with(connection: sa.Connection, roll_id: UUID, elector: UUID) -> frozenset[UUID]:

@@ -9,6 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
+from chassis.data.sql import fetch_values
 from chassis.data.table_store import TableJournal, TableStore
 from contracts.governance.views import paper
 from contracts.governance.views.votes import BallotMode
@@ -51,8 +52,8 @@ _UNDO = (
     "DELETE FROM open_ballot WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
     "DELETE FROM paper_slip WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
 )
-_OF_VOTE = (
-    "SELECT entitlement_id, instead, reason, at FROM hand_in_correction WHERE vote_id = %(vote_id)s "
+_OF_VOTE = sa.text(
+    "SELECT entitlement_id, instead, reason, at FROM hand_in_correction WHERE vote_id = :vote_id "
     "ORDER BY position"
 )
 _LATEST = sa.text("SELECT handed_out FROM hand_out WHERE vote_id = :vote_id ORDER BY position DESC LIMIT 1")
@@ -157,13 +158,13 @@ class HandInCorrections(TableJournal[CorrectedHandIn], table=hand_in_correction)
         super().write_many(rows)
         for each in rows:
             for statement in _UNDO:
-                given = {"vote_id": each.vote_id, "entitlement_id": each.entitlement_id}
-                direct.execute(self.connection, statement, given)
+                params = {"vote_id": each.vote_id, "entitlement_id": each.entitlement_id}
+                direct.execute(self.connection, statement, params)
 
 
 def hand_in_corrections(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
     """Return the hand-ins of a vote that were corrected, oldest first."""
-    return tuple(direct.values(connection, paper.CorrectedHandIn, _OF_VOTE, {"vote_id": vote_id}))
+    return tuple(fetch_values(connection, paper.CorrectedHandIn, _OF_VOTE, {"vote_id": vote_id}))
 
 
 class HandOut(msgspec.Struct, frozen=True, kw_only=True):

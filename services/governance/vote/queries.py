@@ -6,9 +6,9 @@ from uuid import UUID
 import sqlalchemy as sa
 from msgspec import UNSET
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Invalid
@@ -88,17 +88,17 @@ _SAME = (
 )
 _READS_OBJECTIONS = (Role.DISPATCHER, Role.INSPECTOR)
 # An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.
-_TITLES = "SELECT id, title FROM vote WHERE id = ANY(%(ids)s)"
-_VOTES = """
+_TITLES = sa.text("SELECT id, title FROM vote WHERE id = ANY(:ids)")
+_VOTES = sa.text("""
 SELECT v.id AS vote_id, v.title, v.community, v.mode, v.state, v.opens_at, v.closes_at, e.entitlement_id,
        p.vote_id IS NOT NULL AS used, CASE WHEN v.counted_at IS NOT NULL THEN b.choice END AS choice
 FROM roll_entry e JOIN vote v ON v.roll_id = e.roll_id
 LEFT JOIN participation p ON p.vote_id = v.id AND p.entitlement_id = e.entitlement_id
 LEFT JOIN open_ballot b
-    ON b.vote_id = v.id AND b.entitlement_id = e.entitlement_id AND b.cast_by = %(account)s
-WHERE e.electors @> ARRAY[CAST(%(account)s AS uuid)]
+    ON b.vote_id = v.id AND b.entitlement_id = e.entitlement_id AND b.cast_by = :account
+WHERE e.electors @> ARRAY[CAST(:account AS uuid)]
 ORDER BY v.drafted_at DESC, v.id, e.entitlement_id
-"""
+""")
 
 
 def list_votes(database: Database, query: ListVotes) -> VotePage:
@@ -289,15 +289,15 @@ def _candidate_view(candidate: Candidate, vote: Vote) -> CandidateView:
 
 def own_votes(database: Database, principal: Principal, _query: ListOwnVotes) -> OwnVotes:
     """Return the votes whose roll includes the caller. Raises: Forbidden."""
-    given = {"account": account_of(principal)}
+    params = {"account": account_of(principal)}
     with database.reading() as connection:
-        return OwnVotes(items=tuple(direct.values(connection, OwnVote, _VOTES, given)))
+        return OwnVotes(items=tuple(fetch_values(connection, OwnVote, _VOTES, params)))
 
 
 def vote_titles(database: Database, _principal: Principal, query: GetVoteTitles) -> VoteTitles:
     """Return the titles of votes. No route asks this: the ids are those of the caller's own messages."""
     with database.reading() as connection:
-        return VoteTitles(titles=dict(direct.rows(connection, _TITLES, {"ids": list(query.vote_ids)})))
+        return VoteTitles(titles=dict(connection.execute(_TITLES, {"ids": list(query.vote_ids)}).all()))
 
 
 QUERIES = (

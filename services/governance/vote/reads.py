@@ -1,13 +1,13 @@
 """Read-only queries about votes."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import array_of, fetch_values, text_at
 from chassis.principal import Principal
 from contracts.governance.views.votes import (
     About,
@@ -19,65 +19,62 @@ from contracts.governance.views.votes import (
     VoteStep,
     VoteSummary,
 )
-from services.governance.paging import CURSORS, Cursor, page_clause, parameters
-from services.governance.roll.repository import Rolls
+from services.governance import paging
+from services.governance.paging import CURSORS, Cursor
+from services.governance.roll.repository import Rolls, roll_entry
 from services.governance.vote.casting import is_number_too_new
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
 
-_IS_PUBLIC = "published_at IS NOT NULL OR state IN ('failed_quorum', 'voided')"
-_SUMMARIES = f"""
-SELECT id AS vote_id, place, community, subject, roll_kind, mode, title, state, rule ->> 'code' AS rule,
-       drafted_at, opens_at, closes_at, published_at, election_id,
-       CASE WHEN {_IS_PUBLIC} THEN totals END AS totals,
-       CASE WHEN {_IS_PUBLIC} THEN outcome END AS outcome
-FROM vote
-"""  # noqa: S608 - nothing that is given is written into it
-_PAGE = f"{_SUMMARIES} WHERE (%(state)s::text IS NULL OR state = %(state)s) AND {page_clause('drafted_at')}"
-_PAGE_FOR = f"""
-{_SUMMARIES} WHERE (community = %(home)s::text OR roll_id = ANY(ARRAY(
-    SELECT roll_id FROM roll_entry WHERE electors @> ARRAY[CAST(%(account)s AS uuid)]
-))) AND {page_clause("drafted_at")}
-"""  # noqa: S608 - nothing that is given is written into it
-_ROLL = (
-    "SELECT id AS roll_id, kind, as_of, count, area_hundredths_m2, root, fault, answered_at, frozen_at "
-    "FROM roll WHERE id = %(roll_id)s"
+_vote = Votes.table.c
+_IS_PUBLIC = _vote.published_at.is_not(None) | _vote.state.in_(("failed_quorum", "voided"))
+_SUMMARIES = sa.select(
+    _vote.id.label("vote_id"),
+    *_vote["place", "community", "subject", "roll_kind", "mode", "title", "state"],
+    *_vote["drafted_at", "opens_at", "closes_at", "published_at", "election_id"],
+    text_at(_vote.rule, "code").label("rule"),
+    sa.case((_IS_PUBLIC, _vote.totals)).label("totals"),
+    sa.case((_IS_PUBLIC, _vote.outcome)).label("outcome"),
 )
-_STEPS = "SELECT at, step, state FROM vote_timeline WHERE vote_id = %(vote_id)s ORDER BY position"
+_ROLL = sa.text(
+    "SELECT id AS roll_id, kind, as_of, count, area_hundredths_m2, root, fault, answered_at, frozen_at "
+    "FROM roll WHERE id = :roll_id"
+)
+_STEPS = sa.text("SELECT at, step, state FROM vote_timeline WHERE vote_id = :vote_id ORDER BY position")
 _PARTICIPATED = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id")
 # The law gives the days for a ruling on the roll; the ten days for the district are this product's own.
-_OBJECTIONS = """
+_OBJECTIONS = sa.text("""
 SELECT o.id AS objection_id, o.about, o.text, o.raised_at, o.raised_by, o.upheld, o.reason, o.answered_at,
        o.in_person,
        CASE WHEN o.about = 'roll' AND d.days > 0 THEN o.raised_at + d.days * interval '1 day'
             WHEN v.election_id IS NOT NULL THEN o.raised_at + interval '10 days' END AS due_at
 FROM objection o JOIN vote v ON v.id = o.vote_id
 CROSS JOIN LATERAL (SELECT CAST(v.rule ->> 'ruling_days' AS integer) AS days) AS d
-WHERE o.vote_id = %(vote_id)s ORDER BY o.raised_at, o.id
-"""
+WHERE o.vote_id = :vote_id ORDER BY o.raised_at, o.id
+""")
 _OBJECTED = sa.text(
     "SELECT about, count(*) FILTER (WHERE upheld IS NULL), count(*), max(answered_at) FILTER (WHERE upheld) "
     "FROM objection WHERE vote_id = :vote_id GROUP BY about"
 )
-_ENTITLEMENTS = """
+_ENTITLEMENTS = sa.text("""
 SELECT e.entitlement_id, e.area_hundredths_m2, p.vote_id IS NOT NULL AS participated,
-       NOT e.electors @> ARRAY[CAST(%(account)s AS uuid)] AS by_mandate,
+       NOT e.electors @> ARRAY[CAST(:account AS uuid)] AS by_mandate,
        CASE WHEN o.ballots = 2 AND o.own THEN 'disagrees'
-            WHEN o.ballots = 1 AND NOT o.own AND e.electors @> ARRAY[CAST(%(account)s AS uuid), o.first]
+            WHEN o.ballots = 1 AND NOT o.own AND e.electors @> ARRAY[CAST(:account AS uuid), o.first]
             THEN 'voted' END AS co_owner,
        (SELECT b.choice FROM open_ballot b WHERE p.channel <> 'online'
         AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id) LIMIT 1) AS read_as
 FROM vote v
-JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors && (ARRAY[CAST(%(account)s AS uuid)]
-    || ARRAY(SELECT giver FROM mandate WHERE vote_id = %(vote_id)s AND holder = %(account)s))
+JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors && (ARRAY[CAST(:account AS uuid)]
+    || ARRAY(SELECT giver FROM mandate WHERE vote_id = :vote_id AND holder = :account))
 LEFT JOIN participation p ON p.vote_id = v.id AND p.entitlement_id = e.entitlement_id
 CROSS JOIN LATERAL (
-    SELECT count(*) AS ballots, bool_or(cast_by = %(account)s) AS own, (array_agg(cast_by))[1] AS first
+    SELECT count(*) AS ballots, bool_or(cast_by = :account) AS own, (array_agg(cast_by))[1] AS first
     FROM open_ballot WHERE v.mode = 'open' AND vote_id = v.id AND entitlement_id = e.entitlement_id
 ) AS o
-WHERE v.id = %(vote_id)s ORDER BY e.entitlement_id
-"""
+WHERE v.id = :vote_id ORDER BY e.entitlement_id
+""")
 
 
 def vote(connection: Connection, vote_id: UUID) -> Vote | None:
@@ -89,31 +86,39 @@ def page(
     connection: Connection, *, community: str | None, state: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
     """Return a page of votes, newest first."""
-    given = {**parameters(community, behind, limit), "state": state}
-    return _to_page(direct.values(connection, VoteSummary, _PAGE, given), limit)
+    query = paging.select_page(_SUMMARIES, _vote.drafted_at, community=community, behind=behind, limit=limit)
+    if state is not None:
+        query = query.where(_vote.state == state)
+    return _to_page(fetch_values(connection, VoteSummary, query), limit)
 
 
 def page_for(
     connection: Connection, account: UUID, *, home: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
     """Return a page of the votes that are held in the community `home` or have `account` on the roll."""
-    given = {**parameters(None, behind, limit), "home": home, "account": account}
-    return _to_page(direct.values(connection, VoteSummary, _PAGE_FOR, given), limit)
+    rolls = sa.select(roll_entry.c.roll_id).where(roll_entry.c.electors.contains([account]))
+    condition = _vote.roll_id == sa.any_(array_of(rolls))
+    if home is not None:
+        condition |= _vote.community == home
+    query = paging.select_page(
+        _SUMMARIES.where(condition), _vote.drafted_at, community=None, behind=behind, limit=limit
+    )
+    return _to_page(fetch_values(connection, VoteSummary, query), limit)
 
 
-def _to_page(found: list[VoteSummary], limit: int) -> VotePage:
+def _to_page(found: Sequence[VoteSummary], limit: int) -> VotePage:
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.drafted_at, last.vote_id))
     return VotePage(items=items, next_cursor=next_cursor)
 
 
 def roll(connection: Connection, roll_id: UUID) -> RollView | None:
     """Return a roll without its entries."""
-    return next(iter(direct.values(connection, RollView, _ROLL, {"roll_id": roll_id})), None)
+    return next(iter(fetch_values(connection, RollView, _ROLL, {"roll_id": roll_id})), None)
 
 
 def steps(connection: Connection, vote_id: UUID) -> tuple[VoteStep, ...]:
     """Return a vote's timeline, without who took each step."""
-    return tuple(direct.values(connection, VoteStep, _STEPS, {"vote_id": vote_id}))
+    return tuple(fetch_values(connection, VoteStep, _STEPS, {"vote_id": vote_id}))
 
 
 def count_participations(connection: Connection, vote_id: UUID) -> int:
@@ -123,7 +128,7 @@ def count_participations(connection: Connection, vote_id: UUID) -> int:
 
 def answered_objections(connection: Connection, vote_id: UUID) -> tuple[AnsweredObjection, ...]:
     """Return the objections without their text and authors."""
-    return tuple(direct.values(connection, AnsweredObjection, _OBJECTIONS, {"vote_id": vote_id}))
+    return tuple(fetch_values(connection, AnsweredObjection, _OBJECTIONS, {"vote_id": vote_id}))
 
 
 def objection_counts(connection: Connection, vote_id: UUID) -> dict[About, ObjectionCounts]:
@@ -140,7 +145,7 @@ def objections(
     Only those raised by the account `of` are returned, and those whose subject is in `all_about`. The
     objectors' ids are included only if `answers` is true.
     """
-    rows = direct.records(connection, _OBJECTIONS, {"vote_id": vote_id})
+    rows = connection.execute(_OBJECTIONS, {"vote_id": vote_id}).mappings()
     return [
         msgspec.convert(
             {
@@ -157,8 +162,8 @@ def objections(
 
 def entitlements(connection: Connection, vote_id: UUID, *, of: UUID) -> tuple[EntitlementView, ...]:
     """Return the entitlements that an account may use in a vote."""
-    given = {"vote_id": vote_id, "account": of}
-    return tuple(direct.values(connection, EntitlementView, _ENTITLEMENTS, given))
+    params = {"vote_id": vote_id, "account": of}
+    return tuple(fetch_values(connection, EntitlementView, _ENTITLEMENTS, params))
 
 
 def is_paper_only(connection: sa.Connection, of: Vote, principal: Principal) -> bool:

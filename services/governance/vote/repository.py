@@ -6,7 +6,7 @@ from uuid import UUID
 
 import sqlalchemy as sa
 
-from chassis.data import direct
+from chassis.data.sql import fetch_values
 from chassis.data.table_store import TableJournal, TableStore
 from contracts.governance.views.votes import About, EarlierCount, EarlierNotice, VoteCorrection
 from services.governance.vote.models import correction, objection, vote, vote_timeline
@@ -34,9 +34,9 @@ _UPHELD = sa.text(
     "SELECT id, reason FROM objection WHERE vote_id = :vote_id AND about = 'result' AND upheld "
     "AND answered_at >= :since ORDER BY answered_at DESC, id LIMIT 1"
 )
-_OF_VOTE = (
+_OF_VOTE = sa.text(
     "SELECT decided_at, decided_by, objection_id, reason, count, notice FROM vote_correction "
-    "WHERE vote_id = %(vote_id)s ORDER BY position"
+    "WHERE vote_id = :vote_id ORDER BY position"
 )
 
 
@@ -114,7 +114,7 @@ class Corrections(TableJournal[Correction], table=correction):
 
 def corrections_of(connection: sa.Connection, vote_id: UUID) -> tuple[VoteCorrection, ...]:
     """Return the corrections of a vote, oldest first."""
-    return tuple(direct.values(connection, VoteCorrection, _OF_VOTE, {"vote_id": vote_id}))
+    return tuple(fetch_values(connection, VoteCorrection, _OF_VOTE, {"vote_id": vote_id}))
 
 
 def count_of(vote: Vote, *, digest: str | None) -> EarlierCount:

@@ -18,6 +18,7 @@ from contracts.governance.queries import (
     GetAssembly,
     GetEntryList,
     GetTopic,
+    GetWorkOfCases,
     ListAssemblies,
     ListOwnStatements,
     ListTasks,
@@ -25,6 +26,7 @@ from contracts.governance.queries import (
 from contracts.governance.views.rules import Counts
 from services.governance.assembly import queries
 from services.governance.assembly.errors import UnknownAssembly
+from services.governance.decided_work.queries import work_of_cases
 from services.governance.own_statements import own_statements
 from services.governance.task import queries as tasks
 from services.governance.topic import queries as topics
@@ -132,6 +134,8 @@ def test_an_assembly_decides_a_topic_and_what_it_resolved_becomes_a_case(room: R
     assert (point.passed, point.decided_by, point.owner) == (True, "2y > p: 322 > 187", "居委会")
     assert [str(each.inequality) for each in point.inequalities] == ["2p > n", "2y > p"]
     assert (work.origin, work.text, work.due_on) == ("assembly", ACTION.text, ACTION.due_on)
+    behind = work_of_cases(room.database, GetWorkOfCases(case_ids=(work.case_id, an_id("other"))))
+    assert (behind.items, behind.assemblies) == ((work,), {POINT: ASSEMBLY})
     assert NEIGHBOUR.subject not in repr(view)
     again = room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION,))
     assert (again["code"], len(sent(room.database))) == ("already_resolved", 1)

@@ -8,7 +8,7 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from contracts.governance.commands import votes as asks
-from contracts.governance.queries import ListObjections
+from contracts.governance.queries import GetVote, GetVoteTitles, ListObjections
 from services.governance.vote import queries, timers
 from tests.support.messages import data_of, sent
 from tests.support.voting import bind, cast, count, freeze, hear_roll, notice, now, open_vote, pass_time, step
@@ -33,6 +33,12 @@ def objected_and_answered(database: Database, name: str, *, upheld: bool) -> Non
     step(database, asks.ObjectToVote, by=elector(1), objection_id=an_id(name), text="我不在名册上。")
     ruling = {"objection_id": an_id(name), "upheld": upheld, "reason": "已核对登记信息。"}
     assert step(database, asks.AnswerObjection, **ruling)["upheld"] is upheld
+
+
+def test_a_message_gets_the_title_of_a_vote_that_exists(database: Database) -> None:
+    bind(database)
+    found = queries.vote_titles(database, elector(1), GetVoteTitles(vote_ids=(VOTE, an_id("other"))))
+    assert found.titles == {VOTE: queries.get_vote(database, GetVote(vote_id=VOTE)).title}
 
 
 def test_whoever_objected_is_told_the_answer_without_a_word_of_either(database: Database) -> None:
