@@ -28,15 +28,17 @@ def combine(rows: Sequence[UnsentRow], *, lanes: Sequence[str] = LANES) -> list[
     groups: list[list[UnsentRow]] = []
     last: dict[str, list[UnsentRow]] = {}
     for row in rows:
-        lane = _lane(row, lanes)
+        lane = _choose_lane(row, lanes)
         if lane not in last or not _fits_in_group(last[lane], row):
             last[lane] = []
             groups.append(last[lane])
         last[lane].append(row)
-    return [OutgoingBatch(_build_message(group, _lane(group[0], lanes)), tuple(group)) for group in groups]
+    return [
+        OutgoingBatch(_build_message(group, _choose_lane(group[0], lanes)), tuple(group)) for group in groups
+    ]
 
 
-def _lane(row: UnsentRow, lanes: Sequence[str]) -> str:
+def _choose_lane(row: UnsentRow, lanes: Sequence[str]) -> str:
     """Return the ordering key of the message for a row: a lane for events, otherwise the row's own key.
 
     The publisher refuses a row without an ordering key.
@@ -50,13 +52,13 @@ def _fits_in_group(group: list[UnsentRow], row: UnsentRow) -> bool:
     """Return whether a row can join a group: an event of the same stream, within the size limits."""
     return (
         row.exchange == group[0].exchange == EVENTS_EXCHANGE
-        and _stream(row) == _stream(group[0])
+        and _get_stream(row) == _get_stream(group[0])
         and len(group) < MAX_EVENTS
         and sum(len(each.body) for each in group) + len(row.body) <= MAX_BYTES
     )
 
 
-def _stream(row: UnsentRow) -> str:
+def _get_stream(row: UnsentRow) -> str:
     """Return the stream of a row: the first two parts of its type, such as `intake.case`."""
     return ".".join(row.type.split(".")[:2])
 
@@ -67,6 +69,6 @@ def _build_message(rows: list[UnsentRow], lane: str) -> Message:
     single = Message(str(first.id), first.exchange, first.routing_key, lane, first.type, bytes(first.body))
     if len(rows) == 1:
         return single
-    name = f"{_stream(first)}.batch"
+    name = f"{_get_stream(first)}.batch"
     body = join([bytes(each.body) for each in rows])
     return single._replace(routing_key=name, type=name, body=body, content_type=BATCH_CONTENT_TYPE)

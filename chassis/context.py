@@ -5,7 +5,7 @@ from typing import Any
 
 import msgspec
 
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from chassis.refusal import Forbidden, MalformedRequest
 from contracts.envelope import UNREADABLE, uuid7
 from contracts.nesting import depth_checked
@@ -26,7 +26,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
     def for_system(cls, *, correlation_id: str | None = None, deadline: float | None = None) -> "Context":
         """Return the context of work that no user asked for. It gets a new correlation id by default."""
         return cls(
-            principal=the_system(),
+            principal=get_system_principal(),
             correlation_id=str(uuid7()) if correlation_id is None else correlation_id,
             deadline=deadline,
         )
@@ -37,7 +37,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
             raise Forbidden("nobody is asking")
         return self.principal
 
-    def passed(self, now: float) -> bool:
+    def is_expired(self, now: float) -> bool:
         """Return whether the deadline has passed at `now`, in epoch seconds."""
         return self.deadline is not None and now >= self.deadline
 

@@ -14,13 +14,13 @@ def prepare_types() -> None:
     msgspec builds its information about a type when it first decodes the type. If several threads do that at
     the same time, the process can crash with a segmentation fault.
     """
-    for structure in set(_all_subclasses(msgspec.Struct)):
+    for structure in set(_iter_subclasses(msgspec.Struct)):
         # Some are never decoded as a whole, and msgspec cannot read them.
         with suppress(TypeError):
             msgspec.json.Decoder(structure)
 
 
-def _all_subclasses(base: type[msgspec.Struct]) -> Iterator[type[msgspec.Struct]]:
+def _iter_subclasses(base: type[msgspec.Struct]) -> Iterator[type[msgspec.Struct]]:
     for structure in base.__subclasses__():
         yield structure
-        yield from _all_subclasses(structure)
+        yield from _iter_subclasses(structure)

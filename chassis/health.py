@@ -79,7 +79,7 @@ class HealthChecks:
         """Register a consumer whose broker connection is checked."""
         self._consumers.append(consumer)
 
-    def checks(self) -> dict[str, Check]:
+    def get_checks(self) -> dict[str, Check]:
         """Return the checks for `/health`."""
         return {"database": self._is_database_reachable, "broker": self._is_broker_connected}
 

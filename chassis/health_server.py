@@ -12,7 +12,7 @@ from wsgiref.simple_server import WSGIRequestHandler, WSGIServer, make_server
 
 from prometheus_client import REGISTRY, CollectorRegistry, make_wsgi_app
 
-from chassis.version import software_version
+from chassis.version import read_version
 
 Check = Callable[[], bool]
 # Returns a JSON document.
@@ -48,7 +48,7 @@ class HealthServer:
         self._checks = checks
         self._metrics = make_wsgi_app(registry)
         self._pages = pages
-        self._about = {"version": software_version(), "started_at": time.time()}
+        self._about = {"version": read_version(), "started_at": time.time()}
         self._server: WSGIServer | None = None
 
     def listen(self) -> None:
@@ -74,7 +74,7 @@ class HealthServer:
         """Serve `/health`, the additional JSON pages and, at every other path, the metrics."""
         path = environ.get("PATH_INFO", "")
         if path in self._pages:
-            return _json_response(start_response, "200 OK", self._pages[path]())
+            return _send_json(start_response, "200 OK", self._pages[path]())
         if path != "/health":
             answer: Iterable[bytes] = self._metrics(environ, start_response)
             return answer
@@ -82,10 +82,10 @@ class HealthServer:
         healthy = all(checks.values())
         report = {"status": "ok" if healthy else "failing", "checks": checks, **self._about}
         status = "200 OK" if healthy else "503 Service Unavailable"
-        return _json_response(start_response, status, json.dumps(report).encode())
+        return _send_json(start_response, status, json.dumps(report).encode())
 
 
-def _json_response(start_response: Callable[..., Any], status: str, body: bytes) -> Iterable[bytes]:
+def _send_json(start_response: Callable[..., Any], status: str, body: bytes) -> Iterable[bytes]:
     start_response(status, [("Content-Type", _JSON), ("Content-Length", str(len(body)))])
     return [body]
 

@@ -44,7 +44,7 @@ def is_address(text: str) -> bool:
     return len(text) <= MAX_ADDRESS_LENGTH and EMAIL_ADDRESS.fullmatch(text) is not None
 
 
-def mail_settings(environ: Mapping[str, str]) -> MailSettings | None:
+def read_mail_settings(environ: Mapping[str, str]) -> MailSettings | None:
     """Read the mail settings from the environment; None if unset. Raises: InvalidMailSettingsError."""
     url, sender = environ.get(SMTP_URL, ""), environ.get(SENDER, "")
     if not url and not sender:
@@ -108,7 +108,7 @@ def compose_email(sender: Address, message_id: UUID, *, to: str, subject: str, t
     return message.as_bytes(policy=SMTP)
 
 
-def failure_reason(error: Exception) -> str:
+def describe_failure(error: Exception) -> str:
     """Return why sending failed, without personal data: the mail server's code or the type of the error."""
     code = getattr(error, "smtp_code", None)
     return type(error).__name__ if code is None else f"smtp_{code}"

@@ -37,7 +37,7 @@ _LABEL = re.compile(
     r"|(?:[水电气热]表|杆|路灯|灯柱|井盖|电梯|变压器|充电桩|消[防火]栓)的?(?:编[号码]|号)|灯杆|表号)"
     r"[为是:：#＃(（\s]{0,3}(?:[A-Za-z]{1,4}-?)?$"
 )
-_LONGEST_LABEL = 16
+_MAX_LABEL_CHARS = 16
 # Whatever its label, this may be a mobile, a landline with its area code, an identity number or a bank card.
 _PERSONAL = re.compile(r".*1[2-9][0-9]{9}|1[3-9][0-9]{8,10}|(?:0|86)[1-9][0-9]{8,10}|[0-9]{15,}")
 
@@ -57,21 +57,21 @@ def masked(text: str, *, keep_accounts: bool = False) -> str:
     return text
 
 
-def phones_in(text: str) -> list[str]:
+def find_phones(text: str) -> list[str]:
     """Return the mobile and landline numbers in a text, as digits that can be dialled."""
     found = (each[0] for each in _NUMBER.finditer(text.translate(_DIGITS_ONLY)) if each["kept"] is None)
     digits = (_PHONE.fullmatch(re.sub("[^0-9Xx]", "", each)) for each in found)
     return [each["number"] for each in digits if each]
 
 
-def numbers_in(text: str) -> list[str]:
+def find_numbers(text: str) -> list[str]:
     """Return the numbers that `masked` hides, as plain digits."""
     spellings = (text.translate(_DIGITS_ONLY), _mask_numbers(text, _DIGITS_ONLY).translate(_PLAIN))
     found = (each[0] for spelt in spellings for each in _NUMBER.finditer(spelt) if each["kept"] is None)
     return [re.sub("[^0-9Xx]", "", each) for each in found]
 
 
-def spans_of_number(text: str, number: str) -> list[tuple[int, int]]:
+def find_number_spans(text: str, number: str) -> list[tuple[int, int]]:
     """Return the start and end of each place at which a text has this number, however it is formatted."""
     pattern = _GAP.join(filter(str.isalnum, number))
     return [each.span() for each in re.finditer(pattern, text.translate(_PLAIN), re.IGNORECASE)]
@@ -87,5 +87,6 @@ def _mask_numbers(text: str, spelling: dict[int, str], *, keep_accounts: bool = 
 
 
 def _is_account(number: re.Match[str]) -> bool:
-    label = _LABEL.search(number.string, max(0, number.start() - _LONGEST_LABEL), number.start())
+    """Return whether a number is labelled as a utility account, and is no phone or identity number."""
+    label = _LABEL.search(number.string, max(0, number.start() - _MAX_LABEL_CHARS), number.start())
     return label is not None and number[0].isdecimal() and not _PERSONAL.fullmatch(number[0])

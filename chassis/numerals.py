@@ -8,12 +8,12 @@ _NUMERALS = re.compile(f"{NUMERAL}+|[0-9]+")
 _COUNTED = re.compile("(?:(.)百零?)?(?:(.)?(十))?(.)?")
 
 
-def in_digits(text: str) -> str:
+def convert_to_digits(text: str) -> str:
     """Write every number in digits, without leading zeros: `二十一` is 21, and `一零一` is 101."""
-    return _NUMERALS.sub(lambda found: _digits_of(found[0]), text)
+    return _NUMERALS.sub(lambda found: _convert_numeral(found[0]), text)
 
 
-def _digits_of(numeral: str) -> str:
+def _convert_numeral(numeral: str) -> str:
     if "十" not in numeral and "百" not in numeral:
         return "".join(_DIGITS.get(char, char) for char in numeral).lstrip("0") or "0"
     found = _COUNTED.fullmatch(numeral)

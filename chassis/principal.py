@@ -59,7 +59,7 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_in_person(self) -> bool:
-        """Whether nobody else can have opened the session: not a window code, nor an unconfirmed number."""
+        """Whether only the person can have signed in: not by a window code or an unconfirmed number."""
         return self.is_proven and WINDOW not in self.scope and UNCONFIRMED not in self.scope
 
     @property
@@ -78,11 +78,14 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
         return datetime.fromisoformat(self.scope[UNCONFIRMED]) if UNCONFIRMED in self.scope else None
 
     def may_read_secrets_of(self, at: datetime) -> bool:
-        """Return whether the caller's number opens what its person said in confidence at that time."""
+        """Return whether the caller may read what they reported in confidence at `at`.
+
+        They may not if staff entered their phone number after that time and it is still unconfirmed.
+        """
         return self.unconfirmed_since is None or at > self.unconfirmed_since
 
     def may_alter(self, case_id: UUID) -> bool:
-        """Return False for a window code's session and a case that it has not reported itself."""
+        """Return whether the session may change a case: with a window code, only one that it reported."""
         return self.window_reports is None or case_id in self.window_reports
 
     @property
@@ -107,7 +110,7 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
         return not self.roles.isdisjoint(roles)
 
 
-def the_system() -> Principal:
+def get_system_principal() -> Principal:
     """Return the principal for timers and for events of other services."""
     return Principal(subject=SYSTEM, roles=frozenset({SYSTEM}))
 

@@ -98,8 +98,8 @@ def prune(
     """Delete a service's sent messages that are past retention and no longer needed; return their number."""
     deleted = 0
     with databases[source].autocommitting() as own:
-        for sent in _sent_batches(own, events_kept, PASSING_TYPES if source in KEPT_SOURCES else ("",)):
-            done = _applied_by_all(source, sent, databases)
+        for sent in _iter_sent_batches(own, events_kept, PASSING_TYPES if source in KEPT_SOURCES else ("",)):
+            done = _select_applied_by_all(source, sent, databases)
             # First the inboxes: what is still in the outbox is found again.
             _delete_inbox_records(source, done, databases)
             direct.execute(own, _DELETE, {"positions": [each.position for each in done]})
@@ -110,7 +110,7 @@ def prune(
     return deleted
 
 
-def _sent_batches(
+def _iter_sent_batches(
     connection: Connection, retention: timedelta, type_prefixes: Iterable[str]
 ) -> Iterator[list[SentEvent]]:
     after = 0
@@ -126,7 +126,9 @@ def _sent_batches(
         yield sent
 
 
-def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> list[SentEvent]:
+def _select_applied_by_all(
+    source: str, sent: list[SentEvent], databases: Mapping[str, Database]
+) -> list[SentEvent]:
     """Return the events that all subscribers have applied.
 
     A subscriber whose database is not given counts as having applied none.
@@ -135,7 +137,7 @@ def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, 
         followed = [each for each in sent if follows(service, each.type)]
         if followed:
             applied = (
-                _applied_positions(source, followed, databases[service])
+                _find_applied_positions(source, followed, databases[service])
                 if service in databases
                 else set[int]()
             )
@@ -144,21 +146,19 @@ def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, 
     return sent
 
 
-def _applied_positions(source: str, sent: list[SentEvent], follower: Database) -> set[int]:
+def _find_applied_positions(source: str, sent: list[SentEvent], follower: Database) -> set[int]:
     """Return the outbox positions of the events in `sent` that one subscriber has applied."""
     with follower.reading() as connection:
-        return {
-            position for (position,) in direct.rows(connection, _APPLIED, _query_parameters(source, sent))
-        }
+        return {position for (position,) in direct.rows(connection, _APPLIED, _build_params(source, sent))}
 
 
 def _delete_inbox_records(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> None:
     for service in STREAMS:
         if followed := [each for each in sent if follows(service, each.type)]:
             with databases[service].autocommitting() as connection:
-                direct.execute(connection, _FORGET, _query_parameters(source, followed))
+                direct.execute(connection, _FORGET, _build_params(source, followed))
 
 
-def _query_parameters(source: str, sent: Iterable[SentEvent]) -> dict[str, object]:
+def _build_params(source: str, sent: Iterable[SentEvent]) -> dict[str, object]:
     positions, _, subjects, sequences = map(list, zip(*sent, strict=True))
     return {"source": source, "positions": positions, "subjects": subjects, "sequences": sequences}

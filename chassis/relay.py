@@ -28,7 +28,7 @@ from chassis.bus.publisher import Publisher
 from chassis.combining import combine
 from chassis.config import Settings
 from chassis.data.engine import Database
-from chassis.data.outbox import UnsentRow, mark_sent, unsent
+from chassis.data.outbox import UnsentRow, list_unsent, mark_sent
 from chassis.data.outbox_signal import NOTIFY_INTERVAL_S, OutboxListener
 from chassis.garbage import tune_garbage_collector
 from chassis.health_server import HealthServer
@@ -44,23 +44,23 @@ _LOST: tuple[type[Exception], ...] = (*LINK_ERRORS, *_DATABASE_LOST)
 
 _LOCK_KEY = 0x51_71_A0_01
 _BATCH = 500
-_SHORTEST_POLL_S, _LOCK_POLL_S = 0.04, 0.25
+_MIN_POLL_S, _LOCK_POLL_S = 0.04, 0.25
 _SLOWER = 1.05
 # A resting relay is woken by the service. It still looks, in case the waking transaction has failed.
 _RESTS_AFTER_S, _RESTING_POLL_S = 2 * NOTIFY_INTERVAL_S, 2.0
 # The more rows at a time, the longer the wait for the next ones: larger messages save more CPU than anything
 # else, in every process that handles them.
-_POLL_PER_ROW_S, _LONGEST_POLL_S = 0.01, 0.2
-_FIRST_HOLD_S, _LONGEST_HOLD_S = 1.0, 60.0
+_POLL_PER_ROW_S, _MAX_POLL_S = 0.01, 0.2
+_FIRST_HOLD_S, _MAX_HOLD_S = 1.0, 60.0
 _COUNT_EVERY_S = 1.0
 _SIGNAL_POLL_S, _STOP_S = 0.5, 10.0
 _COUNTED = (metrics.OUTBOX_UNSENT, metrics.OUTBOX_OLDEST, metrics.RELAY_HELD)
 _COUNT = sa.text("SELECT count(*), min(created_at) FROM outbox WHERE sent_at IS NULL")
 
 
-def pause_after(rows: int) -> float:
+def compute_pause_s(rows: int) -> float:
     """Return the seconds to wait for more rows after publishing so many."""
-    return min(max(_SHORTEST_POLL_S, rows * _POLL_PER_ROW_S), _LONGEST_POLL_S)
+    return min(max(_MIN_POLL_S, rows * _POLL_PER_ROW_S), _MAX_POLL_S)
 
 
 class DestinationBackoff:
@@ -70,20 +70,20 @@ class DestinationBackoff:
         self._until: dict[str, float] = {}
         self._pause: dict[str, float] = defaultdict(lambda: _FIRST_HOLD_S)
 
-    def held(self, now: float) -> list[str]:
+    def list_held(self, now: float) -> list[str]:
         """Return the destinations to skip at `now` (monotonic seconds)."""
         return [destination for destination, until in self._until.items() if until > now]
 
-    def failed(self, destination: str, now: float, *, is_certain: bool = True) -> None:
+    def record_failure(self, destination: str, now: float, *, is_certain: bool = True) -> None:
         """Pause a destination after a failed delivery.
 
         `is_certain` says that the destination itself caused the failure; its next pause is then doubled.
         """
         self._until[destination] = now + self._pause[destination]
         if is_certain:
-            self._pause[destination] = min(self._pause[destination] * 2, _LONGEST_HOLD_S)
+            self._pause[destination] = min(self._pause[destination] * 2, _MAX_HOLD_S)
 
-    def succeeded(self, destination: str) -> None:
+    def record_success(self, destination: str) -> None:
         """Record a successful delivery, which ends the destination's back-off."""
         self._until.pop(destination, None)
         self._pause.pop(destination, None)
@@ -182,22 +182,22 @@ class DatabaseRelay(threading.Thread):
     def _relay(self, connection: Connection, publisher: Publisher) -> None:
         """Poll the outbox and publish unsent rows until `stopping` is set."""
         listener = OutboxListener(connection, self._stopping)
-        poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
+        poll, busy_at = _MIN_POLL_S, time.monotonic()
         while not self._stopping.is_set():
-            held = self._backoff.held(time.monotonic())
-            rows = unsent(connection, held=held, limit=_BATCH)
+            held = self._backoff.list_held(time.monotonic())
+            rows = list_unsent(connection, held=held, limit=_BATCH)
             if rows:
                 self._publish(connection, publisher, rows)
             self._update_gauges(connection, held)
             self._send_heartbeat(publisher)
             if rows:
-                poll = pause_after(len(rows))
+                poll = compute_pause_s(len(rows))
                 self._stopping.wait(poll)
                 busy_at = time.monotonic()
             elif listener.wait(poll if time.monotonic() - busy_at < _RESTS_AFTER_S else _RESTING_POLL_S):
-                poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
+                poll, busy_at = _MIN_POLL_S, time.monotonic()
             else:
-                poll = min(poll * _SLOWER, _LONGEST_POLL_S)
+                poll = min(poll * _SLOWER, _MAX_POLL_S)
 
     def _publish(self, connection: Connection, publisher: Publisher, rows: list[UnsentRow]) -> None:
         batches = combine(rows, lanes=self._lanes)
@@ -211,10 +211,10 @@ class DatabaseRelay(threading.Thread):
         mark_sent(connection, [row.position for row in sent])
         now = time.monotonic()
         for destination in {row.destination for row in sent}:
-            self._backoff.succeeded(destination)
+            self._backoff.record_success(destination)
         for destination in {row.destination for row in failed}:
             log.warning("relay.held", database=self._database_name, destination=destination)
-            self._backoff.failed(destination, now)
+            self._backoff.record_failure(destination, now)
         self._record_metrics(sent, failed)
 
     def _hold_unconfirmed(self, rows: list[UnsentRow]) -> None:
@@ -226,7 +226,7 @@ class DatabaseRelay(threading.Thread):
         is_certain = all(row.exchange != EVENTS_EXCHANGE for row in rows)
         for destination in {row.destination for row in rows if row.exchange != EVENTS_EXCHANGE}:
             log.warning("relay.held", database=self._database_name, destination=destination)
-            self._backoff.failed(destination, now, is_certain=is_certain)
+            self._backoff.record_failure(destination, now, is_certain=is_certain)
 
     def _record_metrics(self, sent: list[UnsentRow], failed: list[UnsentRow]) -> None:
         name, now = self._database_name, datetime.now(UTC)
@@ -251,7 +251,7 @@ class DatabaseRelay(threading.Thread):
     def _send_heartbeat(self, publisher: Publisher) -> None:
         if time.monotonic() - self._heartbeat_at > HEARTBEAT_S / 2.5:
             self._heartbeat_at = time.monotonic()
-            publisher.idle()
+            publisher.keep_alive()
 
 
 def parse_databases(value: str) -> dict[str, str]:

@@ -61,13 +61,13 @@ _decoder_lock = threading.Lock()
 
 
 @cache
-def _cached_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
+def _build_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
     return msgspec.json.Decoder(request.answer_type())
 
 
-def _answer_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
+def _get_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
     with _decoder_lock:
-        return _cached_decoder(request)
+        return _build_decoder(request)
 
 
 class _Call:
@@ -126,7 +126,7 @@ class _Session:
             while self.alive:
                 self.link.drain(_READ_S)
                 if time.monotonic() - heartbeat_at > HEARTBEAT_S / 2.5:
-                    self.link.beat()
+                    self.link.send_heartbeat()
                     heartbeat_at = time.monotonic()
         except LINK_ERRORS as error:
             log.warning("rpc.connection_lost", error=type(error).__name__)
@@ -152,7 +152,7 @@ class _Session:
         if call is not None:
             call.settle(body)
         else:
-            self._breaker.note_late_answer()
+            self._breaker.record_late_answer()
 
     def _on_return(self, _error: Exception, _exchange: str, _key: str, message: amqp.Message) -> None:
         call = self.calls.pop(message.properties.get("correlation_id") or "", None)
@@ -224,7 +224,7 @@ class RpcClient:
         """Send a request and decode the result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         reply = rpc.decode_reply(self._send_through_breaker(request.service, key, body, context, timeout_s))
         if reply.error is None:
-            decoder: msgspec.json.Decoder[T] = _answer_decoder(type(request))
+            decoder: msgspec.json.Decoder[T] = _get_decoder(type(request))
             return decoder.decode(reply.result)
         problem = reply.error.problem
         if problem is None:

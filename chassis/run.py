@@ -62,7 +62,7 @@ def run(service_cls: Any, settings: Settings) -> int:
     stop_event = Event()
     _install_signal_handlers(stop_event)
     runner.start()
-    health_server = HealthServer(settings.metrics_port, health.checks(), host=settings.metrics_host)
+    health_server = HealthServer(settings.metrics_port, health.get_checks(), host=settings.metrics_host)
     health_server.start()
     log.info("service.started", process=settings.process, processes=settings.processes)
     eventlet.spawn(_exit_on_crash, runner, stop_event)

@@ -12,12 +12,12 @@ _CODE = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _NOT_IN_XML = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
-def xml_text(text: str) -> str:
+def clean_xml_text(text: str) -> str:
     """Return a text without the characters that XML 1.0 cannot contain, not even as references."""
     return _NOT_IN_XML.sub("", text)
 
 
-def cell(value: object, *, plain_codes: bool = False) -> str:
+def format_cell(value: object, *, plain_codes: bool = False) -> str:
     """Return a value as a spreadsheet shows it: local time, codes as text, and never a formula.
 
     A tab after a code keeps it text; `plain_codes` leaves the tab out, for programs.

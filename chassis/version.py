@@ -6,6 +6,6 @@ from pathlib import Path
 _PROJECT = Path(__file__).parents[1] / "pyproject.toml"
 
 
-def software_version() -> str:
+def read_version() -> str:
     """Return the version in `pyproject.toml`. A process reads it once, at startup."""
     return str(tomllib.loads(_PROJECT.read_text(encoding="utf-8"))["project"]["version"])

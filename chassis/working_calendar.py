@@ -68,11 +68,11 @@ class Hours(msgspec.Struct, frozen=True):
         """The end of a working day, as time since midnight."""
         return self.shifts[-1].closes
 
-    def worked_by(self, clock: timedelta) -> timedelta:
+    def measure_work_until(self, clock: timedelta) -> timedelta:
         """Return the working time between midnight and `clock`."""
         return sum((min(max(clock, opens), closes) - opens for opens, closes in self.shifts), NOTHING)
 
-    def clock_at(self, worked: timedelta) -> timedelta:
+    def find_clock_time(self, worked: timedelta) -> timedelta:
         """Return the earliest time of day at which the working time reaches `worked`, which is positive."""
         for opens, closes in self.shifts:
             if worked <= closes - opens:
@@ -106,7 +106,7 @@ class Year(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def version(self) -> str:
         """A hash of the year's content, 12 hex digits."""
-        return _version_hash(msgspec.json.encode(self))
+        return _hash_version(msgspec.json.encode(self))
 
 
 class Calendar(msgspec.Struct, frozen=True, kw_only=True):
@@ -131,7 +131,7 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
             off=tuple(day.toordinal() for each in ordered for day in each.holidays),
             on=tuple(day.toordinal() for each in ordered for day in each.working_weekends),
             settled=frozenset(each.year for each in ordered if not each.provisional),
-            version=_version_hash(msgspec.json.encode((hours, ordered))),
+            version=_hash_version(msgspec.json.encode((hours, ordered))),
         )
 
     @property
@@ -139,45 +139,47 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
         """The local time zone."""
         return self.hours.zone
 
-    def works(self, day: date) -> bool:
+    def is_working_day(self, day: date) -> bool:
         """Return whether `day` is a working day."""
-        return self.days_before(day.toordinal() + 1) > self.days_before(day.toordinal())
+        return self.count_days_before(day.toordinal() + 1) > self.count_days_before(day.toordinal())
 
-    def provisional(self, first: date, last: date) -> bool:
+    def is_provisional(self, first: date, last: date) -> bool:
         """Return whether any day from `first` to `last` may still change when a year is published."""
         return any(year not in self.settled for year in range(first.year, (last + _PUBLISHED_AHEAD).year + 1))
 
-    def days_before(self, ordinal: int) -> int:
+    def count_days_before(self, ordinal: int) -> int:
         """Return the number of working days before the day `ordinal`. Ordinal 1 is a Monday."""
         weeks, days = divmod(ordinal - 1, _WEEK)
         weekdays = weeks * _WORKING_WEEK + min(days, _WORKING_WEEK)
         return weekdays - bisect_left(self.off, ordinal) + bisect_left(self.on, ordinal)
 
-    def day_of(self, number: int) -> int:
+    def find_day(self, number: int) -> int:
         """Return the ordinal of the working day that has `number` working days before it."""
         weeks, days = divmod(number, _WORKING_WEEK)
         near = weeks * _WEEK + days + 1
         # Each exception shifts the result by at most one working day, and thereby by at most three days.
         away = 3 * max(len(self.off), len(self.on)) + _WEEK
         candidates = range(near - away, near + away)
-        return candidates[bisect_left(candidates, number + 1, key=lambda each: self.days_before(each + 1))]
+        return candidates[
+            bisect_left(candidates, number + 1, key=lambda each: self.count_days_before(each + 1))
+        ]
 
-    def worked_by(self, at: datetime) -> timedelta:
+    def measure_work_until(self, at: datetime) -> timedelta:
         """Return the working time from a fixed origin to `at`; only differences are meaningful."""
         local = at.astimezone(self.zone)
-        done = self.days_before(local.toordinal()) * self.hours.length
-        if not self.works(local.date()):
+        done = self.count_days_before(local.toordinal()) * self.hours.length
+        if not self.is_working_day(local.date()):
             return done
-        return done + self.hours.worked_by(since_midnight(local))
+        return done + self.hours.measure_work_until(measure_since_midnight(local))
 
-    def moment_of(self, worked: timedelta) -> datetime:
-        """Return the earliest UTC time at which the working time reaches `worked`; inverse of `worked_by`."""
+    def find_moment(self, worked: timedelta) -> datetime:
+        """Return the earliest UTC time at which `measure_work_until` reaches `worked`."""
         number, rest = divmod(worked, self.hours.length)
         if not rest:
             number, rest = number - 1, self.hours.length
-        return self.moment(self.day_of(number), self.hours.clock_at(rest))
+        return self.to_utc(self.find_day(number), self.hours.find_clock_time(rest))
 
-    def moment(self, ordinal: int, clock: timedelta) -> datetime:
+    def to_utc(self, ordinal: int, clock: timedelta) -> datetime:
         """Return the UTC time for the day `ordinal` and the local time of day `clock`."""
         midnight = datetime.fromordinal(ordinal).replace(tzinfo=self.zone)
         return (midnight + clock).astimezone(UTC)
@@ -188,12 +190,12 @@ def is_weekend(day: date) -> bool:
     return day.weekday() >= _SATURDAY
 
 
-def since_midnight(local: datetime) -> timedelta:
+def measure_since_midnight(local: datetime) -> timedelta:
     """Return the time since local midnight."""
     return timedelta(
         hours=local.hour, minutes=local.minute, seconds=local.second, microseconds=local.microsecond
     )
 
 
-def _version_hash(content: bytes) -> str:
+def _hash_version(content: bytes) -> str:
     return sha256(content).hexdigest()[:_VERSION_DIGITS]

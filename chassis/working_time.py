@@ -7,7 +7,7 @@ from typing import NamedTuple, Self
 
 import msgspec
 
-from chassis.working_calendar import DAY, NOTHING, Calendar, since_midnight
+from chassis.working_calendar import DAY, NOTHING, Calendar, measure_since_midnight
 
 _LIMIT = re.compile(r"([1-9]\d{0,3})(min|h|d|wh|wd)")
 
@@ -47,7 +47,7 @@ class Limit(msgspec.Struct, frozen=True):
             raise ValueError(f"{text!r} is no limit")
         return cls(int(found[1]), Unit(found[2]))
 
-    def half(self) -> "Limit":
+    def halve(self) -> "Limit":
         """Return half the limit, rounded up to a whole unit."""
         return Limit((self.amount + 1) // 2, self.unit)
 
@@ -76,7 +76,7 @@ class Due(NamedTuple):
     calendar_version: str
 
 
-def due(start: datetime, limit: Limit, calendar: Calendar) -> Due:
+def compute_due(start: datetime, limit: Limit, calendar: Calendar) -> Due:
     """Return when `limit`, started at `start`, ends.
 
     Working days end at closing time, and the day of the start does not count. Working hours start at the next
@@ -84,16 +84,18 @@ def due(start: datetime, limit: Limit, calendar: Calendar) -> Due:
     """
     local = start.astimezone(calendar.zone)
     if limit.unit is Unit.WORKING_DAYS:
-        return _due_at_closing(
-            _working_day_after(local, limit.amount, calendar), local.date() + DAY, calendar
+        return _make_due_at_closing(
+            _find_working_day_after(local, limit.amount, calendar), local.date() + DAY, calendar
         )
     length = limit.amount * _LENGTHS[limit.unit]
     if limit.unit is Unit.WORKING_HOURS:
-        return _make_due(calendar.moment_of(calendar.worked_by(start) + length), local.date(), calendar)
+        return _make_due(
+            calendar.find_moment(calendar.measure_work_until(start) + length), local.date(), calendar
+        )
     return Due(start.astimezone(UTC) + length, provisional=False, calendar_version=calendar.version)
 
 
-def extended(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> Due:
+def extend_due(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> Due:
     """Return `due_at` extended by `days`, which are working days if `limit` is in working time.
 
     Raises: ValueError if `days` is less than one.
@@ -103,13 +105,13 @@ def extended(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> D
     if not limit.is_working_time:
         return Due(due_at.astimezone(UTC) + days * DAY, provisional=False, calendar_version=calendar.version)
     local = due_at.astimezone(calendar.zone)
-    ordinal = _working_day_after(local, days, calendar)
+    ordinal = _find_working_day_after(local, days, calendar)
     if limit.unit is Unit.WORKING_DAYS:
-        return _due_at_closing(ordinal, local.date() + DAY, calendar)
-    return _make_due(calendar.moment(ordinal, since_midnight(local)), local.date(), calendar)
+        return _make_due_at_closing(ordinal, local.date() + DAY, calendar)
+    return _make_due(calendar.to_utc(ordinal, measure_since_midnight(local)), local.date(), calendar)
 
 
-def remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> timedelta:
+def compute_remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> timedelta:
     """Return how much of a limit is left at `now`; never less than zero.
 
     A limit in working days counts each working day after today as one whole day. A limit in working hours
@@ -119,60 +121,66 @@ def remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar)
         return NOTHING
     if limit.unit is Unit.WORKING_DAYS:
         today, last = now.astimezone(calendar.zone), due_at.astimezone(calendar.zone)
-        return working_days_between(today.date() + DAY, last.date(), calendar) * DAY
+        return count_working_days(today.date() + DAY, last.date(), calendar) * DAY
     if limit.unit is Unit.WORKING_HOURS:
-        return calendar.worked_by(due_at) - calendar.worked_by(now)
+        return calendar.measure_work_until(due_at) - calendar.measure_work_until(now)
     return due_at - now
 
 
-def resumed(now: datetime, left: timedelta, limit: Limit, calendar: Calendar) -> Due:
-    """Return the due time of a suspended limit that resumes at `now`; `left` comes from `remaining`.
+def resume_due(now: datetime, left: timedelta, limit: Limit, calendar: Calendar) -> Due:
+    """Return the due time of a suspended limit that resumes at `now`; `left` comes from `compute_remaining`.
 
     If nothing is left, working days end at today's closing time or the next one; other limits end at `now`.
     """
     local = now.astimezone(calendar.zone)
     if limit.unit is Unit.WORKING_DAYS:
         if left:
-            return _due_at_closing(
-                _working_day_after(local, left.days, calendar), local.date() + DAY, calendar
+            return _make_due_at_closing(
+                _find_working_day_after(local, left.days, calendar), local.date() + DAY, calendar
             )
-        return _due_at_closing(_current_or_next_working_day(local, calendar), local.date(), calendar)
+        return _make_due_at_closing(
+            _find_current_or_next_working_day(local, calendar), local.date(), calendar
+        )
     if limit.unit is Unit.WORKING_HOURS and left:
-        return _make_due(calendar.moment_of(calendar.worked_by(now) + left), local.date(), calendar)
+        return _make_due(
+            calendar.find_moment(calendar.measure_work_until(now) + left), local.date(), calendar
+        )
     return Due(now.astimezone(UTC) + left, provisional=False, calendar_version=calendar.version)
 
 
-def yellow_at(start: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> datetime:
+def compute_yellow_at(start: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> datetime:
     """Return the UTC time of the yellow card: when a quarter of the time until `due_at` is left.
 
     The quarter is measured in working time if `limit` is, and otherwise in elapsed time.
     """
     if limit.is_working_time:
-        end = calendar.worked_by(due_at)
-        whole = end - calendar.worked_by(start)
+        end = calendar.measure_work_until(due_at)
+        whole = end - calendar.measure_work_until(start)
         if whole > NOTHING:
-            return calendar.moment_of(end - whole / 4)
+            return calendar.find_moment(end - whole / 4)
     return (due_at - max(due_at - start, NOTHING) / 4).astimezone(UTC)
 
 
-def working_days_between(first: date, last: date, calendar: Calendar) -> int:
+def count_working_days(first: date, last: date, calendar: Calendar) -> int:
     """Return the number of working days from `first` to `last`, both included."""
-    return max(0, calendar.days_before(last.toordinal() + 1) - calendar.days_before(first.toordinal()))
+    return max(
+        0, calendar.count_days_before(last.toordinal() + 1) - calendar.count_days_before(first.toordinal())
+    )
 
 
-def _working_day_after(local: datetime, days: int, calendar: Calendar) -> int:
-    return calendar.day_of(calendar.days_before(local.toordinal() + 1) + days - 1)
+def _find_working_day_after(local: datetime, days: int, calendar: Calendar) -> int:
+    return calendar.find_day(calendar.count_days_before(local.toordinal() + 1) + days - 1)
 
 
-def _current_or_next_working_day(local: datetime, calendar: Calendar) -> int:
-    over = since_midnight(local) > calendar.hours.closing
-    return calendar.day_of(calendar.days_before(local.toordinal() + over))
+def _find_current_or_next_working_day(local: datetime, calendar: Calendar) -> int:
+    over = measure_since_midnight(local) > calendar.hours.closing
+    return calendar.find_day(calendar.count_days_before(local.toordinal() + over))
 
 
-def _due_at_closing(ordinal: int, first: date, calendar: Calendar) -> Due:
-    return _make_due(calendar.moment(ordinal, calendar.hours.closing), first, calendar)
+def _make_due_at_closing(ordinal: int, first: date, calendar: Calendar) -> Due:
+    return _make_due(calendar.to_utc(ordinal, calendar.hours.closing), first, calendar)
 
 
 def _make_due(at: datetime, first: date, calendar: Calendar) -> Due:
     last = at.astimezone(calendar.zone).date()
-    return Due(at, calendar.provisional(first, last), calendar.version)
+    return Due(at, calendar.is_provisional(first, last), calendar.version)

@@ -109,7 +109,7 @@ class Subscriber:
     def _send_heartbeat_if_due(self, link: Link) -> None:
         if time.monotonic() - self._beaten > _BEAT_S:
             self._beaten = time.monotonic()
-            link.beat()
+            link.send_heartbeat()
 
     def _handle_delivery(self, message: Inbound) -> None:
         self._last_tag = message.delivery_tag

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from chassis.tables.addresses import searchable
+from chassis.tables.addresses import make_searchable
 
 
 class Gazetteer:
@@ -13,7 +13,7 @@ class Gazetteer:
         self._codes: dict[str, set[str]] = defaultdict(set)
         lengths: dict[str, set[int]] = defaultdict(set)
         for name, code in names:
-            if key := searchable(name):
+            if key := make_searchable(name):
                 self._codes[key].add(code)
                 lengths[key[0]].add(len(key))
         self._lengths = {first: sorted(each, reverse=True) for first, each in lengths.items()}
@@ -28,7 +28,7 @@ class Gazetteer:
 
     def mentions(self, text: str) -> Iterator[tuple[str, set[str]]]:
         """Yield each name in a text with its codes; of names that begin alike, the longest."""
-        text, end = searchable(text), 0
+        text, end = make_searchable(text), 0
         for start, first in enumerate(text):
             if start < end or _splits_number(text, start):
                 continue

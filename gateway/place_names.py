@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from chassis.tables.addresses import BUILDING, searchable
+from chassis.tables.addresses import BUILDING, make_searchable
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import PlaceView
 from gateway.gazetteer import Gazetteer
@@ -31,7 +31,7 @@ class PlaceNames:
         self._estates_of_grid: dict[str, set[str]] = defaultdict(set)
         names: list[tuple[str, str]] = []
         for code, place in self._places.items():
-            for name in map(searchable, _names_of(place)):
+            for name in map(make_searchable, _names_of(place)):
                 names.append((name, code))
                 if place.tier == Tier.BUILDING and (found := _NUMBERED.fullmatch(name)):
                     estate, number = found[1].removesuffix(_ESTATE) or _ESTATE, found[2]
@@ -47,7 +47,7 @@ class PlaceNames:
         An estate stands for all its buildings. An earlier text counts more: later ones only narrow it down.
         A number alone is looked for in the estates that are named, or else in those of the grid `near`.
         """
-        numbers = {number for text in texts for number in _LONE_NUMBER.findall(searchable(text))}
+        numbers = {number for text in texts for number in _LONE_NUMBER.findall(make_searchable(text))}
         numbered = {code for number in numbers for code in self._by_number.get(number, ())}
         named: list[str] = []
         for text in texts:

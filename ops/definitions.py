@@ -13,7 +13,7 @@ from urllib.parse import unquote, urlsplit
 
 import msgspec
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from contracts import topology
 from ops.cell import REPOSITORY, Cell
 
@@ -109,7 +109,7 @@ def replace_shared(content: Entry, *, administrator: str) -> None:
 
 def write_shared(content: Entry, *, administrator: str) -> None:
     """Write the docker-compose definitions file, with the broker's only administrator from a URL."""
-    parts = urlsplit(node_urls(administrator)[0])
+    parts = urlsplit(split_node_urls(administrator)[0])
     user = administrator_entry(unquote(parts.username or ""), unquote(parts.password or ""))
     users = [*cast("list[Entry]", content["users"]), user]
     shared_path().write_text(text(content | {"users": users}), encoding="utf-8")

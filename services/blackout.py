@@ -9,7 +9,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.masking import spans_of_number
+from chassis.masking import find_number_spans
 from contracts.intake.erasure import Wording
 from contracts.intake.views.erasure import BLACK, Mark
 
@@ -32,7 +32,7 @@ class TextTable(NamedTuple):
 def blacked_out(text: str, wording: Wording) -> str:
     """Return a text of the same length without the passages and the numbers."""
     passages = (found.span() for each in wording.passages for found in _pattern(each).finditer(text))
-    numbers = (span for each in wording.numbers for span in spans_of_number(text, each))
+    numbers = (span for each in wording.numbers for span in find_number_spans(text, each))
     return _with_black(text, (*passages, *numbers))
 
 

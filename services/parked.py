@@ -89,7 +89,7 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
 
 def _replay_obstacle(service: str, parked: _Row) -> str | None:
     """Return the reason why a parked message cannot be replayed, or None if it can be."""
-    return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.replay_obstacle(service, parked)
+    return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.find_replay_obstacle(service, parked)
 
 
 def _require_operator(principal: Principal) -> None:

@@ -53,7 +53,7 @@ class CircuitBreaker:
             if permit.is_trial:
                 self._on_trial.discard(service)
 
-    def note_late_answer(self) -> None:
+    def record_late_answer(self) -> None:
         """Close every circuit: an answer after its time-out comes from a slow service, not a dead one."""
         with self._lock:
             self._open.clear()

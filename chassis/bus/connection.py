@@ -9,7 +9,7 @@ import kombu
 from kombu.transport import pyamqp
 
 from chassis.bus.amqp_internals import CancellingChannel, enable_read_ahead
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 
 HEARTBEAT_S = 5
 CONNECT_TIMEOUT_S = 4
@@ -96,7 +96,7 @@ def connect(uri: str, *, heartbeats: bool = True) -> BusConnection:
 
     Raises: BROKER_ERRORS, of the last node that was tried. A refused login is raised at once.
     """
-    urls = [_normalised(url) for url in node_urls(uri)]
+    urls = [_normalise_url(url) for url in split_node_urls(uri)]
     broker = _Broker(
         urls,
         heartbeat=HEARTBEAT_S if heartbeats else 0,
@@ -117,7 +117,7 @@ def open_channel(connection: BusConnection) -> Any:
         raise
 
 
-def _normalised(url: str) -> str:
+def _normalise_url(url: str) -> str:
     """Return a node's URL with its port, and without anything that kombu would read as an option.
 
     kombu would otherwise use the previous node's port, or localhost for a missing host.

@@ -210,6 +210,6 @@ def _send_heartbeats(link: Link, closed: threading.Event) -> None:
     """Send heartbeats from a separate thread, so that a long batch does not look like a dead connection."""
     while not closed.wait(HEARTBEAT_S / 2.5):
         try:
-            link.beat()
+            link.send_heartbeat()
         except LINK_ERRORS:
             return

@@ -84,22 +84,23 @@ class DynamicConsumer(Consumer):
 
     def _handle_pending(self, link: Link) -> None:
         for queue in {each.queue for each in self._pending if len(each.body) > OVERSIZED_BYTES}:
-            self._rest(link, queue)
+            self._suspend_queue(link, queue)
         super()._handle_pending(link)
 
-    def _rest(self, link: Link, queue: str) -> None:
+    def _suspend_queue(self, link: Link, queue: str) -> None:
+        """Stop consuming a queue for a while."""
         if (tag := self._tags.pop(queue, None)) is not None:
             link.cancel(tag)
             self._backoffs[queue] = _Backoff(time.monotonic() + REST_S, DISCOVERY_INTERVAL_S)
 
     def _discover_queues(self, link: Link) -> None:
-        for queue in self._own_queues():
+        for queue in self._list_leased_queues():
             if queue not in self._tags:
                 self._consume_if_exists(link, queue)
         self._discovered_at = time.monotonic()
         link.resume()
 
-    def _own_queues(self) -> Sequence[str]:
+    def _list_leased_queues(self) -> Sequence[str]:
         """Return the queues to consume. Raises: ConnectionAbortedError, to hand back unhandled messages."""
         found = self._find()
         if self._leases is None:

@@ -153,7 +153,7 @@ class Link:
         """Return whether the broker has confirmed that a consumer is cancelled."""
         return tag in self.channel.cancelled
 
-    def beat(self) -> None:
+    def send_heartbeat(self) -> None:
         """Send a heartbeat."""
         with self._write_lock:
             self._connection.send_heartbeat()

@@ -6,6 +6,6 @@ import re
 _SEPARATOR = re.compile(r"\s*;\s*(?=amqps?://|$)")
 
 
-def node_urls(uri: str) -> list[str]:
+def split_node_urls(uri: str) -> list[str]:
     """Return the URL of each node in `amqp://…;amqp://…`, in order. There is always at least one."""
     return [url for url in _SEPARATOR.split(uri) if url] or [uri]

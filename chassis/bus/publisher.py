@@ -63,10 +63,10 @@ class Publisher:
             self._link.drain(left)
         return Published(self._confirmed - self._failed, self._failed)
 
-    def idle(self) -> None:
+    def keep_alive(self) -> None:
         """Keep the connection alive between calls of `publish_all`."""
         self._link.drain(0)
-        self._link.beat()
+        self._link.send_heartbeat()
 
     def close(self) -> None:
         """Close the connection; confirmed messages are safe."""

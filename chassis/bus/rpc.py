@@ -60,7 +60,7 @@ def encode_arguments(arguments: object) -> bytes:
     return msgspec.json.encode({"args": [], "kwargs": arguments})
 
 
-def arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
+def build_arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
     """Return a function that decodes a request's arguments as `target`, or raises MalformedRequest."""
     decoder = msgspec.json.Decoder(_Request[target])  # type: ignore[valid-type]
 
@@ -73,7 +73,7 @@ def arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
     return decode
 
 
-decode_request = arguments_decoder(dict[str, msgspec.Raw])
+decode_request = build_arguments_decoder(dict[str, msgspec.Raw])
 
 
 def decode_as(raw: msgspec.Raw | bytes, target: Any) -> Any:

@@ -8,12 +8,12 @@ import msgspec
 _LEAF, _NODE = b"\x00", b"\x01"
 
 
-def leaf_hash(data: bytes) -> bytes:
+def hash_leaf(data: bytes) -> bytes:
     """Return the hash of a leaf."""
     return sha256(_LEAF + data).digest()
 
 
-def node_hash(left: bytes, right: bytes) -> bytes:
+def hash_node(left: bytes, right: bytes) -> bytes:
     """Return the hash of a node with two children."""
     return sha256(_NODE + left + right).digest()
 
@@ -24,11 +24,11 @@ class Frontier(msgspec.Struct, frozen=True):
     size: int = 0
     peaks: tuple[bytes, ...] = ()
 
-    def grown(self, leaf: bytes) -> Self:
+    def with_leaf(self, leaf: bytes) -> Self:
         """Return a new frontier with the leaf hash `leaf` appended."""
         peaks, node, size = list(self.peaks), leaf, self.size
         while size % 2:
-            node = node_hash(peaks.pop(), node)
+            node = hash_node(peaks.pop(), node)
             size //= 2
         return type(self)(self.size + 1, (*peaks, node))
 
@@ -39,5 +39,5 @@ class Frontier(msgspec.Struct, frozen=True):
             return sha256(b"").digest()
         *larger, root = self.peaks
         for peak in reversed(larger):
-            root = node_hash(peak, root)
+            root = hash_node(peak, root)
         return root

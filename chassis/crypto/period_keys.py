@@ -50,7 +50,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         """The earliest period whose key is needed to decrypt the stored data."""
         return max(self.period, self.settled)
 
-    def key_of(self, period: int) -> bytes:
+    def derive_key(self, period: int) -> bytes:
         """Return the key of a period. Raises: DestroyedKeyError."""
         if period < self.period:
             raise DestroyedKeyError("the key of this period was destroyed")
@@ -59,10 +59,10 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
             key = sha256(_NEXT + key).digest()
         return key
 
-    def settled_in(self, period: int) -> "KeyFile":
+    def settle_in(self, period: int) -> "KeyFile":
         """Return a copy for data fully re-encrypted in `period`, retaining the previous period's key."""
         oldest = max(self.period, period - 1)
-        key = self.key_of(oldest).hex()
+        key = self.derive_key(oldest).hex()
         return msgspec.structs.replace(self, period=oldest, key=key, settled=max(self.settled, period))
 
     def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> "KeyFile":
@@ -77,14 +77,14 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.json.format(msgspec.json.encode(self)).decode() + "\n"
 
 
-def period_of(now: datetime) -> int:
+def compute_period(now: datetime) -> int:
     """Return the number of the key period that contains `now`."""
     return local_day(now).toordinal() // PERIOD.days
 
 
-def new_file() -> KeyFile:
+def generate_file() -> KeyFile:
     """Generate the key file of a new cell, with a random key."""
-    return KeyFile(period=period_of(datetime.now(UTC)), key=token_bytes(32).hex())
+    return KeyFile(period=compute_period(datetime.now(UTC)), key=token_bytes(32).hex())
 
 
 def read(path: Path) -> KeyFile:
@@ -104,7 +104,7 @@ class PeriodKeys:
     @property
     def current(self) -> int:
         """The current period, by real time or by the cell clock, whichever is later."""
-        return max(self._reached, period_of(datetime.now(UTC)))
+        return max(self._reached, compute_period(datetime.now(UTC)))
 
     @property
     def in_use(self) -> range:
@@ -131,15 +131,15 @@ class PeriodKeys:
         """The record of each erasure in a case, which a restore must repeat."""
         return self._file.erased
 
-    def key_of(self, period: int) -> bytes:
+    def derive_key(self, period: int) -> bytes:
         """Return the key of a period. Raises: DestroyedKeyError."""
         if period not in self._keys:
-            self._keys[period] = self._file.key_of(period)
+            self._keys[period] = self._file.derive_key(period)
         return self._keys[period]
 
     def advance_to(self, now: datetime) -> None:
         """Advance the current period to the one that contains `now`, the time of the cell clock."""
-        self._reached = max(self._reached, period_of(now))
+        self._reached = max(self._reached, compute_period(now))
 
     def settle(self, period: int) -> bool:
         """Record that all data is re-encrypted with the key of `period`, and destroy the obsolete keys.
@@ -148,14 +148,14 @@ class PeriodKeys:
         """
         if period <= self._file.settled:
             return False
-        self._update_file(lambda file: file.settled_in(period))
+        self._update_file(lambda file: file.settle_in(period))
         return True
 
-    def note_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> None:
+    def record_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> None:
         """Record deleted persons in the key file."""
         self._update_file(lambda file: file.with_deleted(deleted, now=now))
 
-    def note_erased(self, erasure_id: UUID, record: str) -> None:
+    def record_erased(self, erasure_id: UUID, record: str) -> None:
         """Record an erasure in the key file."""
         self._update_file(
             lambda file: msgspec.structs.replace(file, erased={erasure_id: record} | file.erased)

@@ -29,7 +29,7 @@ _NUMBER_BYTES, _NONCE_BYTES = 2, 12
 _OF_PERIOD = bytes(_NUMBER_BYTES)
 _KEYS = re.compile(r"[1-9][0-9]{0,4}:[0-9a-f]{64}(,[1-9][0-9]{0,4}:[0-9a-f]{64})*")
 _INDEX_KEY = re.compile(r"[0-9a-f]{64}")
-_LARGEST_VERSION = 2**16 - 1
+_MAX_VERSION = 2**16 - 1
 
 
 class NoSealingKeysError(RuntimeError):
@@ -75,7 +75,7 @@ class Vault:
             raise NoSealingKeysError("QIAOTOU_SEALING_KEYS and QIAOTOU_INDEX_KEY are missing or malformed")
         pairs = [each.split(":") for each in keys.split(",")]
         by_version = {int(version): bytes.fromhex(key) for version, key in pairs}
-        if len(by_version) != len(pairs) or max(by_version) > _LARGEST_VERSION:
+        if len(by_version) != len(pairs) or max(by_version) > _MAX_VERSION:
             raise NoSealingKeysError(
                 "the versions in QIAOTOU_SEALING_KEYS must be distinct and at most 65535"
             )
@@ -95,10 +95,10 @@ class Vault:
 
     @property
     def oldest_header(self) -> bytes:
-        """The bytes before which exactly those encrypted values sort whose period key was destroyed."""
+        """The lowest header of a retained period: values that sort before it have lost their key."""
         return _OF_PERIOD + _encode_number(0 if self.periods is None else self.periods.kept.start)
 
-    def follow(self, now: datetime) -> int:
+    def advance_period(self, now: datetime) -> int:
         """Advance to the key period of `now` and return the current period; 0 without period keys."""
         if self.periods is None:
             return 0
@@ -113,7 +113,7 @@ class Vault:
     def seal(self, text: str, column_ref: ColumnRef) -> bytes:
         """Encrypt a value that is stored at `column_ref`."""
         header, nonce = self.header, token_bytes(_NONCE_BYTES)
-        return header + nonce + self._cipher(header).encrypt(nonce, text.encode(), column_ref.data)
+        return header + nonce + self._get_cipher(header).encrypt(nonce, text.encode(), column_ref.data)
 
     def open(self, sealed: bytes, column_ref: ColumnRef) -> str:
         """Decrypt a value that was stored at `column_ref`. Raises: UnsealableError."""
@@ -121,19 +121,21 @@ class Vault:
         header, nonce = sealed[:length], sealed[length : length + _NONCE_BYTES]
         try:
             return (
-                self._cipher(header).decrypt(nonce, sealed[length + _NONCE_BYTES :], column_ref.data).decode()
+                self._get_cipher(header)
+                .decrypt(nonce, sealed[length + _NONCE_BYTES :], column_ref.data)
+                .decode()
             )
         except (InvalidTag, ValueError) as error:
             raise UnsealableError("the value was changed or moved") from error
 
-    def _cipher(self, header: bytes) -> AESGCM:
+    def _get_cipher(self, header: bytes) -> AESGCM:
         """Return the cipher of a header. Raises: UnsealableError."""
         found = self._ciphers.get(header)
         if found is None:
-            found = self._ciphers[header] = AESGCM(self._key(header))
+            found = self._ciphers[header] = AESGCM(self._derive_key(header))
         return found
 
-    def _key(self, header: bytes) -> bytes:
+    def _derive_key(self, header: bytes) -> bytes:
         """Return the encryption key that a header identifies. Raises: UnsealableError."""
         key = self._keys.get(int.from_bytes(header[-_NUMBER_BYTES:]))
         if key is None:
@@ -143,60 +145,63 @@ class Vault:
         if self.periods is None:
             raise UnsealableError("the keys of the periods are unknown")
         try:
-            of_period = self.periods.key_of(int.from_bytes(header[_NUMBER_BYTES:-_NUMBER_BYTES]))
+            of_period = self.periods.derive_key(int.from_bytes(header[_NUMBER_BYTES:-_NUMBER_BYTES]))
         except DestroyedKeyError as error:
             raise UnsealableError("the key was destroyed") from error
         return hmac.digest(key, of_period, sha256)
 
     def index(self, text: str, *, column: str) -> bytes:
         """Return the blind index of a value: a keyed hash for lookups that does not reveal the value."""
-        return _keyed_hash(self._index_key, text, column)
+        return _hash_with_key(self._index_key, text, column)
 
-    def person_index(self, text: str, *, column: str) -> bytes:
+    def compute_person_index(self, text: str, *, column: str) -> bytes:
         """Return the blind index to store for personal data; its key expires with the period."""
         periods = self.periods
-        key = self._index_key if periods is None else self._index_key_of(periods, periods.current)
-        return _keyed_hash(key, text, column)
+        key = self._index_key if periods is None else self._derive_index_key(periods, periods.current)
+        return _hash_with_key(key, text, column)
 
-    def person_indexes(self, text: str, *, column: str) -> tuple[bytes, ...]:
+    def list_person_indexes(self, text: str, *, column: str) -> tuple[bytes, ...]:
         """Return every blind index under which a personal value may be stored, newest first."""
         if self.periods is None:
             return (self.index(text, column=column),)
-        keys = [self._index_key_of(self.periods, period) for period in reversed(self.periods.in_use)]
+        keys = [self._derive_index_key(self.periods, period) for period in reversed(self.periods.in_use)]
         if not self.periods.is_settled:
             keys.append(self._index_key)
-        return tuple(_keyed_hash(key, text, column) for key in keys)
+        return tuple(_hash_with_key(key, text, column) for key in keys)
 
-    def _index_key_of(self, periods: PeriodKeys, period: int) -> bytes:
-        return hmac.digest(self._index_key, periods.key_of(period), sha256)
+    def _derive_index_key(self, periods: PeriodKeys, period: int) -> bytes:
+        return hmac.digest(self._index_key, periods.derive_key(period), sha256)
 
     def recipient(self) -> Recipient:
         """Return the key pair for files sent to this vault; all its processes derive the same one."""
-        return self._recipients()[0]
+        return self._list_recipients()[0]
 
-    def open_file(self, sealed: bytes, *, largest: int) -> bytes:
-        """Decrypt a file of at most `largest` bytes, trying the keys of earlier periods too.
+    def open_file(self, sealed: bytes, *, max_bytes: int) -> bytes:
+        """Decrypt a file of at most `max_bytes` bytes, trying the keys of earlier periods too.
 
         Raises: UnreadableFileError.
         """
-        first, *earlier = self._recipients()
+        first, *earlier = self._list_recipients()
         try:
-            return first.open(sealed, largest=largest)
+            return first.open(sealed, max_bytes=max_bytes)
         except UnreadableFileError:
             for each in earlier:
                 with suppress(UnreadableFileError):
-                    return each.open(sealed, largest=largest)
+                    return each.open(sealed, max_bytes=max_bytes)
             raise
 
-    def _recipients(self) -> list[Recipient]:
+    def _list_recipients(self) -> list[Recipient]:
         """Return the key pairs that a received file may be encrypted for, newest first."""
         keys = [self._index_key]
         if self.periods is not None:
-            keys = [*(self._index_key_of(self.periods, each) for each in reversed(self.periods.kept)), *keys]
+            keys = [
+                *(self._derive_index_key(self.periods, each) for each in reversed(self.periods.kept)),
+                *keys,
+            ]
         return [Recipient(hmac.digest(key, b"\0transit", sha256)) for key in keys]
 
 
-def _keyed_hash(key: bytes, text: str, column: str) -> bytes:
+def _hash_with_key(key: bytes, text: str, column: str) -> bytes:
     return hmac.digest(key, column.encode() + b"\0" + text.encode(), sha256)
 
 
@@ -204,7 +209,7 @@ def _encode_number(number: int) -> bytes:
     return number.to_bytes(_NUMBER_BYTES)
 
 
-def version_of(sealed: bytes) -> int:
+def read_version(sealed: bytes) -> int:
     """Return the version of the key that a value was encrypted with."""
     start = 2 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else 0
     return int.from_bytes(sealed[start : start + _NUMBER_BYTES])

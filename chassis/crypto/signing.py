@@ -35,8 +35,8 @@ class SigningKey:
         """The public key, in hex."""
         return self._key.public_key().public_bytes_raw().hex()
 
-    def signed_code(self, named: str | None) -> str:
-        """Return the district's code for a signature: that of the settings, or else `named`."""
+    def choose_district_code(self, named: str | None) -> str:
+        """Return the district code to sign: the one in the settings if there is one, otherwise `named`."""
         return self.district or named or _FORMER_DISTRICT
 
     def sign(self, mark: bytes, content: Mapping[str, Any]) -> str:
@@ -45,7 +45,7 @@ class SigningKey:
 
 
 @cache
-def signing_key() -> SigningKey:
+def load_signing_key() -> SigningKey:
     """Return the key of this process. Raises: NoSigningKeyError."""
     settings = Settings.from_env()
     return SigningKey(settings.signing_key, district=settings.district)

@@ -31,14 +31,14 @@ class Recipient:
         )
         self.public = self._key.public_key().public_bytes_raw()
 
-    def open(self, sealed: bytes, *, largest: int) -> bytes:
-        """Decrypt and decompress a file of at most `largest` bytes. Raises: UnreadableFileError."""
+    def open(self, sealed: bytes, *, max_bytes: int) -> bytes:
+        """Decrypt and decompress a file of at most `max_bytes` bytes. Raises: UnreadableFileError."""
         sender, content = sealed[:_KEY_BYTES], sealed[_KEY_BYTES:]
         try:
             shared = self._key.exchange(X25519PublicKey.from_public_bytes(sender))
             packed = _derive_cipher(shared, sender, self.public).decrypt(_NONCE, content, None)
             reader = zlib.decompressobj()
-            found = reader.decompress(packed, largest)
+            found = reader.decompress(packed, max_bytes)
         except (InvalidTag, ValueError, zlib.error) as error:
             raise UnreadableFileError("not a file for this recipient") from error
         if not reader.eof:

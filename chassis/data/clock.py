@@ -21,7 +21,7 @@ def cell_now(connection: Connection) -> datetime:
     return cast("datetime", direct.rows(connection, *NOW)[0][0])
 
 
-def offset(connection: Connection) -> timedelta:
+def read_offset(connection: Connection) -> timedelta:
     """Return the difference between the cell clock and real time."""
     return cast("timedelta", connection.scalar(sa.text("SELECT ahead FROM cell_clock")))
 
@@ -38,7 +38,7 @@ def set_offset(connection: Connection, ahead: timedelta, *, mode: str) -> None:
 
 def refuse_moved_clock(connection: Connection, *, mode: str) -> None:
     """Check at startup that a production cell runs on real time. Raises: ClockIsFixedError."""
-    if mode not in MOVABLE_MODES and offset(connection) != timedelta(0):
+    if mode not in MOVABLE_MODES and read_offset(connection) != timedelta(0):
         raise ClockIsFixedError(
             "The clock of these databases was moved, as in a demo, and a production cell goes by real time: "
             "start it with new databases."

@@ -120,7 +120,7 @@ class Database:
                 if uow.outbox.has_written:
                     self._signal.send(connection)
                     self.changed_at = time.monotonic()
-            uow.committed()
+            uow.run_after_commit()
 
     @contextmanager
     def writing(self, context: Context, *, snapshot: bool = False) -> Iterator[UnitOfWork]:

@@ -32,6 +32,6 @@ ADVANCE_EPOCHS = (
 _SELECT_EPOCH = sa.text("SELECT epoch FROM source_epoch WHERE source = :source")
 
 
-def own_epoch(connection: Connection, source: str) -> int:
+def read_epoch(connection: Connection, source: str) -> int:
     """Return a source's current epoch."""
     return int(connection.scalar(_SELECT_EPOCH, {"source": source}) or FIRST)

@@ -35,12 +35,12 @@ class DatabaseBreaker:
         elif thread != self._trial_thread:
             raise sa.exc.TimeoutError("the database is not responding")
 
-    def answered(self) -> None:
+    def record_answer(self) -> None:
         """Record a response, which closes the circuit."""
         self._answered_at = self._clock()
         self._is_open = False
 
-    def timed_out(self) -> None:
+    def record_timeout(self) -> None:
         """Record a time-out, which may open the circuit."""
         if self._clock() - self._answered_at > SILENT_AFTER_S:
             self._is_open = True

@@ -68,7 +68,7 @@ def _wait_on_hub(fileno: int, events: int, seconds: float) -> None:
 
 def _poll(fileno: int, events: int) -> int:
     """Return the socket's readiness flags without waiting."""
-    poll = _unpatched_select().poll()
+    poll = _get_unpatched_select().poll()
     poll.register(
         fileno, (select.POLLIN if events & WAIT_R else 0) | (select.POLLOUT if events & WAIT_W else 0)
     )
@@ -79,6 +79,6 @@ def _poll(fileno: int, events: int) -> int:
 
 
 @cache
-def _unpatched_select() -> Any:
+def _get_unpatched_select() -> Any:
     """Return the `select` module as it was before eventlet patched it. Never block on it."""
     return sys.modules["eventlet.patcher"].original("select")

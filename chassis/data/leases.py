@@ -36,7 +36,7 @@ class Leases:
             try:
                 # Even without new names, this shows that the session still has its locks.
                 wanted = sorted(set(names) - self._held)
-                taken = self._connected().scalars(_TRY_LOCKS, {"names": wanted}).all()
+                taken = self._connect().scalars(_TRY_LOCKS, {"names": wanted}).all()
             except (SQLAlchemyError, psycopg.Error) as error:
                 if self._held:
                     log.warning("leases.lost", error=type(error).__name__)
@@ -56,7 +56,7 @@ class Leases:
                 connection.invalidate()
                 connection.close()
 
-    def _connected(self) -> Connection:
+    def _connect(self) -> Connection:
         if self._connection is None:
             self._connection = self._database.engine.connect()
             self._connection.execution_options(isolation_level="AUTOCOMMIT").execute(_OUTLAST_BROKER)

@@ -41,8 +41,8 @@ def migrate(url: str, package: str, *, to: str = "head", timeout_s: float = TIME
 
     Raises: MigrationBlockedError after `timeout_s`; SchemaTooNewError.
     """
-    config = _alembic_config(package)
-    config.attributes["url"] = _sqlalchemy_url(url)
+    config = _build_alembic_config(package)
+    config.attributes["url"] = _to_sqlalchemy_url(url)
     until, pause_s = time.monotonic() + timeout_s, LOCK_WAIT_S
     while True:
         try:
@@ -62,29 +62,31 @@ def migrate(url: str, package: str, *, to: str = "head", timeout_s: float = TIME
         pause_s = min(2 * pause_s, _MAX_PAUSE_S)
 
 
-def pending(url: str, package: str) -> list[str]:
+def list_pending(url: str, package: str) -> list[str]:
     """Return the descriptions of the migrations that the database still needs. Raises: SchemaTooNewError."""
-    engine = sa.create_engine(_sqlalchemy_url(url), poolclass=sa.NullPool)
+    engine = sa.create_engine(_to_sqlalchemy_url(url), poolclass=sa.NullPool)
     with engine.connect() as connection:
         current = MigrationContext.configure(connection).get_current_revision()
-    if current is not None and current not in revisions(package):
+    if current is not None and current not in list_revisions(package):
         raise SchemaTooNewError(current)
-    needed = ScriptDirectory.from_config(_alembic_config(package)).iterate_revisions(
+    needed = ScriptDirectory.from_config(_build_alembic_config(package)).iterate_revisions(
         "head", current or "base"
     )
     return [each.doc for each in reversed([*needed])]
 
 
-def revisions(package: str) -> set[str]:
+def list_revisions(package: str) -> set[str]:
     """Return every revision that `package` can migrate from."""
-    return {each.revision for each in ScriptDirectory.from_config(_alembic_config(package)).walk_revisions()}
+    return {
+        each.revision for each in ScriptDirectory.from_config(_build_alembic_config(package)).walk_revisions()
+    }
 
 
-def _sqlalchemy_url(url: str) -> str:
+def _to_sqlalchemy_url(url: str) -> str:
     return url.replace("postgresql://", "postgresql+psycopg://", 1)
 
 
-def _alembic_config(package: str) -> Config:
+def _build_alembic_config(package: str) -> Config:
     config = Config()
     config.set_main_option("script_location", str(resources.files(package)))
     return config
@@ -98,14 +100,14 @@ def run() -> None:
         poolclass=sa.NullPool,
         connect_args={"options": options},
     )
-    with _migration_lock(engine), engine.connect() as connection:
+    with _hold_migration_lock(engine), engine.connect() as connection:
         context.configure(connection=connection, transaction_per_migration=True)
         with context.begin_transaction():
             context.run_migrations()
 
 
 @contextmanager
-def _migration_lock(engine: sa.Engine) -> Iterator[None]:
+def _hold_migration_lock(engine: sa.Engine) -> Iterator[None]:
     """Keep other migrators out by an advisory lock that is held outside of a transaction.
 
     A statement that waits for a lock holds a snapshot, and a concurrent index build waits for every older

@@ -95,7 +95,7 @@ _SELECT_UNSENT = (
 _MARK_SENT = "UPDATE outbox SET sent_at = clock_timestamp() WHERE position = ANY(%(positions)s)"
 
 
-def unsent(connection: sa.Connection, *, held: list[str], limit: int) -> list[UnsentRow]:
+def list_unsent(connection: sa.Connection, *, held: list[str], limit: int) -> list[UnsentRow]:
     """Return the oldest unsent rows whose destination is not in `held`. Raises: psycopg.Error."""
     return [
         UnsentRow(*row) for row in direct.rows(connection, _SELECT_UNSENT, {"held": held, "limit": limit})

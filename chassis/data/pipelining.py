@@ -63,7 +63,7 @@ class PipeliningConnection(HookedConnection):
             before.insert(0, self._build_begin())
         try:
             sent = self._send([*before, *statements])
-            results = self.wait(self._results(len(sent)))
+            results = self.wait(self._read_results(len(sent)))
         except BaseException:
             # The rest of these answers could be mistaken for the next ones.
             self.pgconn.finish()
@@ -136,10 +136,10 @@ class PipeliningConnection(HookedConnection):
             sent.append(_PendingRequest(key, is_execution=True))
         server.pipeline_sync()
         while len(self._names) > MAX_PREPARED:
-            self._forget(next(iter(self._names)))
+            self._evict(next(iter(self._names)))
         return sent
 
-    def _results(self, number: int) -> PQGen[list[PGresult]]:
+    def _read_results(self, number: int) -> PQGen[list[PGresult]]:
         """Flush the buffer and return `number` results. Raises: psycopg.Error if the connection is lost."""
         server = self.pgconn
         yield from send(server)
@@ -160,10 +160,10 @@ class PipeliningConnection(HookedConnection):
         for at, result in enumerate(results):
             if result.status == ExecStatus.FATAL_ERROR:
                 for each in sent[at:]:
-                    self._forget(each.key)
+                    self._evict(each.key)
                 raise errors.error_from_result(result)
 
-    def _forget(self, key: _Key | None) -> None:
+    def _evict(self, key: _Key | None) -> None:
         """Remove a prepared statement from the cache, and mark its name as unused."""
         if key is not None and (name := self._names.pop(key, None)):
             self._unused.append(name)

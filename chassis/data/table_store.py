@@ -44,7 +44,7 @@ class _TableMapping(Generic[V]):
         # None]`.
         last = get_args(cls.__orig_bases__[0])[-1]  # type: ignore[attr-defined]
         cls.table, cls.value = table, (*get_args(last), last)[0]
-        cls._columns = _column_names(table.c)
+        cls._columns = _list_column_names(table.c)
         cls._mapped_columns = tuple(name for name in cls._columns if _has_attribute(cls.value, name))
         # One more attribute, because `attrgetter` returns a tuple only for several.
         cls._get = attrgetter(*cls._mapped_columns, "__class__")
@@ -53,7 +53,7 @@ class _TableMapping(Generic[V]):
     @classmethod
     def read(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Return the values of the rows selected by a fixed `clause`, e.g. `WHERE …` or `JOIN …`."""
-        return [cls.from_row(row) for row in cls._rows(connection, clause, parameters)]
+        return [cls.from_row(row) for row in cls._iter_rows(connection, clause, parameters)]
 
     @classmethod
     def select(cls) -> sa.Select[*tuple[Any, ...]]:
@@ -86,7 +86,7 @@ class _TableMapping(Generic[V]):
         return dict(zip(cls._mapped_columns, cls._get(value), strict=False))
 
     @classmethod
-    def _rows(
+    def _iter_rows(
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> Iterator[dict[str, Any]]:
         """Yield the rows selected by `clause`, as dictionaries."""
@@ -109,7 +109,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
     ) -> None:
         super().__init_subclass__(table=table, **kwargs)
         if table is not None:
-            cls._sql = _sql_fragments(table, lock=lock, upsert=upsert)
+            cls._sql = _build_sql_fragments(table, lock=lock, upsert=upsert)
 
     @classmethod
     def find(cls, connection: Connection, keys: Iterable[K], *, lock: str = "") -> dict[K, V]:
@@ -167,7 +167,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> dict[K, V]:
         found: dict[Any, V] = {}
-        for row in cls._rows(connection, clause, parameters):
+        for row in cls._iter_rows(connection, clause, parameters):
             first, *rest = (row[name] for name in cls._sql.key)
             found[(first, *rest) if rest else first] = cls.from_row(row)
         return found
@@ -194,10 +194,12 @@ class _SqlFragments(NamedTuple):
     on_conflict: str
 
 
-def _sql_fragments(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _SqlFragments:
-    key = _column_names(table.primary_key)
+def _build_sql_fragments(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _SqlFragments:
+    key = _list_column_names(table.primary_key)
     named = ", ".join(f'"{name}"' for name in key)
-    sets = ", ".join(f'"{name}" = EXCLUDED."{name}"' for name in _column_names(table.c) if name not in key)
+    sets = ", ".join(
+        f'"{name}" = EXCLUDED."{name}"' for name in _list_column_names(table.c) if name not in key
+    )
     replace = f"ON CONFLICT ({named}) DO {f'UPDATE SET {sets}' if sets else 'NOTHING'}"
     return _SqlFragments(
         key=key,
@@ -207,7 +209,7 @@ def _sql_fragments(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _SqlF
     )
 
 
-def _column_names(columns: Iterable[sa.Column[Any]]) -> tuple[str, ...]:
+def _list_column_names(columns: Iterable[sa.Column[Any]]) -> tuple[str, ...]:
     # SQLAlchemy uses a subclass of str for reserved words, which msgspec does not accept as a key.
     return tuple(str(column.name) for column in columns)
 

@@ -39,12 +39,12 @@ class TimedConnection(PipeliningConnection):
             if timeout is not None:
                 raise
             if self.breaker is not None:
-                self.breaker.timed_out()
+                self.breaker.record_timeout()
             # The rest of this answer could be mistaken for the next one.
             self.pgconn.finish()
             raise psycopg.OperationalError("the database did not answer in time") from error
         if self.breaker is not None:
-            self.breaker.answered()
+            self.breaker.record_answer()
         return answer
 
 
@@ -64,7 +64,7 @@ def connect(
         connection = TimedConnection.connect(*args, **kwargs)
     except errors.ConnectionTimeout:
         if breaker is not None:
-            breaker.timed_out()
+            breaker.record_timeout()
         raise
     connection.timeout_s, connection.breaker = timeout_s, breaker
     connection.is_green = green_waiting.is_green()

@@ -81,7 +81,7 @@ class UnitOfWork:
             if also is not None:
                 also()
 
-    def committed(self) -> None:
+    def run_after_commit(self) -> None:
         """Run the actions registered with `after_commit`."""
         for action in self.store(AfterCommit).ready:
             action()

@@ -86,7 +86,7 @@ def calendar_of(connection: Connection) -> Calendar:
 
 
 @cache
-def office_hours() -> Hours:
+def get_default_hours() -> Hours:
     """Return the default working hours, for a district that has not set any. Raises: ValueError."""
     return Hours.parse(Settings.from_env().working_hours)
 
@@ -97,14 +97,14 @@ _cache: dict[tuple[Hours, _Versions], _CachedCalendar] = {}
 
 def _load_calendar(connection: Connection) -> _CachedCalendar:
     versions = tuple(direct.rows(connection, _VERSIONS, {}))
-    cached = _cache.get((office_hours(), versions))
+    cached = _cache.get((get_default_hours(), versions))
     if cached is None:
-        hours = next((Hours.parse(text) for year, text in versions if year == 0), office_hours())
+        hours = next((Hours.parse(text) for year, text in versions if year == 0), get_default_hours())
         years = {year.year: year for year in WorkingYears.read(connection, "ORDER BY year", {})}
         cached = _CachedCalendar(years, Calendar.of(years.values(), hours=hours))
         _cache.clear()
         # The key is built from the rows just read: they may have changed since the first query.
         district = tuple(each for each in versions if each[0] == 0)
         read = (*district, *((year, each.version) for year, each in years.items()))
-        _cache[office_hours(), read] = cached
+        _cache[get_default_hours(), read] = cached
     return cached

@@ -17,12 +17,12 @@ class ChainEntry(Protocol):
         """Whether the entry is intact, meaning that its content still matches its hash."""
 
 
-def chain_hash(last: bytes, text: str) -> bytes:
+def hash_entry(last: bytes, text: str) -> bytes:
     """Return the hash of an entry, given its text and the hash `last` of the previous entry."""
     return sha256(last + text.encode()).digest()
 
 
-def unknown_hashes(entries: Iterable[ChainEntry], recorded: Sequence[str]) -> list[str]:
+def find_unknown_hashes(entries: Iterable[ChainEntry], recorded: Sequence[str]) -> list[str]:
     """Return the previously recorded hashes (hex) that match no intact entry.
 
     Anyone with write access to the database could rewrite a whole chain consistently, but not with the same

@@ -26,19 +26,19 @@ class CommandLog(Store[UUID, LoggedCommand]):
     flush_order: ClassVar[int] = 60
 
     @staticmethod
-    def preload_query(ids: Iterable[UUID]) -> direct.Query:
+    def build_preload_query(ids: Iterable[UUID]) -> direct.Query:
         """Return the query that preloads these ids; it is sent with the start of the transaction."""
         return (_LOAD, {"ids": list(ids)})
 
     def cache_rows(self, ids: Iterable[UUID], rows: list[tuple[Any, ...]]) -> None:
         """Cache the rows that the preload query returned, so that these ids are not read again."""
-        found = _entries_by_id(rows)
+        found = _index_entries(rows)
         self._loaded.update({each: found.get(each) for each in ids})
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, LoggedCommand]:
         """Load the log entries of these command ids."""
         rows = direct.rows(self.connection, _LOAD, {"ids": keys})
-        return _entries_by_id(rows)
+        return _index_entries(rows)
 
     def save_many(self, changes: list[Change[UUID, LoggedCommand]]) -> None:
         """Insert the new log entries. If two processes insert the same one, the second batch is retried."""
@@ -49,5 +49,5 @@ class CommandLog(Store[UUID, LoggedCommand]):
         )
 
 
-def _entries_by_id(rows: list[tuple[Any, ...]]) -> dict[UUID, LoggedCommand]:
+def _index_entries(rows: list[tuple[Any, ...]]) -> dict[UUID, LoggedCommand]:
     return {row[0]: LoggedCommand(row[1], bytes(row[2]), bytes(row[3])) for row in rows}

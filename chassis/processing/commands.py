@@ -180,14 +180,14 @@ class CommandProcessor:
     def _run_transaction(self, database: Database, batch: list[tuple[int, Request]]) -> dict[int, Outcome]:
         outcomes: dict[int, Outcome] = {}
         ids = [request.command_id for _, request in batch if request.kept]
-        with database.transaction(batch[0][1].context, opening=[CommandLog.preload_query(ids)]) as uow:
+        with database.transaction(batch[0][1].context, opening=[CommandLog.build_preload_query(ids)]) as uow:
             uow.store(CommandLog).cache_rows(ids, uow.opened[0])
             prefetch(uow, ((self.routes[type(each.command)].loads, each.command) for _, each in batch))
             for position, request in batch:
                 outcomes[position] = self._run_request(request, uow)
             uow.flush()
             now = time.time()
-            late = {position for position, request in batch if request.context.passed(now)}
+            late = {position for position, request in batch if request.context.is_expired(now)}
             done = {position for position, outcome in outcomes.items() if isinstance(outcome, bytes)}
             if late & done:
                 raise _ExpiredBeforeCommitError(late & done)
@@ -209,13 +209,13 @@ class CommandProcessor:
 
     def _execute(self, request: Request, uow: UnitOfWork) -> bytes:
         """Call the command's handler, or return the logged reply if the command is a repeat."""
-        if request.context.passed(time.time()):
+        if request.context.is_expired(time.time()):
             raise Expired
         route = self.routes[type(request.command)]
         if not request.kept:
             return msgspec.json.encode(route.handler(request.command, uow))
         commands = uow.store(CommandLog)
-        fingerprint = _fingerprint(request)
+        fingerprint = _compute_fingerprint(request)
         logged = commands.get(request.command_id)
         if logged is not None:
             if logged.fingerprint != fingerprint:
@@ -226,7 +226,7 @@ class CommandProcessor:
         return reply
 
 
-def _fingerprint(request: Request) -> bytes:
+def _compute_fingerprint(request: Request) -> bytes:
     """Return a hash of the command and its caller, leaving out secrets and computed fields."""
     principal = request.context.principal
     subject = "" if principal is None else principal.subject

@@ -15,14 +15,14 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing import parking, replay
 from chassis.processing.crash_guard import CrashGuard
 from chassis.processing.faults import is_conflict, is_contention, is_infrastructure_error, is_too_slow
-from chassis.processing.inbox import Inbox, IncomingEvent, preload_queries
+from chassis.processing.inbox import Inbox, IncomingEvent, build_preload_queries
 from chassis.processing.loading import Load, prefetch
-from chassis.processing.versions import UnknownVersion, Version, family, versions_of
+from chassis.processing.versions import UnknownVersion, Version, list_versions, strip_version
 from contracts.envelope import MalformedEvent, decode, split
 
 log = structlog.get_logger()
 _FAILURES_BEFORE_SINGLES = 3
-_EVENTS_AT_ONCE = 200
+_BATCH_SIZE = 200
 
 E = TypeVar("E")
 
@@ -62,12 +62,12 @@ class EventProcessor:
         self.routes: dict[str, EventRoute] = {}
         self._versions: dict[str, Version] = {}
         for route in routes:
-            for version in versions_of(route.payload):
+            for version in list_versions(route.payload):
                 if version.lifts and version.payload.type in self.routes:
                     continue
                 self.routes[version.payload.type] = route
                 self._versions[version.payload.type] = version
-        self._families = {family(type_) for type_ in self.routes}
+        self._families = {strip_version(type_) for type_ in self.routes}
         self._crash_guard = CrashGuard()
 
     def process(self, database: Database, batch: Sequence[Inbound]) -> None:
@@ -77,8 +77,8 @@ class EventProcessor:
         redelivered. These include a statement timeout on a single event, since the database may only be busy.
         """
         events = [event for message in batch for event in _split_events(message)]
-        for start in range(0, len(events), _EVENTS_AT_ONCE):
-            self._process(database, events[start : start + _EVENTS_AT_ONCE])
+        for start in range(0, len(events), _BATCH_SIZE):
+            self._process(database, events[start : start + _BATCH_SIZE])
 
     def _process(self, database: Database, batch: Sequence[Inbound]) -> None:
         """Apply a batch at once, or message by message if any message was redelivered."""
@@ -114,7 +114,7 @@ class EventProcessor:
     def _decode(self, message: Inbound) -> IncomingEvent:
         event = decode(message.body)
         route = self.routes.get(event.type)
-        if route is None and family(event.type) in self._families:
+        if route is None and strip_version(event.type) in self._families:
             raise UnknownVersion(event.type)
         payload = None if route is None else self._versions[event.type].read(event.data)
         return IncomingEvent(event, payload, message)
@@ -138,7 +138,7 @@ class EventProcessor:
             return
         self._crash_guard.take(
             database,
-            parking.key_of(message),
+            parking.compute_key(message),
             work=work,
             park=lambda: parking.park(database, message, reason=parking.SUSPECTED),
             was_done=lambda: parking.was_applied(database, message),
@@ -185,9 +185,9 @@ class EventProcessor:
 
     def _run_transaction(self, database: Database, incoming: list[IncomingEvent]) -> None:
         context = Context.for_system(correlation_id="")
-        with database.transaction(context, opening=preload_queries(incoming)) as uow:
+        with database.transaction(context, opening=build_preload_queries(incoming)) as uow:
             inbox = Inbox(uow, self.service, self._decode_waiting)
-            ready = inbox.in_order(incoming)
+            ready = inbox.select_ready(incoming)
             routed = [each for each in ready if each.payload is not None]
             prefetch(uow, ((self.routes[each.event.type].loads, each.payload) for each in routed))
             for each in ready:

@@ -48,7 +48,7 @@ _ADVANCE = (
 _RELEASE = f"DELETE FROM inbox_waiting WHERE (source, aggregate, sequence) IN ({_PLACES})"  # noqa: S608
 
 
-def preload_queries(incoming: list[IncomingEvent]) -> list[direct.Query]:
+def build_preload_queries(incoming: list[IncomingEvent]) -> list[direct.Query]:
     """Return the queries that start a batch's transaction: cursors, waiting events and source epochs."""
     keys = sorted({each.key for each in incoming})
     parameters = {"sources": [key[0] for key in keys], "aggregates": [key[1] for key in keys]}
@@ -56,7 +56,7 @@ def preload_queries(incoming: list[IncomingEvent]) -> list[direct.Query]:
 
 
 class Inbox:
-    """The inbox during one batch. Its unit of work must have been opened with `preload_queries`."""
+    """The inbox during one batch. Its unit of work must have been opened with `build_preload_queries`."""
 
     def __init__(self, uow: UnitOfWork, service: str, read: Callable[[Inbound], IncomingEvent]) -> None:
         self._uow = uow
@@ -74,7 +74,7 @@ class Inbox:
         self.rolled_back: list[IncomingEvent] = []
         self._load_preloaded()
 
-    def in_order(self, incoming: list[IncomingEvent]) -> list[IncomingEvent]:
+    def select_ready(self, incoming: list[IncomingEvent]) -> list[IncomingEvent]:
         """Return the events that can be applied now, including those that had been waiting for them."""
         duplicates = []
         for each in incoming:
@@ -120,7 +120,7 @@ class Inbox:
         bulk.insert(
             connection,
             inbox_waiting,
-            [_waiting_row(each) for each in self._held.values()],
+            [_to_waiting_row(each) for each in self._held.values()],
             on_conflict="ON CONFLICT DO NOTHING",
         )
 
@@ -204,7 +204,7 @@ def _to_array_parameters(places: list[tuple[str, str, int]]) -> dict[str, list[A
     }
 
 
-def _waiting_row(each: IncomingEvent) -> dict[str, object]:
+def _to_waiting_row(each: IncomingEvent) -> dict[str, object]:
     return {
         "source": each.event.source,
         "aggregate": each.event.subject,

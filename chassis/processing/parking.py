@@ -37,7 +37,7 @@ _PASSED = sa.text(
 _FORGET = sa.text("DELETE FROM inbox_attempt WHERE message_key = :key")
 
 
-def key_of(message: Inbound) -> str:
+def compute_key(message: Inbound) -> str:
     """Return the event's id, or a hash of the body if there is no readable id."""
     event = _try_decode(message)
     return message.fallback_key if event is None else str(event.id)
@@ -52,17 +52,17 @@ def park(database: Database, message: Inbound, *, reason: str, ours: bool = True
     row = {
         "message_key": message.fallback_key if event is None else str(event.id),
         "queue": message.queue,
-        "routing_key": _storable_text(message.routing_key),
+        "routing_key": _make_storable(message.routing_key),
         "source": event and event.source,
         "aggregate": event and event.subject,
         "sequence": event and event.sequence,
         "ordering_key": event.orderingkey
         if event
-        else _storable_text(message.headers.get(ORDERING_KEY_HEADER)),
+        else _make_storable(message.headers.get(ORDERING_KEY_HEADER)),
         "type": event and event.type,
         "reason": reason,
         "headers": msgspec.json.encode(
-            {_storable_text(key): _storable_text(value) for key, value in message.headers.items()}
+            {_make_storable(key): _make_storable(value) for key, value in message.headers.items()}
         ).decode(),
         "body": message.body,
     }
@@ -99,7 +99,7 @@ def was_applied(database: Database, message: Inbound) -> bool:
         return bool(connection.scalar(_PASSED, place))
 
 
-def _storable_text(value: object) -> str | None:
+def _make_storable(value: object) -> str | None:
     """Return text that PostgreSQL can store: headers from outside may contain null characters."""
     if value is None:
         return None

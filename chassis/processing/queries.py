@@ -65,7 +65,9 @@ class QueryProcessor:
     def __init__(self, service: str, routes: Sequence[QueryRoute]) -> None:
         self.service = service
         self.routes = {route.message.method: route for route in routes}
-        self._decoders = {route.message.method: rpc.arguments_decoder(route.message) for route in routes}
+        self._decoders = {
+            route.message.method: rpc.build_arguments_decoder(route.message) for route in routes
+        }
 
     def process(self, database: Database, message: Inbound) -> bytes:
         """Handle one RPC query and return the body of the reply."""
@@ -73,7 +75,7 @@ class QueryProcessor:
         method = message.routing_key.rpartition(".")[2]
         try:
             context = Context.from_headers(message.headers)
-            if context.passed(time.time()):
+            if context.is_expired(time.time()):
                 raise Expired
             query = self._decode(method, message.body)
         except Refusal as refusal:

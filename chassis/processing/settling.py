@@ -8,7 +8,7 @@ from typing import Any, Protocol
 
 import psycopg
 
-from chassis.processing.chain import chain_hash
+from chassis.processing.chain import hash_entry
 from chassis.processing.parking import FORK
 
 _LOCK = "LOCK TABLE message_settled IN SHARE ROW EXCLUSIVE MODE"
@@ -55,7 +55,7 @@ class _ParkedMessage(Protocol):
     def body(self) -> bytes: ...
 
 
-def replay_obstacle(service: str, message: _ParkedMessage) -> ReplayObstacle | None:
+def find_replay_obstacle(service: str, message: _ParkedMessage) -> ReplayObstacle | None:
     """Return the reason why a service must not replay a message, or None if it may."""
     if not message.queue.startswith(f"{service}.inbox"):
         return ReplayObstacle.SENDER
@@ -84,16 +84,16 @@ def record(
         "reason": message.reason,
         "body_sha256": sha256(message.body).digest(),
     }
-    connection.execute(_ADD, entry | {"hash": entry_hash(bytes(last), entry)})
+    connection.execute(_ADD, entry | {"hash": hash_log_entry(bytes(last), entry)})
 
 
-def entry_hash(last: bytes, entry: dict[str, object]) -> bytes:
+def hash_log_entry(last: bytes, entry: dict[str, object]) -> bytes:
     """Return the hash of a log entry, which covers the hash `last` of the previous entry."""
-    facts = {name: _json_value(value) for name, value in entry.items()}
-    return chain_hash(last, json.dumps(facts, sort_keys=True, ensure_ascii=False))
+    facts = {name: _to_json_value(value) for name, value in entry.items()}
+    return hash_entry(last, json.dumps(facts, sort_keys=True, ensure_ascii=False))
 
 
-def _json_value(value: object) -> object:
+def _to_json_value(value: object) -> object:
     if isinstance(value, datetime):
         return value.astimezone(UTC).isoformat()
     return value.hex() if isinstance(value, bytes) else value

@@ -33,7 +33,7 @@ class Version(NamedTuple):
         return body
 
 
-def versions_of(payload: type[Any]) -> list[Version]:
+def list_versions(payload: type[Any]) -> list[Version]:
     """Return every version that can be read as `payload`, newest first."""
     found = [Version(payload)]
     while (earlier := getattr(found[-1].payload, "earlier", None)) is not None:
@@ -42,7 +42,7 @@ def versions_of(payload: type[Any]) -> list[Version]:
     return found
 
 
-def family(type_: str) -> str:
+def strip_version(type_: str) -> str:
     """Return a message type without its version: `x.y.happened` for `x.y.happened.v2`."""
     name, mark, _ = type_.rpartition(".v")
     return name if mark else type_

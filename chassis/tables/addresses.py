@@ -3,11 +3,11 @@
 import re
 from typing import NamedTuple
 
-from chassis.numerals import NUMERAL, in_digits
-from chassis.tables.cells import half_width
+from chassis.numerals import NUMERAL, convert_to_digits
+from chassis.tables.cells import to_half_width
 from chassis.tables.errors import Unreadable
 
-LONGEST = 80
+MAX_ADDRESS_CHARS = 80
 _NUMERAL = f"{NUMERAL}+"
 _LABEL = f"(?:(?<![A-Z])[A-Z][0-9]*|[0-9]+[A-Z]?|{_NUMERAL})"
 _SIDE = "[东西南北中左右前后甲乙丙丁]{1,2}"
@@ -37,7 +37,7 @@ _FLAT = re.compile(
 _REMARK = re.compile(r"\([^()]*\)$")
 # What a spreadsheet makes of 3-2-1 and of 2-1.
 _DATE = re.compile(r"(19|20)\d\d[-/]\d\d?[-/]\d\d?( 0?0:00(:00)?)?|\d\d?月\d\d?日")
-_SHORTEST_WITH_FLOOR = 3
+_MIN_DIGITS_WITH_FLOOR = 3
 
 BUILDING = "号楼"
 _PUNCTUATION = re.compile(r"[^\w#]+")
@@ -73,22 +73,22 @@ class Address(NamedTuple):
         return not self.number and self.estate.endswith("平房")
 
 
-def plain(text: str) -> str:
-    """Return a text in half width and capitals, with one hyphen for whatever separates its parts."""
-    return _GAPS.sub("-", half_width(text).upper().removesuffix(".0")).strip("-'。")
+def normalise_address(text: str) -> str:
+    """Convert a text to half width and capitals, and replace each separator by one hyphen."""
+    return _GAPS.sub("-", to_half_width(text).upper().removesuffix(".0")).strip("-'。")
 
 
-def joined(start: str, building: str = "", doorway: str = "", flat: str = "") -> str:
+def join_address(start: str, building: str = "", doorway: str = "", flat: str = "") -> str:
     """Return the cells of an address as one plain text. Raises: Unreadable."""
     cells = (start, building, doorway, flat)
-    if any(len(each) > LONGEST for each in cells):
+    if any(len(each) > MAX_ADDRESS_CHARS for each in cells):
         raise Unreadable("length")
-    if any("?" in half_width(each) or "\ufffd" in each for each in cells):
+    if any("?" in to_half_width(each) or "\ufffd" in each for each in cells):
         raise Unreadable("character_lost")
     if any(_DATE.fullmatch(each) for each in cells):
         raise Unreadable("address_is_a_date")
-    start, building, doorway, flat = map(plain, cells)
-    flat = _without_repeated(flat, building, doorway)
+    start, building, doorway, flat = map(normalise_address, cells)
+    flat = _strip_repeated_parts(flat, building, doorway)
     if _IS_LABEL.fullmatch(building.removesuffix("号")):
         building = f"{building.removesuffix('号')}号楼"
     if _IS_LABEL.fullmatch(doorway):
@@ -98,18 +98,18 @@ def joined(start: str, building: str = "", doorway: str = "", flat: str = "") ->
     return "-".join(filter(None, (start, building, doorway, flat)))
 
 
-def _without_repeated(flat: str, building: str, doorway: str) -> str:
+def _strip_repeated_parts(flat: str, building: str, doorway: str) -> str:
     """Return `101` for `3-2-101` and `2-101` where other cells name building 3 and doorway 2."""
     *before, last = flat.split("-")
     if not before:
         return flat
-    number, way = (re.sub("[^0-9A-Z]", "", in_digits(each)) for each in (building, doorway))
-    if before == [number, way] or (before == [way] and len(last) >= _SHORTEST_WITH_FLOOR):
+    number, way = (re.sub("[^0-9A-Z]", "", convert_to_digits(each)) for each in (building, doorway))
+    if before == [number, way] or (before == [way] and len(last) >= _MIN_DIGITS_WITH_FLOOR):
         return last
     return flat.partition("-")[2] if not way and len(before) > 1 and before[0] == number else flat
 
 
-def address_of(text: str) -> Address:
+def parse_address(text: str) -> Address:
     """Read a plain text as the address of a home. Raises: Unreadable."""
     text = _REMARK.sub("", text)
     found = (
@@ -122,72 +122,73 @@ def address_of(text: str) -> Address:
     if found is None:
         raise Unreadable("not_an_address")
     parts = found.groupdict()
-    estate, number = _estate_of(parts["estate"]), in_digits(parts.get("number", ""))
+    estate, number = _parse_estate(parts["estate"]), convert_to_digits(parts.get("number", ""))
     if not number and (_IS_LABEL.fullmatch(estate) or _DOORWAY.match(estate)):
         raise Unreadable("building_missing")
     kind = "号" if number and parts.get("kind") == "号" else "号楼"
     if number and not number[-1].isdigit() and parts.get("kind") in {"座", "栋"}:
         kind = parts["kind"]
-    return Address(estate, number, *_doorway_and_flat(parts["rest"].strip("-")), kind=kind)
+    return Address(estate, number, *_split_doorway_and_flat(parts["rest"].strip("-")), kind=kind)
 
 
-def _estate_of(text: str) -> str:
+def _parse_estate(text: str) -> str:
     text = re.sub("(?<![0-9A-Z])-|-(?![0-9A-Z])", "", text)
     return re.sub(f"({_LABEL})(?:号?[栋幢]楼?|#楼?)附$", r"\1号楼附", text)
 
 
-def _doorway_and_flat(text: str) -> tuple[str, str]:
+def _split_doorway_and_flat(text: str) -> tuple[str, str]:
+    """Return the doorway and the flat in the part of an address after its building."""
     found = _DOORWAY.fullmatch(text) or _SHORT_DOORWAY.fullmatch(text)
-    doorway, written = ("", text) if found is None else (in_digits(found["way"]), found["flat"])
+    doorway, written = ("", text) if found is None else (convert_to_digits(found["way"]), found["flat"])
     if not written:
         raise Unreadable("flat_missing")
-    flat = flat_of(written)
+    flat = parse_flat(written)
     if flat is None:
         raise Unreadable("not_an_address")
     return doorway, flat
 
 
-def flat_of(text: str) -> str | None:
+def parse_flat(text: str) -> str | None:
     """Return the number of a flat: `101` for `1层101室`, and `5层东` for `五楼东户`; None if it is none."""
     floor = ""
     if found := _FLOOR.fullmatch(text):
-        floor, text = ("负" if found["below"] else "") + in_digits(found["floor"]), found["flat"]
+        floor, text = ("负" if found["below"] else "") + convert_to_digits(found["floor"]), found["flat"]
     found = _FLAT.fullmatch(text)
     if found is None:
         return None
-    flat = in_digits(found[1]).replace("号附", "附")
-    names_its_floor = len(flat) >= _SHORTEST_WITH_FLOOR and flat.startswith(floor)
+    flat = convert_to_digits(found[1]).replace("号附", "附")
+    names_its_floor = len(flat) >= _MIN_DIGITS_WITH_FLOOR and flat.startswith(floor)
     return flat if not floor or names_its_floor else f"{floor}层{flat}"
 
 
-def building_of(name: str) -> tuple[str, str]:
+def parse_building(name: str) -> tuple[str, str]:
     """Return the estate and the number in the plain name of a building on record."""
     name = _REMARK.sub("", name)
     for text in (name, re.sub("(?<=[号#])院?$", "楼", name)):
         found = _NUMBERED.fullmatch(text)
         if found is not None and not found["rest"]:
-            return _estate_of(found["estate"]), in_digits(found["number"])
-    return _estate_of(name.replace("平房区", "平房")), ""
+            return _parse_estate(found["estate"]), convert_to_digits(found["number"])
+    return _parse_estate(name.replace("平房区", "平房")), ""
 
 
-def doorway_of(name: str) -> str:
+def parse_doorway(name: str) -> str:
     """Return the number in the plain name of a doorway on record; empty if it has none."""
     found = _LAST_DOORWAY.search(name)
-    return in_digits(found["way"] if found else name if _IS_LABEL.fullmatch(name) else "")
+    return convert_to_digits(found["way"] if found else name if _IS_LABEL.fullmatch(name) else "")
 
 
-def estate_key(estate: str) -> str:
-    """Return what is equal in all spellings of an estate's name: `桥头一区` and `桥头1区小区`."""
-    return in_digits(estate.replace("小区", ""))
+def make_estate_key(estate: str) -> str:
+    """Return a key that all spellings of an estate's name share, such as `桥头一区` and `桥头1区小区`."""
+    return convert_to_digits(estate.replace("小区", ""))
 
 
-def searchable(text: str) -> str:
+def make_searchable(text: str) -> str:
     """Return a sentence with its addresses in one spelling: `桥头一区 二栋` is `桥头1区2号楼`."""
-    text = _DASHED_IN_TEXT.sub(lambda found: _spelled_out(address_of(found[0])), half_width(text))
+    text = _DASHED_IN_TEXT.sub(lambda found: _spell_out(parse_address(found[0])), to_half_width(text))
     text = _IDLE_GAP.sub("", _PUNCTUATION.sub(" ", text.casefold()))
-    text = _NUMBER.sub(lambda found: f" {in_digits(found[1])}", text)
+    text = _NUMBER.sub(lambda found: f" {convert_to_digits(found[1])}", text)
     return _BUILDING.sub(BUILDING, _IDLE_GAP.sub("", text.replace("  ", " ")))
 
 
-def _spelled_out(address: Address) -> str:
+def _spell_out(address: Address) -> str:
     return f"{address.number}{BUILDING}{address.doorway}单元{address.flat}"

@@ -42,7 +42,7 @@ class Worksheet(NamedTuple):
     rows: list[Row]
 
 
-def half_width(text: str) -> str:
+def to_half_width(text: str) -> str:
     """Convert full-width letters, digits, signs and spaces to half width: `１２３ Ｘ` -> `123 X`.
 
     Combining accents, which macOS writes separately, are composed with their letters.

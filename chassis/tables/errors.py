@@ -3,7 +3,7 @@
 from chassis.refusal import Field, Invalid
 
 
-class UnfitFile(Invalid):
+class InvalidFile(Invalid):
     """The file cannot be read at all; `file` gives the reason as a code word."""
 
     def __init__(self, word: str, **further: Field) -> None:

@@ -6,7 +6,7 @@ from copy import copy
 from typing import NamedTuple
 
 from chassis.tables.cells import Row, compact
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 
 _FIRST_ROWS = 40
 # What stands beside a heading: (必填), ［元］, *, and a colon at its end.
@@ -18,7 +18,7 @@ _USUAL = re.compile(
     r"|片区|责任区|辖区|居委会|村居|负责人|联系人|网格[员长]|户主|.{0,4}(范围|类别|类型|状态|方式|面貌|程度)"
 )
 _FILLED_IN = re.compile(r"\d{3}|[:@].")
-_MOST_NAMED = 12
+_MAX_NAMED = 12
 
 
 class Layout:
@@ -69,28 +69,28 @@ class Layout:
         wider.names = self.names | added
         return wider
 
-    def name_of(self, heading: str) -> str | None:
+    def find_column(self, heading: str) -> str | None:
         """Return the column name for a heading, or None."""
         text = _normalise(heading)
         return self.names.get(text) or self.names.get(_REMARKS.sub("", text))
 
     def knows(self, heading: str) -> bool:
         """Return whether a text is one of the accepted headings."""
-        return len(heading) <= _LONGEST and self.name_of(heading) is not None
+        return len(heading) <= _MAX_HEADING_CHARS and self.find_column(heading) is not None
 
-    def order_of(self, heading: str) -> int:
+    def rank_heading(self, heading: str) -> int:
         """Return a heading's rank in the order of preference."""
         text = _normalise(heading)
         return self._order.get(text, self._order.get(_REMARKS.sub("", text), len(self._order)))
 
-    def missing(self, names: Container[str | None]) -> list[str]:
+    def list_missing(self, names: Container[str | None]) -> list[str]:
         """Return the preferred headings of the needed columns that are not among `names`."""
-        found = [self.called(name) for name in self.needed if name not in names]
+        found = [self.get_heading(name) for name in self.needed if name not in names]
         if self.one_of and not any(name in names for name in self.one_of):
-            found.append("/".join(map(self.called, self.one_of)))
+            found.append("/".join(map(self.get_heading, self.one_of)))
         return found
 
-    def called(self, name: str) -> str:
+    def get_heading(self, name: str) -> str:
         """Return the preferred heading of a column."""
         return next(iter(self.columns[name]), name)
 
@@ -110,14 +110,14 @@ class Heading(NamedTuple):
     below: int
 
 
-_LONGEST = 60
+_MAX_HEADING_CHARS = 60
 
 
 def find(rows: Sequence[Row], layout: Layout) -> Heading | None:
     """Return the heading with the most known columns among the first rows, or None if no row has any."""
-    found = [each for each in _candidate_headings(rows, layout) if _column_names(each)]
+    found = [each for each in _iter_candidates(rows, layout) if _list_column_names(each)]
     # Of equal ones the first: what looks the same further below is the heading of another page.
-    return max(found, key=lambda each: len(_column_names(each)), default=None)
+    return max(found, key=lambda each: len(_list_column_names(each)), default=None)
 
 
 def guess(rows: Sequence[Row]) -> Heading:
@@ -126,23 +126,24 @@ def guess(rows: Sequence[Row]) -> Heading:
     at = filled.index(max(filled))
     cells = enumerate(rows[at].cells)
     return Heading(
-        tuple(Column(index, cell.text[:_LONGEST], None) for index, cell in cells if cell.text), at + 1
+        tuple(Column(index, cell.text[:_MAX_HEADING_CHARS], None) for index, cell in cells if cell.text),
+        at + 1,
     )
 
 
 def check(heading: Heading | None, layout: Layout, rows: Sequence[Row]) -> Heading:
-    """Check that all needed columns are there. Raises: UnfitFile, with the headings that `rows` have."""
-    names = set() if heading is None else _column_names(heading)
-    missing = layout.missing(names)
+    """Check that all needed columns are there. Raises: InvalidFile, with the headings that `rows` have."""
+    names = set() if heading is None else _list_column_names(heading)
+    missing = layout.list_missing(names)
     if heading is None or missing:
-        found = _apparent_headings(rows, layout)
-        raise UnfitFile(
+        found = _quote_headings(rows, layout)
+        raise InvalidFile(
             "column_missing", columns="、".join(missing), **({"headings": found} if found else {})
         )
     return heading
 
 
-def _apparent_headings(rows: Sequence[Row], layout: Layout) -> str:
+def _quote_headings(rows: Sequence[Row], layout: Layout) -> str:
     """Return the headings of a table of any kind, or nothing if no row is clearly a heading.
 
     A refusal is stored, so it must not quote a row about a person.
@@ -151,16 +152,16 @@ def _apparent_headings(rows: Sequence[Row], layout: Layout) -> str:
         texts = [compact(cell.text) for cell in row.cells if cell.text]
         usual = [each for each in texts if layout.knows(each) or _USUAL.fullmatch(each)]
         if 2 * len(usual) > len(texts) > 1 and not any(map(_FILLED_IN.search, texts)):
-            more = "…" if len(texts) > _MOST_NAMED else ""
-            return "、".join(each[:_LONGEST] for each in texts[:_MOST_NAMED]) + more
+            more = "…" if len(texts) > _MAX_NAMED else ""
+            return "、".join(each[:_MAX_HEADING_CHARS] for each in texts[:_MAX_NAMED]) + more
     return ""
 
 
-def _column_names(heading: Heading) -> set[str]:
+def _list_column_names(heading: Heading) -> set[str]:
     return {column.name for column in heading.columns if column.name is not None}
 
 
-def _candidate_headings(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
+def _iter_candidates(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
     for index, row in enumerate(rows[:_FIRST_ROWS]):
         single = [cell.text for cell in row.cells]
         candidates = [_build_heading(single, layout, below=index + 1)]
@@ -169,19 +170,21 @@ def _candidate_headings(rows: Sequence[Row], layout: Layout) -> Iterator[Heading
             if double is not None:
                 candidates.append(_build_heading(double, layout, below=index + 2))
         # The columns of a group are preferred to the group's own heading.
-        has_group = (_column_names(candidates[-1]) - _column_names(candidates[0])) & layout.extras
+        has_group = (_list_column_names(candidates[-1]) - _list_column_names(candidates[0])) & layout.extras
         yield from candidates[::-1] if has_group else candidates
 
 
 def _build_heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
     columns = [Column(position, text, None) for position, text in enumerate(texts) if text]
-    return Heading(with_usual_names(columns, layout), below)
+    return Heading(name_columns(columns, layout), below)
 
 
-def with_usual_names(columns: Sequence[Column], layout: Layout) -> tuple[Column, ...]:
+def name_columns(columns: Sequence[Column], layout: Layout) -> tuple[Column, ...]:
     """Return the columns with the names that a layout gives their headings."""
     columns = [
-        each._replace(name=layout.name_of(each.heading) if len(each.heading) <= _LONGEST else None)
+        each._replace(
+            name=layout.find_column(each.heading) if len(each.heading) <= _MAX_HEADING_CHARS else None
+        )
         for each in columns
     ]
     if not any(each.name in layout.one_of for each in columns):
@@ -205,11 +208,11 @@ def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[
         both = group + below
         if not below:
             texts.append(above)
-        elif below == above or not layout.knows(above) or layout.name_of(above) in layout.extras:
+        elif below == above or not layout.knows(above) or layout.find_column(above) in layout.extras:
             texts.append(both if layout.knows(both) and below != above else below)
         elif layout.knows(both):
             texts.append(both)
-        elif layout.name_of(above) in layout.one_of and layout.knows(below):
+        elif layout.find_column(above) in layout.one_of and layout.knows(below):
             texts.append(below)
         else:
             return None
@@ -230,7 +233,7 @@ def is_repeated(row: Row, heading: Heading, layout: Layout) -> bool:
     for column in heading.columns:
         text = row.cells[column.position].text if column.position < len(row.cells) else ""
         if column.name is not None and text:
-            if text != column.heading and layout.name_of(text) != column.name:
+            if text != column.heading and layout.find_column(text) != column.name:
                 return False
             repeated += 1
     return repeated > 1

@@ -54,10 +54,10 @@ class Sheet:
         self.column = after
 
 
-def xml_sheets(text: str) -> list[Sheet]:
+def parse_xml_sheets(text: str) -> list[Sheet]:
     """Return the visible sheets of an XML 2003 workbook. One that declares a document type is refused."""
     sheets, sheet, is_visible = [], Sheet(), True
-    for element in _elements(text):
+    for element in _iter_elements(text):
         if element.tag == "Row":
             _add_xml_row(sheet, element)
             element.clear()
@@ -71,7 +71,7 @@ def xml_sheets(text: str) -> list[Sheet]:
     return sheets
 
 
-def _elements(text: str) -> Iterator[Element]:
+def _iter_elements(text: str) -> Iterator[Element]:
     """Yield each element at its end, without namespaces."""
     for _, element in iterparse(io.StringIO(_FORBIDDEN.sub("", text).lstrip()), forbid_dtd=True):
         element.tag = element.tag.rpartition("}")[2]
@@ -79,10 +79,10 @@ def _elements(text: str) -> Iterator[Element]:
         yield element
 
 
-def ods_sheets(text: str) -> list[Sheet]:
+def parse_ods_sheets(text: str) -> list[Sheet]:
     """Return the visible sheets in the `content.xml` of an OpenDocument workbook."""
     sheets, sheet, hidden_styles = [], Sheet(), set[str | None]()
-    for element in _elements(text):
+    for element in _iter_elements(text):
         if element.tag == "style" and element.find("table-properties[@display='false']") is not None:
             hidden_styles.add(element.get("name"))
         elif element.tag == "table-row":
@@ -100,19 +100,19 @@ def _add_ods_row(sheet: Sheet, row: Element) -> None:
     values: list[object] = []
     column = 0
     for cell in row:
-        width = min(_count(cell.get("number-columns-repeated")) or 1, _LAST_COLUMN - column)
-        if (value := _ods_value(cell)) != "":
+        width = min(_parse_count(cell.get("number-columns-repeated")) or 1, _LAST_COLUMN - column)
+        if (value := _read_ods_value(cell)) != "":
             values.extend([""] * (column - len(values)))
             values.extend([value] * width)
         column += width
-    last = sheet.number + (_count(row.get("number-rows-repeated")) or 1)
+    last = sheet.number + (_parse_count(row.get("number-rows-repeated")) or 1)
     while values and sheet.number < last:
         sheet.start_row(sheet.number + 1, hidden=row.get("visibility") in {"collapse", "filter"})
         sheet.rows[sheet.number] = values
     sheet.number = last
 
 
-def _ods_value(cell: Element) -> object:
+def _read_ods_value(cell: Element) -> object:
     if day := cell.get("date-value"):
         return datetime.fromisoformat(day)
     if number := cell.get("value"):
@@ -121,15 +121,15 @@ def _ods_value(cell: Element) -> object:
 
 
 def _add_xml_row(sheet: Sheet, row: Element) -> None:
-    sheet.start_row(max(_count(row.get("Index")), sheet.number + 1), hidden=row.get("Hidden") == "1")
+    sheet.start_row(max(_parse_count(row.get("Index")), sheet.number + 1), hidden=row.get("Hidden") == "1")
     for cell in row.findall("Cell"):
-        sheet.column = max(_count(cell.get("Index")) - 1, sheet.column)
-        width, height = (_count(cell.get(name)) + 1 for name in ("MergeAcross", "MergeDown"))
-        sheet.add(_xml_value(cell.find("Data")), width=width, height=height)
-    sheet.number += _count(row.get("Span"))
+        sheet.column = max(_parse_count(cell.get("Index")) - 1, sheet.column)
+        width, height = (_parse_count(cell.get(name)) + 1 for name in ("MergeAcross", "MergeDown"))
+        sheet.add(_read_xml_value(cell.find("Data")), width=width, height=height)
+    sheet.number += _parse_count(row.get("Span"))
 
 
-def _xml_value(data: Element | None) -> object:
+def _read_xml_value(data: Element | None) -> object:
     if data is None:
         return ""
     text = "".join(data.itertext())
@@ -141,11 +141,11 @@ def _xml_value(data: Element | None) -> object:
     return text
 
 
-def _count(text: str | None) -> int:
+def _parse_count(text: str | None) -> int:
     return min(int(text), _LAST_ROW) if text and text.strip().isdecimal() else 0
 
 
-def html_sheets(text: str) -> list[Sheet]:
+def parse_html_sheets(text: str) -> list[Sheet]:
     """Return each table of a web page as a sheet. Rows are numbered through the whole page."""
     parser = _PageParser()
     parser.feed(text.replace("\0", ""))
@@ -167,7 +167,7 @@ class _Table(Sheet):
     def end_cell(self) -> None:
         if self.cell is not None:
             lines = filter(None, map(str.strip, "".join(self.pieces).split("\n")))
-            width, height = _count(self.cell.get("colspan")), _count(self.cell.get("rowspan"))
+            width, height = _parse_count(self.cell.get("colspan")), _parse_count(self.cell.get("rowspan"))
             self.add("\n".join(lines), width=width or 1, height=height)
         self.cell, self.pieces = None, []
 

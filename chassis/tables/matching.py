@@ -12,7 +12,7 @@ from typing import NamedTuple
 from chassis.tables import heading as headings
 from chassis.tables import text_file, workbook
 from chassis.tables.cells import Row, Worksheet
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Column, Heading, Layout
 from chassis.yielding import iter_yielding
 from contracts.tables import NO_CHOICE, MatchedColumn, TableChoice, TableMatch
@@ -21,7 +21,7 @@ from contracts.tables import NO_CHOICE, MatchedColumn, TableChoice, TableMatch
 _FURTHER_ROWS = 500
 # An unknown heading is recognised by being short.
 _SHORT = 12
-# The headings by field that were chosen for each form, under its `form_of`.
+# The headings by field that were chosen for each form, under its `compute_form_key`.
 Forms = Mapping[str, Mapping[str, str]]
 
 
@@ -56,9 +56,9 @@ class Match(NamedTuple):
         return self.sheet is not None and not self.missing
 
     def require_settled(self) -> None:
-        """Refuse a file that needs a further choice. Raises: UnfitFile."""
+        """Refuse a file that needs a further choice. Raises: InvalidFile."""
         if self.sheet is None:
-            raise UnfitFile("several_sheets")
+            raise InvalidFile("several_sheets")
         headings.check(self.heading, self.layout, self.rows)
 
     def view(self, field_of: Callable[[Column], str | None] = lambda column: column.name) -> TableMatch:
@@ -79,29 +79,33 @@ def match_file(
     choice: TableChoice = NO_CHOICE,
     *,
     remembered: Mapping[str, str],
-    most_rows: int,
+    max_rows: int,
     forms: Forms | None = None,
 ) -> Match:
-    """Return the match of the chosen sheet, or else of the one that fits best. Raises: UnfitFile."""
+    """Return the match of the chosen sheet, or else of the one that fits best. Raises: InvalidFile."""
     forms = forms or {}
     known = reduce(Layout.with_headings, (remembered, *forms.values(), choice.columns), layout)
-    sheets = _sheets_in(content, known, most_rows=most_rows + _FURTHER_ROWS + 1)
+    sheets = _read_sheets(content, known, max_rows=max_rows + _FURTHER_ROWS + 1)
     matches = []
     for _, rows in sheets:
-        heading = _known_heading(rows, known) or headings.guess(rows)
-        recalled = forms.get(form_of(heading)) or max(
-            (_applicable(each, heading) for each in (remembered, *forms.values())), key=len
+        heading = _find_known_heading(rows, known) or headings.guess(rows)
+        recalled = forms.get(compute_form_key(heading)) or max(
+            (_select_applicable(each, heading) for each in (remembered, *forms.values())), key=len
         )
-        overrides = _overrides(heading, layout, chosen=choice.columns, recalled=recalled)
+        overrides = _merge_overrides(heading, layout, chosen=choice.columns, recalled=recalled)
         matches.append(Match(layout, rows, _name_columns(heading, layout, overrides), overrides))
-    at = max(range(len(matches)), key=lambda at: _fit(matches[at])) if choice.sheet is None else choice.sheet
+    at = (
+        max(range(len(matches)), key=lambda at: _score_match(matches[at]))
+        if choice.sheet is None
+        else choice.sheet
+    )
     if at not in range(len(matches)):
-        raise UnfitFile("no_rows")
+        raise InvalidFile("no_rows")
     is_ambiguous = choice.sheet is None and sum(map(_is_importable, matches)) > 1
     return matches[at]._replace(sheets=tuple(name for name, _ in sheets), sheet=None if is_ambiguous else at)
 
 
-def form_of(heading: Heading) -> str:
+def compute_form_key(heading: Heading) -> str:
     """Return a key that all files with these headings share."""
     return sha256(repr(sorted(each.heading for each in heading.columns)).encode()).hexdigest()
 
@@ -110,64 +114,66 @@ def _is_importable(match: Match) -> bool:
     return not match.missing and len(match.rows) > match.heading.below
 
 
-def _fit(match: Match) -> tuple[int, ...]:
+def _score_match(match: Match) -> tuple[int, ...]:
+    """Return a sort key that is greatest for the sheet that fits the layout best."""
     return _is_importable(match), not match.missing, len(match.names), len(match.rows)
 
 
-def _sheets_in(content: bytes, layout: Layout, *, most_rows: int) -> list[Worksheet]:
-    """Return the sheets that have rows. Raises: UnfitFile."""
+def _read_sheets(content: bytes, layout: Layout, *, max_rows: int) -> list[Worksheet]:
+    """Return the sheets that have rows. Raises: InvalidFile."""
     if workbook.is_workbook(content):
-        sheets = workbook.sheets_of(content, most_rows=most_rows)
+        sheets = workbook.read_sheets(content, max_rows=max_rows)
     else:
-        sheets = _text_sheets(content, layout.knows, most_rows)
-        if not any(_known_heading(rows, layout) for _, rows in sheets):
-            sheets = _text_sheets(content, lambda text: 0 < len(text) <= _SHORT, most_rows)
+        sheets = _read_text_sheets(content, layout.knows, max_rows)
+        if not any(_find_known_heading(rows, layout) for _, rows in sheets):
+            sheets = _read_text_sheets(content, lambda text: 0 < len(text) <= _SHORT, max_rows)
     if filled := [each for each in sheets if each.rows]:
         return filled
-    raise UnfitFile("no_rows")
+    raise InvalidFile("no_rows")
 
 
-def _text_sheets(content: bytes, knows: Callable[[str], bool], most_rows: int) -> list[Worksheet]:
+def _read_text_sheets(content: bytes, knows: Callable[[str], bool], max_rows: int) -> list[Worksheet]:
     if workbook.is_markup(content):
-        return workbook.markup_sheets_of(content, knows, most_rows=most_rows)
-    return [Worksheet("", list(islice(iter_yielding(text_file.rows_of(content, knows)), most_rows)))]
+        return workbook.read_markup_sheets(content, knows, max_rows=max_rows)
+    return [Worksheet("", list(islice(iter_yielding(text_file.iter_rows(content, knows)), max_rows)))]
 
 
-def _known_heading(rows: Sequence[Row], layout: Layout) -> Heading | None:
+def _find_known_heading(rows: Sequence[Row], layout: Layout) -> Heading | None:
     """Return the heading, unless so little of it is known that it may be a title or a row of data."""
     heading = headings.find(rows, layout)
     names = {each.name for each in heading.columns if each.name} if heading else set()
-    return heading if len(names - layout.extras) > 1 or not layout.missing(names) else None
+    return heading if len(names - layout.extras) > 1 or not layout.list_missing(names) else None
 
 
-def _applicable(remembered: Mapping[str, str], heading: Heading) -> dict[str, str]:
-    """Return those choices for another file that fit this one."""
+def _select_applicable(remembered: Mapping[str, str], heading: Heading) -> dict[str, str]:
+    """Return the saved column choices that apply to a file with this heading."""
     texts = [each.heading for each in heading.columns]
-    found = {name: _spelling_of(text, texts) for name, text in remembered.items() if text}
+    found = {name: _find_spelling(text, texts) for name, text in remembered.items() if text}
     # A field that was left out last time stays so, unless this file has other columns.
     if found and all(found.values()):
         return {**remembered, **found}
     return {name: text for name, text in found.items() if text}
 
 
-def _overrides(
+def _merge_overrides(
     heading: Heading, layout: Layout, *, chosen: Mapping[str, str], recalled: Mapping[str, str]
 ) -> dict[str, str]:
+    """Combine the user's column choices with the saved ones, by field."""
     texts = [each.heading for each in heading.columns]
     overrides = {name: text for name, text in recalled.items() if not text or text not in chosen.values()}
     overrides |= {name: text if text in texts else "" for name, text in chosen.items()}
     return {name: text for name, text in overrides.items() if name in layout.fields}
 
 
-def _spelling_of(wanted: str, texts: Sequence[str]) -> str:
+def _find_spelling(wanted: str, texts: Sequence[str]) -> str:
     """Return a heading as this file spells it; empty if the file lacks it."""
     return wanted if wanted in texts else next(filter(Layout({"_": [wanted]}, needed=()).knows, texts), "")
 
 
 def _name_columns(heading: Heading, layout: Layout, overrides: Mapping[str, str]) -> Heading:
     names = {text: name for name, text in overrides.items()}
-    usual = headings.with_usual_names(heading.columns, layout)
-    for _, text, name in sorted(usual, key=lambda each: layout.order_of(each.heading)):
+    usual = headings.name_columns(heading.columns, layout)
+    for _, text, name in sorted(usual, key=lambda each: layout.rank_heading(each.heading)):
         if name and name not in overrides and not (layout.exclusive and name in names.values()):
             names.setdefault(text, name)
     return heading._replace(columns=tuple(each._replace(name=names.get(each.heading)) for each in usual))

@@ -6,13 +6,13 @@ from typing import NamedTuple
 
 from chassis.tables import heading as headings
 from chassis.tables.cells import Cell, Row, compact
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Column, Heading, Layout
 from chassis.tables.matching import Match, match_file
 from chassis.yielding import iter_yielding
 
-_ROWS_NAMED, _MOST_UNNAMED = 10, 100
-_MOST_RECORDS, _LARGEST_RECORDS = 100_000, 16 * 1024 * 1024
+_ROWS_NAMED, _MAX_UNNAMED = 10, 100
+_MAX_RECORDS, _MAX_RECORDS_BYTES = 100_000, 16 * 1024 * 1024
 _TOTAL_ALONE = re.compile(r"((总|合|小|共|累)计|(sub|grand)?total)[:：]?", re.IGNORECASE)
 _TOTAL = re.compile(r"(总|合|小|共|累)计|本页|第\d+页|共\d+")
 _NOTE = re.compile(r"(备?注|说明|填[表报写]|制表|审核|经办|负责人|联系人|单位|社区|日期|截[至止]|打印)")
@@ -52,30 +52,30 @@ class Table(NamedTuple):
     passed_over: tuple[int, ...]
 
 
-def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) -> Table:
-    """Read a table in whatever form it was saved. Raises: UnfitFile."""
-    if len(content) > largest_bytes:
-        raise UnfitFile("too_large")
-    return aligned_table_of(
-        match_file(content, layout, remembered={}, most_rows=most_rows), most_rows=most_rows
+def read(content: bytes, layout: Layout, *, max_rows: int, max_bytes: int) -> Table:
+    """Read a table in whatever form it was saved. Raises: InvalidFile."""
+    if len(content) > max_bytes:
+        raise InvalidFile("too_large")
+    return build_aligned_table(
+        match_file(content, layout, remembered={}, max_rows=max_rows), max_rows=max_rows
     )
 
 
-def aligned_table_of(match: Match, *, most_rows: int) -> Table:
-    """Return the lines of a sheet, and refuse it if any of them is shifted. Raises: UnfitFile."""
-    table = table_of(match, most_rows=most_rows)
+def build_aligned_table(match: Match, *, max_rows: int) -> Table:
+    """Return the lines of a sheet, and refuse it if any of them is shifted. Raises: InvalidFile."""
+    table = build_table(match, max_rows=max_rows)
     if shifted := [line for line in table.lines if line.shifted]:
-        raise UnfitFile("surplus_cells", rows=_row_numbers(shifted))
+        raise InvalidFile("surplus_cells", rows=_format_row_numbers(shifted))
     return table
 
 
-def table_of(match: Match, *, most_rows: int) -> Table:
-    """Return the lines below a heading. Raises: UnfitFile."""
+def build_table(match: Match, *, max_rows: int) -> Table:
+    """Return the lines below a heading. Raises: InvalidFile."""
     match.require_settled()
     rows, heading, layout = match.rows, match.heading, match.layout
     named = sorted(
         (column for column in heading.columns if column.name in layout.columns),
-        key=lambda column: layout.order_of(column.heading),
+        key=lambda column: layout.rank_heading(column.heading),
     )
     lines, passed_over = [], []
     end = max((column.position + 1 for column in heading.columns), default=0)
@@ -89,24 +89,24 @@ def table_of(match: Match, *, most_rows: int) -> Table:
         elif not layout.extras.issuperset(line.cells):
             lines.append(line)
     if not lines:
-        raise UnfitFile("no_rows")
-    if len(lines) > most_rows:
-        raise UnfitFile("too_many_rows", most_rows=most_rows)
+        raise InvalidFile("no_rows")
+    if len(lines) > max_rows:
+        raise InvalidFile("too_many_rows", max_rows=max_rows)
     if not layout.reports_hidden and (hidden := [line for line in lines if line.hidden]):
-        raise UnfitFile("hidden_rows", rows=_row_numbers(hidden))
-    positions = sorted({at for line in lines for at in line.surplus})[:_MOST_UNNAMED]
-    unnamed = (Column(at, f"({_column_letters(at)})", None) for at in positions)
+        raise InvalidFile("hidden_rows", rows=_format_row_numbers(hidden))
+    positions = sorted({at for line in lines for at in line.surplus})[:_MAX_UNNAMED]
+    unnamed = (Column(at, f"({_to_column_letters(at)})", None) for at in positions)
     return Table(lines, (*heading.columns, *unnamed), tuple(passed_over))
 
 
-def _row_numbers(lines: Sequence[Line]) -> str:
+def _format_row_numbers(lines: Sequence[Line]) -> str:
     more = "…" if len(lines) > _ROWS_NAMED else ""
     return "、".join(str(line.number) for line in lines[:_ROWS_NAMED]) + more
 
 
-def _column_letters(position: int) -> str:
+def _to_column_letters(position: int) -> str:
     before, last = divmod(position, 26)
-    return (_column_letters(before - 1) if before else "") + chr(ord("A") + last)
+    return (_to_column_letters(before - 1) if before else "") + chr(ord("A") + last)
 
 
 def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool:
@@ -117,7 +117,7 @@ def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool
     first = compact(filled[0]) if filled else ""
     if not first or _TOTAL_ALONE.fullmatch(first):
         return True
-    if not layout.missing(line.cells):
+    if not layout.list_missing(line.cells):
         return False
     return _TOTAL.match(first) is not None or (len(filled) == 1 and _NOTE.match(first) is not None)
 
@@ -147,8 +147,8 @@ def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
     return Line(row.number, cells, frozenset(differing), row.cells, row.hidden)
 
 
-def records(content: bytes, columns: Sequence[str]) -> list[dict[str, str]]:
-    """Return the rows of a file of reference data, with a text for each of its columns. Raises: UnfitFile."""
+def read_records(content: bytes, columns: Sequence[str]) -> list[dict[str, str]]:
+    """Return the rows of a file of reference data, with a text for each column. Raises: InvalidFile."""
     layout = Layout(dict.fromkeys(columns, ()), needed=columns)
-    found = read(content, layout, most_rows=_MOST_RECORDS, largest_bytes=_LARGEST_RECORDS)
+    found = read(content, layout, max_rows=_MAX_RECORDS, max_bytes=_MAX_RECORDS_BYTES)
     return [{column: line.text(column) or "" for column in columns} for line in found.lines]

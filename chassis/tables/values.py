@@ -6,7 +6,7 @@ Ambiguous values are never guessed: `Unreadable` gives the reason.
 import re
 from datetime import date, timedelta
 
-from chassis.tables.cells import compact, half_width
+from chassis.tables.cells import compact, to_half_width
 from chassis.tables.errors import Unreadable
 
 _DAY = re.compile(r"(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?|(\d{4})(\d{2})(\d{2})", re.ASCII)
@@ -34,21 +34,21 @@ _GAP = re.compile(rf"(?<=[{_IDEOGRAPHS}]) +(?=[{_IDEOGRAPHS}])")
 _DOT = re.compile(rf"(?<=[{_IDEOGRAPHS}]) *[·•・‧∙⋅.] *(?=[{_IDEOGRAPHS}])")
 
 
-def day_of(text: str) -> date | None:
+def parse_day(text: str) -> date | None:
     """Read a date: `2012-06-01`, `2012.6.1`, `2012年6月1日`, `20120601`, or the number behind a date cell.
 
     Raises: Unreadable for `01/02/2012`, `12-6-1` and `2012年6月`.
     """
-    plain = compact(_TIME.sub("", half_width(text).strip())).replace("。", ".").lstrip("'")
+    plain = compact(_TIME.sub("", to_half_width(text).strip())).replace("。", ".").lstrip("'")
     if found := _DAY.fullmatch(plain):
-        return _date_or_none(*(int(part) for part in found.groups() if part is not None))
+        return _try_date(*(int(part) for part in found.groups() if part is not None))
     if found := _SERIAL.fullmatch(plain):
         return _FIRST_SERIAL + timedelta(days=int(found[1]))
     if found := _DAY_AND_MONTH.fullmatch(plain):
         first, second, year = map(int, found.groups())
         if first != second and first <= _MONTHS and second <= _MONTHS:
             raise Unreadable("day_or_month")
-        return _date_or_none(year, *((second, first) if first > _MONTHS else (first, second)))
+        return _try_date(year, *((second, first) if first > _MONTHS else (first, second)))
     if _SHORT_YEAR.fullmatch(plain):
         raise Unreadable("short_year")
     if _MONTH.fullmatch(plain):
@@ -56,14 +56,14 @@ def day_of(text: str) -> date | None:
     return None
 
 
-def _date_or_none(year: int, month: int, day: int) -> date | None:
+def _try_date(year: int, month: int, day: int) -> date | None:
     try:
         return date(year, month, day)
     except ValueError:
         return None
 
 
-def phone_of(text: str) -> str:
+def normalise_phone(text: str) -> str:
     """Return a phone number as digits: `138 0000 0001`, `+86-13800000001`, `(0353)2021234`.
 
     Raises: Unreadable for several numbers.
@@ -82,22 +82,22 @@ def is_phone(text: str, *, demo: bool) -> bool:
     return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
 
 
-def id_number_of(text: str) -> str:
+def normalise_id_number(text: str) -> str:
     """Return an identity number without blanks, as ordinary digits and with a capital X."""
     return compact(text).lstrip("'‘’`").upper()
 
 
-def code_of(text: str) -> str:
+def normalise_code(text: str) -> str:
     """Normalise the code of a place."""
     return compact(text).lstrip("'").lower()
 
 
-def name_of(text: str) -> str:
+def normalise_name(text: str) -> str:
     """Return a name without the spaces used to align short names: `李 明` becomes `李明`."""
-    return _DOT.sub("·", _GAP.sub("", " ".join(half_width(text).split())))
+    return _DOT.sub("·", _GAP.sub("", " ".join(to_half_width(text).split())))
 
 
-def number_of(text: str) -> str:
+def normalise_number(text: str) -> str:
     """Return a number without its unit and thousands separators: `1,068.50 ㎡` is `1068.50`."""
     plain = _AREA_UNIT.sub("", compact(text))
     return plain.replace(",", "") if _THOUSANDS.fullmatch(plain) else plain

@@ -11,7 +11,7 @@ from pathlib import Path
 import msgspec
 
 from chassis.tables.cells import Row, Worksheet
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.isolation import run_isolated
 from chassis.tables.text_file import decode
 
@@ -40,24 +40,27 @@ def is_markup(content: bytes) -> bool:
     return _MARKUP.match(content[:_FIRST_BYTES].replace(b"\0", b"")) is not None
 
 
-def markup_sheets_of(content: bytes, knows: Callable[[str], bool], *, most_rows: int) -> list[Worksheet]:
-    """Return the sheets of an HTML or XML file; `knows` tests a heading. Raises: UnfitFile."""
-    content = _as_utf8(content)
+def read_markup_sheets(content: bytes, knows: Callable[[str], bool], *, max_rows: int) -> list[Worksheet]:
+    """Return the sheets of an HTML or XML file; `knows` tests a heading. Raises: InvalidFile."""
+    content = _to_utf8(content)
     if (start := _MARKUP.match(content)) and start["archive"]:
-        raise UnfitFile("not_a_workbook")
+        raise InvalidFile("not_a_workbook")
     if _XML_WORKBOOK.search(content[:_FIRST_BYTES]):
-        return sheets_of(content, most_rows=most_rows, markup="xml")
+        return read_sheets(content, max_rows=max_rows, markup="xml")
     sheets: list[Worksheet] = []
-    for table in sheets_of(content, most_rows=most_rows, markup="html"):
-        if table.rows and sheets and _continues(table.rows, sheets[-1].rows, knows):
+    for table in read_sheets(content, max_rows=max_rows, markup="html"):
+        if table.rows and sheets and _is_continuation(table.rows, sheets[-1].rows, knows):
             sheets[-1].rows.extend(table.rows)
         elif table.rows:
             sheets.append(table)
     return sheets
 
 
-def _as_utf8(content: bytes) -> bytes:
-    """Recode a file. Exports often declare a wrong encoding, so that counts only where bytes cannot tell."""
+def _to_utf8(content: bytes) -> bytes:
+    """Convert a file to UTF-8.
+
+    Exports often declare a wrong encoding, so the declaration is used only if the bytes do not show it.
+    """
     if _BIG5.search(content[:_FIRST_BYTES]):
         for encoding in ("utf-8-sig", "cp950"):
             with suppress(UnicodeDecodeError):
@@ -65,7 +68,7 @@ def _as_utf8(content: bytes) -> bytes:
     return decode(content).encode()
 
 
-def _continues(rows: list[Row], before: list[Row], knows: Callable[[str], bool]) -> bool:
+def _is_continuation(rows: list[Row], before: list[Row], knows: Callable[[str], bool]) -> bool:
     """Return whether a table of a web page has several columns, no heading, and stands below another."""
     first = rows[:_FIRST_ROWS]
     return (
@@ -75,16 +78,16 @@ def _continues(rows: list[Row], before: list[Row], knows: Callable[[str], bool])
     )
 
 
-def sheets_of(content: bytes, *, most_rows: int, markup: str = "") -> list[Worksheet]:
-    """Return up to `most_rows` non-empty rows from each visible sheet. Raises: UnfitFile."""
-    written = run_isolated(("-I", str(_PROGRAM)), content, str(most_rows), markup, within_s=_WITHIN_S)
+def read_sheets(content: bytes, *, max_rows: int, markup: str = "") -> list[Worksheet]:
+    """Return up to `max_rows` non-empty rows from each visible sheet. Raises: InvalidFile."""
+    written = run_isolated(("-I", str(_PROGRAM)), content, str(max_rows), markup, within_s=_WITHIN_S)
     try:
         found: str | list[Worksheet] = _decoder.decode(written)
     except msgspec.DecodeError:
         found = "too_large"
     if found in ("too_large", "not_a_workbook") and not markup and _ODS in content:
         # The fast parser allocates the whole rectangle around the cells, so one far-off cell defeats it.
-        return sheets_of(content, most_rows=most_rows, markup="ods")
+        return read_sheets(content, max_rows=max_rows, markup="ods")
     if isinstance(found, str):
-        raise UnfitFile(found)
+        raise InvalidFile(found)
     return found

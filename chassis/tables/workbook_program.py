@@ -23,12 +23,12 @@ from python_calamine import CalamineSheet, CalamineWorkbook, PasswordError, Shee
 
 MEMORY_BYTES, CPU_S = 1024 * 1024 * 1024, 60
 # Workbooks are compressed, so the uncompressed size is limited as well.
-LARGEST_UNPACKED = 256 * 1024 * 1024
-MOST_COLUMNS = 100
+MAX_UNPACKED_BYTES = 256 * 1024 * 1024
+MAX_COLUMNS = 100
 _HIDDEN_ROWS = Path(__file__).with_name("hidden_rows.py")
 _MARKUP = Path(__file__).with_name("markup.py")
 # The fast parser allocates the whole rectangle around a sheet's cells.
-_MOST_EMPTY_CELLS = 3_000_000
+_MAX_EMPTY_CELLS = 3_000_000
 _COLUMN = re.compile(rb' r="([A-Z]{1,3})\d')
 _ROW = re.compile(rb' r="(\d{1,7})"')
 _MERGED = re.compile(rb'mergeCell ref="([A-Z]{1,3})(\d+):[A-Z]+(\d+)"')
@@ -45,7 +45,7 @@ Merged = tuple[int, int, int]
 Sheets = list[tuple[str, list[tuple[int, Cells, bool]]]]
 
 
-def main(input_fd: int, output_fd: int, most_rows: int, markup: str) -> None:
+def main(input_fd: int, output_fd: int, max_rows: int, markup: str) -> None:
     """Read a workbook from one file descriptor and write its sheets to the other."""
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES, MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_S, CPU_S))
@@ -53,23 +53,23 @@ def main(input_fd: int, output_fd: int, most_rows: int, markup: str) -> None:
         content = stream.read()
     # The libraries' warnings quote the content of cells, which must not be printed.
     warnings.simplefilter("ignore")
-    found = _markup_sheets(content, most_rows, markup) if markup else sheets_of(content, most_rows)
+    found = _read_markup_sheets(content, max_rows, markup) if markup else read_sheets(content, max_rows)
     written = msgspec.msgpack.encode(found)
     with os.fdopen(output_fd, "wb") as stream:
-        stream.write(written if len(written) <= LARGEST_UNPACKED else msgspec.msgpack.encode("too_large"))
+        stream.write(written if len(written) <= MAX_UNPACKED_BYTES else msgspec.msgpack.encode("too_large"))
 
 
-def _markup_sheets(content: bytes, most_rows: int, markup: str) -> str | Sheets:
+def _read_markup_sheets(content: bytes, max_rows: int, markup: str) -> str | Sheets:
     """Return the sheets of a file whose `markup` is `ods`, or `html` or `xml` in UTF-8, or an error code."""
     found: Sheets = []
     try:
         if markup == "ods":
             with zipfile.ZipFile(io.BytesIO(content)) as packed:
-                if packed.getinfo("content.xml").file_size > LARGEST_UNPACKED:
+                if packed.getinfo("content.xml").file_size > MAX_UNPACKED_BYTES:
                     return "too_large"
                 content = packed.read("content.xml")
         for sheet in runpy.run_path(str(_MARKUP))[f"{markup}_sheets"](content.decode()):
-            rows = _non_empty_rows(sheet.rows.items(), sheet.merged, most_rows)
+            rows = _convert_rows(sheet.rows.items(), sheet.merged, max_rows)
             found.append((sheet.name, [(number, cells, number in sheet.hidden) for number, cells in rows]))
     except MemoryError:
         return "too_large"
@@ -78,21 +78,21 @@ def _markup_sheets(content: bytes, most_rows: int, markup: str) -> str | Sheets:
     return found or "not_a_workbook"
 
 
-def sheets_of(content: bytes, most_rows: int) -> str | Sheets:
+def read_sheets(content: bytes, max_rows: int) -> str | Sheets:
     """Return the rows of each visible sheet, each with whether it is hidden, or an error code."""
     try:
         if content.startswith(_ZIP):
             with zipfile.ZipFile(io.BytesIO(content)) as packed:
-                if sum(each.file_size for each in packed.infolist()) > LARGEST_UNPACKED:
+                if sum(each.file_size for each in packed.infolist()) > MAX_UNPACKED_BYTES:
                     return "too_large"
         with CalamineWorkbook.from_filelike(io.BytesIO(content)) as book:
             visible = [each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible]
-            hidden = dict(zip(book.sheet_names, _hidden_rows(content), strict=False))
-            sparse = dict(zip(book.sheet_names, _sparse_sheets(content), strict=False))
+            hidden = dict(zip(book.sheet_names, _find_hidden_rows(content), strict=False))
+            sparse = dict(zip(book.sheet_names, _find_sparse_sheets(content), strict=False))
             found = {
-                name: _read_sparse_rows(content, name, xml, most_rows)
+                name: _read_sparse_rows(content, name, xml, max_rows)
                 if (xml := sparse.get(name))
-                else _read_rows(book.get_sheet_by_name(name), most_rows)
+                else _read_rows(book.get_sheet_by_name(name), max_rows)
                 for name in visible
             }
         if content.startswith(_ZIP) and _needs_full_parse(content):
@@ -107,19 +107,19 @@ def sheets_of(content: bytes, most_rows: int) -> str | Sheets:
     ]
 
 
-def _hidden_rows(content: bytes) -> list[set[int]]:
+def _find_hidden_rows(content: bytes) -> list[set[int]]:
     found: list[set[int]] = runpy.run_path(str(_HIDDEN_ROWS))["hidden_rows"](content)
     return found
 
 
-def _read_rows(sheet: CalamineSheet, most_rows: int) -> list[tuple[int, Cells]]:
+def _read_rows(sheet: CalamineSheet, max_rows: int) -> list[tuple[int, Cells]]:
     above, before = sheet.start or (0, 0)
     rows = ([*[""] * before, *row] for row in sheet.to_python())
     merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in sheet.merged_cell_ranges or ()]
-    return _non_empty_rows(enumerate(rows, start=above + 1), merged, most_rows)
+    return _convert_rows(enumerate(rows, start=above + 1), merged, max_rows)
 
 
-def _sparse_sheets(content: bytes) -> list[bytes | None]:
+def _find_sparse_sheets(content: bytes) -> list[bytes | None]:
     """Return, for each sheet of an .xlsx file, its XML if it has a cell far from the others."""
     if not content.startswith(_ZIP):
         return []
@@ -132,18 +132,18 @@ def _sparse_sheets(content: bytes) -> list[bytes | None]:
 
 def _is_sparse(xml: bytes) -> bool:
     columns = _COLUMN.findall(xml)
-    width = max(map(_column_number, set(columns)), default=0)
-    return width * max(map(int, _ROW.findall(xml)), default=0) - len(columns) > _MOST_EMPTY_CELLS
+    width = max(map(_to_column_number, set(columns)), default=0)
+    return width * max(map(int, _ROW.findall(xml)), default=0) - len(columns) > _MAX_EMPTY_CELLS
 
 
-def _column_number(letters: bytes) -> int:
+def _to_column_number(letters: bytes) -> int:
     number = 0
     for letter in letters:
         number = number * 26 + letter - ord("A") + 1
     return number
 
 
-def _read_sparse_rows(content: bytes, name: str, xml: bytes, most_rows: int) -> list[tuple[int, Cells]]:
+def _read_sparse_rows(content: bytes, name: str, xml: bytes, max_rows: int) -> list[tuple[int, Cells]]:
     from openpyxl import load_workbook  # noqa: PLC0415 - it is slow to start
 
     sheet = load_workbook(io.BytesIO(content), read_only=True, data_only=True)[name]
@@ -153,8 +153,10 @@ def _read_sparse_rows(content: bytes, name: str, xml: bytes, most_rows: int) -> 
         for number, row in enumerate(sheet.iter_rows(values_only=True), start=1)
         if row
     )
-    merged = [(int(top), int(bottom), _column_number(left) - 1) for left, top, bottom in _MERGED.findall(xml)]
-    return _non_empty_rows(rows, merged, most_rows)
+    merged = [
+        (int(top), int(bottom), _to_column_number(left) - 1) for left, top, bottom in _MERGED.findall(xml)
+    ]
+    return _convert_rows(rows, merged, max_rows)
 
 
 def _needs_full_parse(content: bytes) -> bool:
@@ -180,8 +182,8 @@ def _restore_formats(content: bytes, found: dict[str, list[tuple[int, Cells]]]) 
             cells = by_number.get(number)
             if cells is None:
                 continue
-            cells.extend([("", False)] * (min(len(row), MOST_COLUMNS) - len(cells)))
-            for position, cell in enumerate(row[:MOST_COLUMNS]):
+            cells.extend([("", False)] * (min(len(row), MAX_COLUMNS) - len(cells)))
+            for position, cell in enumerate(row[:MAX_COLUMNS]):
                 text, numeric = cells[position]
                 if cell.data_type == "e":
                     cells[position] = str(cell.value), False
@@ -189,13 +191,13 @@ def _restore_formats(content: bytes, found: dict[str, list[tuple[int, Cells]]]) 
                     cells[position] = text.zfill(cell.number_format.count("0")), True
 
 
-def _non_empty_rows(
-    rows: Iterable[tuple[int, Sequence[Any]]], merged: Sequence[Merged], most_rows: int
+def _convert_rows(
+    rows: Iterable[tuple[int, Sequence[Any]]], merged: Sequence[Merged], max_rows: int
 ) -> list[tuple[int, Cells]]:
     """Convert numbered rows and drop empty ones; a vertically merged cell is copied to each of its rows."""
     converted = ((number, _convert_row(row)) for number, row in rows if row.count("") < len(row))
     filled = ((number, row) for number, row in converted if any(text for text, _ in row))
-    kept = list(islice(filled, most_rows))
+    kept = list(islice(filled, max_rows))
     by_number = dict(kept)
     for top, bottom, column in merged:
         first = by_number.get(top, [])
@@ -209,10 +211,10 @@ def _non_empty_rows(
 
 
 def _convert_row(row: Sequence[Any]) -> Cells:
-    """Return the cells of a row. Those beyond `MOST_COLUMNS` are joined into one."""
-    if len(row) > MOST_COLUMNS:
-        rest = " ".join(_convert_cell(value)[0] for value in row[MOST_COLUMNS:] if value != "")
-        row = [*row[:MOST_COLUMNS], rest]
+    """Return the cells of a row. Those beyond `MAX_COLUMNS` are joined into one."""
+    if len(row) > MAX_COLUMNS:
+        rest = " ".join(_convert_cell(value)[0] for value in row[MAX_COLUMNS:] if value != "")
+        row = [*row[:MAX_COLUMNS], rest]
     filled = len(row)
     while filled and row[filled - 1] == "":
         filled -= 1

@@ -168,16 +168,16 @@ class CaseBuilder:
         """Start the time limit of an order that is offered now."""
         if self.slot < len(self.slots):
             at = self.slots[self.slot].at
-            self._due = working_time.due(at, limit or self.matter.limit, self.slots.calendar).at
+            self._due = working_time.compute_due(at, limit or self.matter.limit, self.slots.calendar).at
 
     def set_due_on(self, day: date) -> None:
         """Set the order's due date explicitly."""
-        self._due = self.slots.calendar.moment(day.toordinal(), self.slots.calendar.hours.closing)
+        self._due = self.slots.calendar.to_utc(day.toordinal(), self.slots.calendar.hours.closing)
 
     def extend_due(self, days: int) -> None:
         """Extend the time limit."""
         if self._due is not None:
-            self._due = working_time.extended(self._due, days, self.matter.limit, self.slots.calendar).at
+            self._due = working_time.extend_due(self._due, days, self.matter.limit, self.slots.calendar).at
 
     def wait_until_done(self, *, late: bool) -> None:
         """Advance to a slot within the time limit or, if `late`, soon after it."""

@@ -147,7 +147,7 @@ class _Courses:
 
     def _completion(self, matter: Matter, reported_at: datetime) -> datetime | None:
         """Return when the department completes its order; None if it has not yet."""
-        due = working_time.due(reported_at, matter.limit, self._calendar).at
+        due = working_time.compute_due(reported_at, matter.limit, self._calendar).at
         possible = [each for each in self._after(reported_at) if each not in self._before_gaps]
         if reported_at >= self._charted_since and self._rng.random() < _LEFT_LYING:
             return None

@@ -49,9 +49,9 @@ class Slots(Sequence[Slot]):
     def of(cls, calendar: Calendar, begin: date = BEGIN, end: date = END) -> Self:
         """Return the slots from `begin` up to, not including, `end`."""
         times = [
-            (datetime.combine(day, clock, SHANGHAI), calendar.works(day))
+            (datetime.combine(day, clock, SHANGHAI), calendar.is_working_day(day))
             for day in _days_between(begin, end)
-            for clock in ((MORNING, AFTERNOON) if calendar.works(day) else (HOLIDAY,))
+            for clock in ((MORNING, AFTERNOON) if calendar.is_working_day(day) else (HOLIDAY,))
         ]
         return cls([Slot(number, at, works) for number, (at, works) in enumerate(times)], calendar)
 

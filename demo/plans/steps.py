@@ -208,7 +208,7 @@ def fail_check(case: CaseBuilder) -> None:
     body = _nearby_point_field(case) | {"reason": case.choose(texts.CHECK_FAILED)}
     evidence = (f"{case.matter.picture}-still{case.cycle}",)
     case.add(ActionKind.FAIL_CHECK, case.details.verifier, body=body, evidence=evidence)
-    case.start_next_cycle(case.matter.limit.half())
+    case.start_next_cycle(case.matter.limit.halve())
 
 
 def attempt(case: CaseBuilder) -> None:

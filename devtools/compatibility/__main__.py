@@ -9,7 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from chassis.version import software_version
+from chassis.version import read_version
 from contracts import asyncapi
 from devtools.compatibility import cells
 from devtools.compatibility.answers import answers
@@ -50,7 +50,7 @@ def record_cell(baseline: Baseline, cell: Cell) -> None:
 
 def main(folder: str) -> None:
     """Record the baseline of the current version."""
-    baseline = Baseline(software_version())
+    baseline = Baseline(read_version())
     if baseline.folder.exists():
         sys.exit(f"{baseline.folder} is there already: what a released version promised is never edited.")
     baseline.folder.mkdir(parents=True)

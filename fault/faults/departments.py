@@ -75,7 +75,7 @@ class DepartmentClient:
         until = time.monotonic() + _ANSWERED_S
         while to - answered and time.monotonic() < until:
             self._link.drain(0.2)
-            self._link.beat()
+            self._link.send_heartbeat()
             answered |= {_in_reply_to(each) for each in self._received}
             if acking and self._received:
                 self._link.ack(self._received[-1].delivery_tag, multiple=True)

@@ -10,7 +10,7 @@ import psycopg
 from chassis.bus.connection import connect, open_channel
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import PERSISTENT
-from chassis.processing.parking import key_of
+from chassis.processing.parking import compute_key
 from contracts.naming import PARTITIONS, inbox_queue
 from contracts.streams import STREAMS
 from fault.faults.fault import Fault, Measurements
@@ -49,7 +49,7 @@ class Poisoned:
         self._service = target.random.choice(sorted(STREAMS))
         queue = inbox_queue(self._service, target.random.randrange(PARTITIONS))
         poison = KINDS[self.kind](self._service)
-        self._key = key_of(Inbound(poison.body, queue, queue, poison.headers))
+        self._key = compute_key(Inbound(poison.body, queue, queue, poison.headers))
         events = [event(Reaction.GO_ON) for _ in range(_BYSTANDERS)]
         self._bystanders = [each.subject for each in events]
         self._pids = [target.running_pid(self._service)]

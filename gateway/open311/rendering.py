@@ -6,7 +6,7 @@ from xml.etree import ElementTree as ET
 import msgspec
 from flask import Response
 
-from chassis.spreadsheet import xml_text
+from chassis.spreadsheet import clean_xml_text
 
 Value = str | int | float | bool | None | Sequence["Value"] | Mapping[str, "Value"]
 
@@ -41,7 +41,7 @@ def _to_xml_element(name: str, value: Value) -> ET.Element:
     elif isinstance(value, bool):
         element.text = str(value).lower()
     elif isinstance(value, str | int | float):
-        element.text = xml_text(str(value))
+        element.text = clean_xml_text(str(value))
     elif value is not None:
         element.extend(_to_xml_element(_ITEMS[name], each) for each in value)
     return element

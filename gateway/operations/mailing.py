@@ -19,9 +19,9 @@ from chassis.mail import (
     MailSettings,
     compose_email,
     connect_smtp,
-    failure_reason,
+    describe_failure,
     is_address,
-    mail_settings,
+    read_mail_settings,
 )
 from contracts.vocabulary import Name
 from gateway.answers import Departments
@@ -61,7 +61,7 @@ def alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
         raise InvalidMailSettingsError(
             f"{ALERTS_TO} must be one or more e-mail addresses with commas between"
         )
-    server = mail_settings(environ)
+    server = read_mail_settings(environ)
     if server is None:
         raise InvalidMailSettingsError(f"{ALERTS_TO} needs QIAOTOU_SMTP_URL and QIAOTOU_MAIL_FROM")
     return AlertMailSettings(server, recipients)
@@ -146,7 +146,7 @@ class AlertMailer:
             finally:
                 client.close()
         except (OSError, smtplib.SMTPException) as error:
-            return failure_reason(error)
+            return describe_failure(error)
         if refused:
             log.warning("alerts.not_mailed", reason=_REFUSED, recipients=len(refused))
         return ""

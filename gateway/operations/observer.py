@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from gateway.operations import parts
 from gateway.operations.answers import Affected, Operations, Problem, Urgency, Watched
 from gateway.operations.history import NOTHING, ConditionStarts, CounterHistory
@@ -165,7 +165,7 @@ def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample
         free_bytes=lambda: shutil.disk_usage(settings.media_dir).free,
         further=further,
         software=DepartmentSoftware(partial(store_connected, settings.database_url)),
-        vhost=unquote(urlsplit(node_urls(settings.amqp_uri)[0]).path[1:]),
+        vhost=unquote(urlsplit(split_node_urls(settings.amqp_uri)[0]).path[1:]),
     )
 
 

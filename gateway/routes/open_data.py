@@ -82,7 +82,7 @@ def _csv_response(name: str, columns: Sequence[str], rows: Sequence[Row], *, pla
     writer = csv.writer(stream, lineterminator="\r\n")
     writer.writerow(columns)
     writer.writerows(
-        [spreadsheet.cell(row[column], plain_codes=plain_codes) for column in columns] for row in rows
+        [spreadsheet.format_cell(row[column], plain_codes=plain_codes) for column in columns] for row in rows
     )
     response = Response(
         (_MARK + stream.getvalue()).encode(), content_type=f"{_CSV}; charset=utf-8; header=present"

@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 import msgspec
 from flask import Response
 
-from chassis.spreadsheet import xml_text
+from chassis.spreadsheet import clean_xml_text
 from contracts.governance.queries import ListAssemblies, ListHearings, ListTopics, ListVotes
 from gateway.app_services import public_url, send_query
 from gateway.http.responses import PREFIX
@@ -99,7 +99,7 @@ def _newest_feed_entries() -> list[Entry]:
 
 def _add_text_elements(parent: Element, **texts: str) -> None:
     for name, text in texts.items():
-        SubElement(parent, name).text = xml_text(text)
+        SubElement(parent, name).text = clean_xml_text(text)
 
 
 def _format_time(at: datetime) -> str:

@@ -41,7 +41,9 @@ def _table(since: date | None, until: date | None) -> str:
         found = send_query(ListFigureRows(since=first, until=after))
         if first == period.since:
             writer.writerow(found.columns)
-        writer.writerows([spreadsheet.cell(each, plain_codes=False) for each in row] for row in found.rows)
+        writer.writerows(
+            [spreadsheet.format_cell(each, plain_codes=False) for each in row] for row in found.rows
+        )
         first = after
     return _MARK + stream.getvalue()
 

@@ -11,7 +11,7 @@ import msgspec
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from chassis.tables.errors import Unreadable
-from chassis.tables.values import is_phone, phone_of
+from chassis.tables.values import is_phone, normalise_phone
 from chassis.working_calendar import Calendar, Hours, Year
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import (
@@ -339,7 +339,7 @@ def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketRe
 def _has_bad_phone(ticket: TicketRow) -> bool:
     """Return whether registry would refuse the phone. Only it knows whether a demo's numbers count."""
     try:
-        return ticket.phone is not None and not is_phone(phone_of(ticket.phone), demo=True)
+        return ticket.phone is not None and not is_phone(normalise_phone(ticket.phone), demo=True)
     except Unreadable:
         return True
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from chassis.masking import MASK
-from chassis.tables.cells import compact, half_width
+from chassis.tables.cells import compact, to_half_width
 from contracts.intake.commands.hotline import Renumbering
 from contracts.intake.views.hotline import REMARKS, TicketCase, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
@@ -43,5 +43,5 @@ def _without_remarks(excerpt: str) -> str:
 
 def _contains(text: str, excerpt: str) -> bool:
     """Return whether a text has the words of an excerpt, whatever their spacing and masks."""
-    plain = half_width(compact(text))
-    return all(piece in plain for piece in half_width(compact(excerpt)).split(MASK[0]))
+    plain = to_half_width(compact(text))
+    return all(piece in plain for piece in to_half_width(compact(excerpt)).split(MASK[0]))

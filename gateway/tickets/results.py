@@ -9,7 +9,7 @@ from openpyxl.styles import Alignment, Font
 from openpyxl.utils import get_column_letter
 
 from chassis.local_time import SHANGHAI
-from chassis.spreadsheet import xml_text
+from chassis.spreadsheet import clean_xml_text
 from chassis.tables.cells import Cell
 from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import TicketCase
@@ -111,7 +111,7 @@ def _saved(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
     book, widths = Workbook(), dict[int, int]()
     page, wrapped = book.worksheets[0], Alignment(wrap_text=True, vertical="top")
     for (number, position), (original, numeric) in grid.items():
-        text = xml_text(original)
+        text = clean_xml_text(original)
         cell = page.cell(number, position + 1)
         if numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0":
             cell.value = int(text)

@@ -14,13 +14,13 @@ import msgspec
 
 from chassis.local_time import SHANGHAI
 from chassis.masking import MASK, masked
-from chassis.numerals import in_digits
-from chassis.tables.cells import Cell, compact, half_width
+from chassis.numerals import convert_to_digits
+from chassis.tables.cells import Cell, compact, to_half_width
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
-from chassis.tables.values import day_of, name_of
+from chassis.tables.values import normalise_name, parse_day
 from chassis.working_calendar import Calendar
-from chassis.working_time import Limit, Unit, due
+from chassis.working_time import Limit, Unit, compute_due
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, ticket_key
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
@@ -156,10 +156,10 @@ def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
 
 def with_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Line:
     """Replace a limit such as 5个工作日 by its end, counted from the report in that year's calendar."""
-    limit = _LIMIT.fullmatch(in_digits(compact(line.text("due") or "").replace("两", "二")))
+    limit = _LIMIT.fullmatch(convert_to_digits(compact(line.text("due") or "").replace("两", "二")))
     if limit is None or (reported := _moment(line, "reported")) is None:
         return line
-    end = due(reported, Limit(int(limit[1]), _UNITS[limit[2]]), calendar_from(reported.year)).at
+    end = compute_due(reported, Limit(int(limit[1]), _UNITS[limit[2]]), calendar_from(reported.year)).at
     return line._replace(cells={**line.cells, "due": Cell(end.isoformat())})
 
 
@@ -246,7 +246,7 @@ def _urgency(line: Line) -> str:
 
 def without_caller(text: str, line: Line) -> str:
     """Return a text of a line without its caller's name, and without phone and identity numbers."""
-    text, name = _CONTROL.sub("", text), name_of(line.text("name") or "")
+    text, name = _CONTROL.sub("", text), normalise_name(line.text("name") or "")
     # "市民" and "匿名" stand in this column for no name.
     if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
         text = text.replace(name, MASK)
@@ -280,12 +280,12 @@ def _moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) -> d
     text = line.text(column)
     if text is None:
         return None
-    plain = half_width(text).strip().removesuffix("前")
+    plain = to_half_width(text).strip().removesuffix("前")
     if column != "reported":
         plain = _with_year(plain, line)
     clock = _CLOCK.search(plain)
     try:
-        day = day_of(plain[: clock.start()] if clock else re.sub(r"(?<=^\d{5}),", ".", plain))
+        day = parse_day(plain[: clock.start()] if clock else re.sub(r"(?<=^\d{5}),", ".", plain))
         if day is None or not 1990 <= day.year < 2100:  # noqa: PLR2004 - no such system is older
             return None
         if clock:

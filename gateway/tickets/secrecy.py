@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from functools import lru_cache
 
-from chassis.tables.cells import Cell, compact, half_width
+from chassis.tables.cells import Cell, compact, to_half_width
 from chassis.tables.heading import Column, Heading
 from chassis.tables.reader import Line
 from contracts.intake.secrecy import asks_for_secrecy
@@ -23,7 +23,7 @@ def with_secrecy(line: Line, heading: Heading) -> Line:
     cells = {name: cell for name, cell in line.cells.items() if name != "confidential"}
     words = ";".join(cell.text for at, cell in enumerate(line.row) if at not in tests)
     answers = (
-        test(half_width(compact(line.row[at].text)).lower())
+        test(to_half_width(compact(line.row[at].text)).lower())
         for at, test in tests.items()
         if at < len(line.row)
     )

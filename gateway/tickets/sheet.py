@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from chassis.tables import reader
 from chassis.tables.cells import Row
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Heading, Layout
 from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import Line
@@ -64,18 +64,18 @@ class Sheet(NamedTuple):
 def read(
     content: bytes, kind: SheetKind, choice: TableChoice = NO_CHOICE, *, remembered: Mapping[str, str]
 ) -> Sheet:
-    """Read a file. Raises: UnfitFile."""
-    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, most_rows=MOST_ROWS[kind])
+    """Read a file. Raises: InvalidFile."""
+    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, max_rows=MOST_ROWS[kind])
     rows, heading = match.rows, match.heading
     if len(heading.columns) < len(NEEDED):
-        raise UnfitFile("not_a_table")
+        raise InvalidFile("not_a_table")
     columns = dict.fromkeys(_USUAL[kind], "") | {
         each.name: each.heading for each in heading.columns if each.name
     }
     sheet = Sheet(rows, heading, columns, match)
     if match.missing or (choice.ask and not match.is_settled):
         return sheet
-    lines = reader.table_of(match, most_rows=MOST_ROWS[kind]).lines
+    lines = reader.build_table(match, max_rows=MOST_ROWS[kind]).lines
     lines = _with_long_rows_marked(lines, rows[heading.below - 1])
     return sheet._replace(lines=[with_secrecy(each, heading) for each in iter_yielding(lines)])
 
@@ -90,5 +90,5 @@ def _with_long_rows_marked(lines: list[Line], heading_row: Row) -> list[Line]:
 
 def columns_to_remember(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
     """Return the mapping for the next file. A field counts as left out only if this file offered it."""
-    offered = {_LAYOUTS[kind].name_of(each.heading) for each in sheet.heading.columns}
+    offered = {_LAYOUTS[kind].find_column(each.heading) for each in sheet.heading.columns}
     return {name: heading for name, heading in sheet.columns.items() if heading or name in offered}

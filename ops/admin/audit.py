@@ -8,7 +8,7 @@ import msgspec
 import psycopg
 from psycopg.rows import class_row
 
-from chassis.processing.chain import chain_hash
+from chassis.processing.chain import hash_entry
 
 _HEAD = b'"audit.head"'
 _LOGS = ("registry.log*", "registry-*.log*")
@@ -75,7 +75,7 @@ def _describe_fault(entry: AuditEntry, last: bytes, position: int) -> str:
         return "follows entries that were removed"
     if entry.text is None:
         return "was removed"
-    return "" if entry.hash == chain_hash(last, entry.text) else "was changed, or is not in its place"
+    return "" if entry.hash == hash_entry(last, entry.text) else "was changed, or is not in its place"
 
 
 def logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:

@@ -149,13 +149,13 @@ def _read_clock(connections: Connections) -> Reading:
 
 
 def _read_offsets(connections: Connections) -> dict[str, timedelta]:
-    return {service: clock.offset(each) for service, each in connections.items()}
+    return {service: clock.read_offset(each) for service, each in connections.items()}
 
 
 def _real_now(connections: Connections) -> datetime:
     """Return the database's own time, to which the cell clock is relative."""
     first = next(iter(connections.values()))
-    return clock.cell_now(first) - clock.offset(first)
+    return clock.cell_now(first) - clock.read_offset(first)
 
 
 def of(cell: Cell) -> CellClock:

@@ -88,4 +88,4 @@ class PeopleAdmin:
         query = GetImportFile(import_id=import_id, reader=reader.public)
         with service_database(self._databases, "registry") as database:
             found = background.get_import_file(database, self._principal, query)
-        return reader.open(found.content, largest=4 * MAX_BYTES)
+        return reader.open(found.content, max_bytes=4 * MAX_BYTES)

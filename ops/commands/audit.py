@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 import psycopg
 
-from chassis.processing.chain import unknown_hashes
+from chassis.processing.chain import find_unknown_hashes
 from ops.admin import audit
 from ops.commands.common import cell_option, existing_cell
 from ops.runtime.display import Display
@@ -28,7 +28,7 @@ def check(folder: Path, kept: tuple[str, ...]) -> None:
         found = list(audit.read(connection))
         heads = audit.logged_heads(connection, cell.logs)
     broken = [each for each in found if not each.stands]
-    missing = unknown_hashes(found, [*kept, *heads])
+    missing = find_unknown_hashes(found, [*kept, *heads])
     for each in broken[:_MOST_SHOWN]:
         display.error(f"{each.source} {each.entry} {each.fault}.")
     if missing:

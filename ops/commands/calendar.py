@@ -9,7 +9,7 @@ import click
 import msgspec
 
 from chassis.working_calendar import DAY, Calendar, Year, is_weekend
-from chassis.working_time import working_days_between
+from chassis.working_time import count_working_days
 from ops.admin.calendar import CellCalendar
 from ops.commands.common import cell_option, existing_cell, is_help
 from ops.errors import OperatorError
@@ -116,7 +116,7 @@ def _summary_line(year: Year) -> str:
 
 
 def _count_working_days(year: Year) -> int:
-    return working_days_between(date(year.year, 1, 1), date(year.year, 12, 31), Calendar.of([year]))
+    return count_working_days(date(year.year, 1, 1), date(year.year, 12, 31), Calendar.of([year]))
 
 
 def _print_year(year: Year) -> None:
@@ -130,8 +130,8 @@ def _month_row(year: Year, month: int) -> tuple[str, ...]:
     calendar, days = Calendar.of([year]), list(_days_of_month(year.year, month))
     return (
         f"{days[0]:%b}",
-        "".join(_SIGNS[calendar.works(day), is_weekend(day)] for day in days),
-        str(working_days_between(days[0], days[-1], calendar)),
+        "".join(_SIGNS[calendar.is_working_day(day), is_weekend(day)] for day in days),
+        str(count_working_days(days[0], days[-1], calendar)),
         _format_days_in_month(year.holidays, month),
         _format_days_in_month(year.working_weekends, month),
     )

@@ -10,7 +10,7 @@ from typing import Any
 
 import click
 
-from chassis.processing.chain import unknown_hashes
+from chassis.processing.chain import find_unknown_hashes
 from contracts.envelope import utc_now
 from contracts.streams import STREAMS
 from ops.commands.clock import Duration, Moment
@@ -148,7 +148,7 @@ def skip(unhandled: UnhandledMessages, key: str, because: str) -> None:
 def history(unhandled: UnhandledMessages, *, kept: tuple[str, ...], as_json: bool) -> None:
     """Show the log of replayed and skipped messages; exit with 1 if the log was altered."""
     found = unhandled.history()
-    rewritten = unknown_hashes(found, kept)
+    rewritten = find_unknown_hashes(found, kept)
     if as_json:
         click.echo(json.dumps([each.summary() for each in found], default=str, ensure_ascii=False))
     else:

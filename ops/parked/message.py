@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
-from chassis.processing.settling import ReplayObstacle, replay_obstacle
+from chassis.processing.settling import ReplayObstacle, find_replay_obstacle
 from contracts.naming import department_queue
 from contracts.topology import department_user
 
@@ -72,7 +72,7 @@ class Parked(msgspec.Struct, frozen=True, kw_only=True):
         """Why the message must not be replayed and what to do instead; None if it can be replayed."""
         if self.state == DEAD:
             return None if self.ordering_key else _REMEDIES[ReplayObstacle.UNKNOWN]
-        found = replay_obstacle(self.service, self)
+        found = find_replay_obstacle(self.service, self)
         return None if found is None else _REMEDIES[found].format(queue=self.queue)
 
     def summary(self) -> dict[str, object]:

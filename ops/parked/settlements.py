@@ -7,7 +7,7 @@ import msgspec
 import psycopg
 from psycopg.rows import class_row
 
-from chassis.processing.settling import entry_hash
+from chassis.processing.settling import hash_log_entry
 
 _ALL = (
     "SELECT settled_at, settled_by, action, because, message_key, queue, source, aggregate, sequence, "
@@ -60,7 +60,7 @@ def read(connection: psycopg.Connection, service: str) -> Iterator[Settlement]:
     last = b""
     for row in found:
         facts: dict[str, object] = {name: getattr(row, name) for name in _HASHED}
-        stands = row.hash == entry_hash(last, facts)
+        stands = row.hash == hash_log_entry(last, facts)
         # No entry after a changed one can be trusted.
         last = row.hash if stands else b"broken"
         yield msgspec.structs.replace(row, service=service, stands=stands)

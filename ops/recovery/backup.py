@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 import psycopg
 
-from chassis.version import software_version
+from chassis.version import read_version
 from gateway.media.storage import INCOMING, METRICS_PREFIX
 from ops import cell_file, settings
 from ops.cell import DATABASES, Cell
@@ -162,7 +162,7 @@ class Backup:
             mode=self._cell.mode,
             began_at=began_at,
             ended_at=ended_at,
-            version=software_version(),
+            version=read_version(),
             postgres=self._postgres.major(),
             machine=platform.machine(),
             epoch=int(self._query_value("registry", _EPOCH)),

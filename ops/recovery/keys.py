@@ -137,7 +137,7 @@ def _belong_to_same_cell(one: Keys, other: Keys) -> bool:
         return True
     # Two cells that were restored from a backup without period keys have each made their own.
     period = max(one.periods.period, other.periods.period)
-    return one.periods.key_of(period) == other.periods.key_of(period)
+    return one.periods.derive_key(period) == other.periods.derive_key(period)
 
 
 def _merge_keys(known: Keys, keys: Keys, *, at: datetime) -> Keys:

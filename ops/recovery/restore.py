@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import psycopg
 
-from chassis.data.migrate import revisions
+from chassis.data.migrate import list_revisions
 from ops import cell_file, settings
 from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
@@ -276,7 +276,7 @@ def check_cell_is_empty(cell: Cell) -> None:
 
 def _refuse_a_newer_schema(found: Manifest) -> None:
     for database, revision in found.schema.items():
-        if revision not in revisions(migrations_of(database)):
+        if revision not in list_revisions(migrations_of(database)):
             raise OperatorError(
                 f"The backup was made by a newer version ({found.version}), which this one cannot read: "
                 f"{database} is at revision {revision}."

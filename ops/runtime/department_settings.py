@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from chassis.data.engine import Database
 from contracts.topology import department_user
 from gateway import tokens
@@ -80,7 +80,7 @@ def _external_broker_url(uri: str, address: str | None) -> str:
 
     It names a single node, since most client libraries read no list.
     """
-    url = node_urls(uri)[0]
+    url = split_node_urls(uri)[0]
     if address is None:
         return url
     own, public = urlsplit(url), urlsplit(address)

@@ -28,7 +28,7 @@ def request(cell: Cell) -> None:
         closing(Database(Servers(cell).databases.url("intake"), pool_size=1)) as intake,
         intake.reading() as connection,
     ):
-        if not (connection.scalar(_ANY) or clock.offset(connection)):
+        if not (connection.scalar(_ANY) or clock.read_offset(connection)):
             replace_private(cell.samples_journal, "{}")
 
 

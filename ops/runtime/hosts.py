@@ -10,7 +10,7 @@ from pathlib import Path
 
 import msgspec
 
-from chassis.version import software_version
+from chassis.version import read_version
 from gateway.server.hosts import Host
 from ops import cell_file, settings
 from ops.cell import HOST_ADDRESS, HOSTS, SHARED, Cell
@@ -114,7 +114,7 @@ def register_start(cell: Cell) -> None:
     if not all(os.environ.get(name) for name in _SERVERS):
         raise OperatorError("Hosts need DATABASE_URL and AMQP_URI. Save both with ./qiaotou settings set.")
     with cell.locked("hosts"):
-        own = msgspec.structs.replace(this_host(cell), port=cell.ports["gateway"], version=software_version())
+        own = msgspec.structs.replace(this_host(cell), port=cell.ports["gateway"], version=read_version())
         others = [each for each in cell.hosts if each.number != own.number]
         _refuse_running(
             (each for each in others if each.version != own.version),

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import msgspec
 
-from chassis.crypto.period_keys import KeyFile, new_file, read, replace
+from chassis.crypto.period_keys import KeyFile, generate_file, read, replace
 from ops.cell import Cell, LostSecretsError
 
 _VARIABLE = "QIAOTOU_PERIOD_KEYS"
@@ -26,7 +26,7 @@ def ensure_file(cell: Cell) -> Path:
                     f"{path} is missing, and without it no name can be read. Put it back from the copy of "
                     "the keys: ./qiaotou restore --keys FILE."
                 )
-            replace(path, new_file())
+            replace(path, generate_file())
         was_made.touch()
     return path
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from urllib.parse import unquote, urlsplit
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from chassis.data.engine import Database
 from ops.cell import Cell
 from ops.errors import OperatorError
@@ -19,7 +19,7 @@ _WELL_KNOWN = frozenset(
 
 def check_passwords(given: Mapping[str, str]) -> None:
     """Refuse well-known passwords in server URLs, given by variable name. Raises: OperatorError."""
-    urls = [(variable, url) for variable, value in given.items() for url in node_urls(value)]
+    urls = [(variable, url) for variable, value in given.items() for url in split_node_urls(value)]
     for variable, url in urls:
         parts = urlsplit(url)
         # Without a login, RabbitMQ's clients use guest.

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 import msgspec
 import psycopg
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from ops.cell import Cell
 from ops.failures import describe
 from ops.ports import LOOPBACK, is_listening
@@ -156,7 +156,7 @@ def _probe_database(servers: Servers) -> tuple[bool, str]:
 
 
 def _probe_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
-    nodes = map(urlsplit, node_urls(servers.broker.url("operator")))
+    nodes = map(urlsplit, split_node_urls(servers.broker.url("operator")))
     if not any(is_listening(node.port or _AMQP_PORT, host=node.hostname or LOOPBACK) for node in nodes):
         return False, "no answer"
     return alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")

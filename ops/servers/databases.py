@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl, quote, urlencode, urlsplit, urlunsplit
 import psycopg
 from psycopg import sql
 
-from chassis.data.migrate import MigrationBlockedError, SchemaTooNewError, migrate, pending
+from chassis.data.migrate import MigrationBlockedError, SchemaTooNewError, list_pending, migrate
 from ops.cell import DATABASES, SERVICES, Cell
 from ops.errors import OperatorError
 
@@ -75,7 +75,7 @@ class Databases:
     def pending(self, service: str) -> list[str]:
         """Return the descriptions of a database's pending migrations. Raises: OperatorError."""
         try:
-            return pending(self.url(service), migrations_of(service))
+            return list_pending(self.url(service), migrations_of(service))
         except SchemaTooNewError as error:
             raise OperatorError(_NEWER.format(service=service)) from error
 

@@ -6,7 +6,7 @@ from urllib.parse import SplitResult, quote, unquote, urlsplit
 
 import requests
 
-from chassis.bus.nodes import node_urls
+from chassis.bus.nodes import split_node_urls
 from contracts import topology
 from ops import definitions
 from ops.cell import Cell
@@ -29,7 +29,7 @@ class ExternalBroker:
         self._uri = uri
         self._cell = cell
         self._departments = departments
-        self._nodes = [urlsplit(url) for url in node_urls(uri)]
+        self._nodes = [urlsplit(url) for url in split_node_urls(uri)]
         first = self._nodes[0]
         self._login = (unquote(first.username or "guest"), unquote(first.password or "guest"))
         apis = os.environ.get("RABBITMQ_API") or ";".join(map(_default_api_url, self._nodes))

@@ -4,7 +4,7 @@ import os
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
-from chassis.version import software_version
+from chassis.version import read_version
 from ops import settings
 from ops.cell import DATABASES, Cell
 from ops.errors import OperatorError
@@ -59,7 +59,7 @@ def upgrade(cell: Cell, display: Display) -> None:
         display.warning(
             f"{', '.join(sorted(later))}: new settings count from the next ./qiaotou down and up."
         )
-    now = software_version()
+    now = read_version()
     display.print(
         f"Every process runs version {now}{f'; it was {before}' if before not in (now, '') else ''}."
     )
@@ -71,7 +71,7 @@ def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) 
     Raises: OperatorError, also if the cell runs older code: its processes must not be mixed with newer ones.
     """
     supervisor = Supervisor(cell)
-    if supervisor.is_running() and version(cell, "gateway") not in {software_version(), ""}:
+    if supervisor.is_running() and version(cell, "gateway") not in {read_version(), ""}:
         raise OperatorError("The cell runs another version of the code. Run ./qiaotou upgrade first.")
     cell.save_process_counts(counts)
     if not supervisor.is_running():

@@ -8,7 +8,7 @@ import sqlalchemy as sa
 import structlog
 
 from chassis.data.engine import Database
-from chassis.data.epochs import own_epoch
+from chassis.data.epochs import read_epoch
 
 log = structlog.get_logger()
 
@@ -26,7 +26,7 @@ class HeadLog:
         """Log the current head, unless this process has already logged it."""
         with database.reading() as connection:
             head = connection.execute(_HEAD).one_or_none()
-            epoch = own_epoch(connection, database.source)
+            epoch = read_epoch(connection, database.source)
         if head is not None and head.position != self._last:
             log.info(HEAD, position=head.position, hash=bytes(head.hash).hex(), epoch=epoch)
             self._last = head.position

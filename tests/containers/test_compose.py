@@ -11,7 +11,7 @@ import requests
 
 from bench import steps
 from bench.participants import DEPARTMENT, GRIDS, sign_in_participants
-from chassis.data.migrate import revisions
+from chassis.data.migrate import list_revisions
 from contracts.department import CompleteOrder, SignOrder
 from demo.departments import Departments
 from demo.http_client import Client, RefusedError
@@ -69,7 +69,7 @@ def test_a_demo_closes_cases_through_a_restart_a_restore_and_an_upgrade(compose:
         _get(compose, "archivist", f"/cases/{lost}")
     third = _close_a_case(compose)
 
-    migration = MIGRATION.format(last=max(revisions("services.notify.migrations")))
+    migration = MIGRATION.format(last=max(list_revisions("services.notify.migrations")))
     (compose.checkout / "services/notify/migrations/versions/next.py").write_text(migration)
     compose.run("build")
     compose.run("down")

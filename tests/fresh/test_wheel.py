@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from chassis.version import software_version
+from chassis.version import read_version
 from ops.cell import REPOSITORY
 from tests.support.installed import Installation, empty_installation, output_of
 from tests.support.one_case import take_to_the_archive
@@ -69,7 +69,7 @@ def test_the_wheel_has_every_file_of_the_product_and_no_stray_one(wheel: Path) -
     committed = output_of("git", "ls-tree", "-rz", "--name-only", "HEAD", *PRODUCT, cwd=REPOSITORY)
     assert set(filter(None, committed.split("\0"))) - names == set()
     assert names.isdisjoint({*STRAY, "ops/deleted.py"})
-    assert tops == {"qiaotou", f"qiaotou-{software_version()}.dist-info"}
+    assert tops == {"qiaotou", f"qiaotou-{read_version()}.dist-info"}
 
 
 def test_a_case_goes_from_report_to_archive(started: tuple[str, str]) -> None:
@@ -97,4 +97,4 @@ def test_advice_names_the_commands_as_they_are_typed(started: tuple[str, str]) -
 @pytest.mark.parametrize("command", ["qiaotou-department", "qiaotou-verify"])
 def test_the_clients_come_with_it(installed: Installation, command: str) -> None:
     assert f"Usage: {command}" in installed.run(command, "--help")
-    assert software_version() in installed.run(command, "--version")
+    assert read_version() in installed.run(command, "--version")

@@ -14,7 +14,7 @@ from chassis.context import Context
 from chassis.data.outbox import Outbox, OutboxMessage
 from chassis.data.store import AfterCommit, Change, Journal, Staged, Store
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from chassis.processing.commands import CommandRoute
 from chassis.processing.events import EventRoute
 from contracts import envelope
@@ -87,7 +87,7 @@ class MemoryService:
             return False
         route = self._events.get(event.type)
         if route is not None:
-            with self.writing(now=now, principal=the_system(), cause=event.id) as uow:
+            with self.writing(now=now, principal=get_system_principal(), cause=event.id) as uow:
                 route.handler(envelope.decode_data(event.data, route.payload), uow)
         self.cursors[line] += 1
         return True

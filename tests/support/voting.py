@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
-from chassis.data.clock import cell_now, offset, set_offset
+from chassis.data.clock import cell_now, read_offset, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.governance.commands import votes as asks
@@ -32,7 +32,7 @@ NEIGHBOUR = elector(0)
 
 def pass_time(database: Database, by: timedelta) -> None:
     with database.engine.begin() as connection:
-        set_offset(connection, offset(connection) + by, mode="test")
+        set_offset(connection, read_offset(connection) + by, mode="test")
 
 
 def now(database: Database) -> datetime:

@@ -110,7 +110,7 @@ def import_file(import_id: UUID) -> Response:
     """
     reader = Recipient()
     found = send_query(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
-    content = reader.open(found.content, largest=_LARGEST_RESULT_BYTES)
+    content = reader.open(found.content, max_bytes=_LARGEST_RESULT_BYTES)
     response = Response(content, content_type=f"{_CSV}; charset=utf-8; header=present")
     response.headers["Cache-Control"] = "private, no-store"
     response.headers["Content-Disposition"] = f'attachment; filename="import-{import_id}.csv"'

@@ -160,7 +160,7 @@ def diary_file(query: dict[str, Any]) -> Response:
 
     Above 10,000 entries, set a later `since`.
     """
-    cell = partial(spreadsheet.cell, plain_codes=query.pop("plain_codes"))
+    cell = partial(spreadsheet.format_cell, plain_codes=query.pop("plain_codes"))
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)

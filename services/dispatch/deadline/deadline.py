@@ -61,31 +61,31 @@ def new_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> D
     An explicit day applies even if it is not a working day, but is ignored if it has passed.
     """
     if due_on is None or due_on < clock.today:
-        return working_time.due(clock.now, limit, clock.calendar)
-    end = clock.calendar.moment(due_on.toordinal(), clock.calendar.hours.closing)
+        return working_time.compute_due(clock.now, limit, clock.calendar)
+    end = clock.calendar.to_utc(due_on.toordinal(), clock.calendar.hours.closing)
     return Due(end, provisional=False, calendar_version=clock.calendar.version)
 
 
 def extended_due_time(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
     """Return the due time extended by `days`, which are working or calendar days as in `limit`."""
-    return working_time.extended(term.due_at, days, limit, clock.calendar)
+    return working_time.extend_due(term.due_at, days, limit, clock.calendar)
 
 
 def pause(term: Term, limit: Limit, clock: Clock) -> Term:
     """挂起: return the term paused, with its remaining time stored."""
-    left = working_time.remaining(clock.now, term.due_at, limit, clock.calendar)
+    left = working_time.compute_remaining(clock.now, term.due_at, limit, clock.calendar)
     return msgspec.structs.replace(term, left_s=left.total_seconds())
 
 
 def resumed_due_time(term: Term, limit: Limit, clock: Clock) -> Due:
     """恢复: return the new due time of a paused deadline: now plus the time that remained."""
     left = timedelta(seconds=term.left_s or 0)
-    return working_time.resumed(clock.now, left, limit, clock.calendar)
+    return working_time.resume_due(clock.now, left, limit, clock.calendar)
 
 
 def new_term(due: Due, limit: Limit, clock: Clock) -> Term:
     """Return a running term for a new deadline; it turns yellow when a quarter of the time remains."""
-    yellow_at = working_time.yellow_at(clock.now, due.at, limit, clock.calendar)
+    yellow_at = working_time.compute_yellow_at(clock.now, due.at, limit, clock.calendar)
     return Term(due_at=due.at, provisional=due.provisional, yellow_at=yellow_at)
 
 
@@ -103,7 +103,7 @@ def next_card(term: Term) -> tuple[Card, datetime] | None:
 def sign_by(urgency: Urgency, clock: Clock) -> datetime:
     """Return the deadline for signing an order; an order that is unsigned by then is offered again."""
     limit = _SIGN_URGENT_WITHIN if urgency is Urgency.URGENT else _SIGN_WITHIN
-    return working_time.due(clock.now, limit, clock.calendar).at
+    return working_time.compute_due(clock.now, limit, clock.calendar).at
 
 
 def review_at(day: date, calendar: Calendar) -> datetime:
@@ -111,4 +111,4 @@ def review_at(day: date, calendar: Calendar) -> datetime:
 
     This keeps deadlines from running through the preceding night.
     """
-    return calendar.moment(day.toordinal(), calendar.hours.shifts[0].opens)
+    return calendar.to_utc(day.toordinal(), calendar.hours.shifts[0].opens)

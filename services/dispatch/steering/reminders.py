@@ -93,5 +93,5 @@ def _pass_on(order_id: UUID, uow: UnitOfWork) -> None:
 def _days(uow: UnitOfWork) -> dict[str, date]:
     clock = clock_of(uow)
     today, calendar = clock.today, clock.calendar
-    following = date.fromordinal(calendar.day_of(calendar.days_before(today.toordinal() + 1)))
+    following = date.fromordinal(calendar.find_day(calendar.count_days_before(today.toordinal() + 1)))
     return {"today": today, "next_working_day": following, "midnight": first_moment(today)}

@@ -43,7 +43,7 @@ class Terms(NamedTuple):
     def due(self, clock: Clock) -> Due:
         """Return the due time counted from now; a rework gets half the limit."""
         whole = Limit.parse(self.limit)
-        given = whole.half() if self.reason is DeadlineReason.REWORK else whole
+        given = whole.halve() if self.reason is DeadlineReason.REWORK else whole
         return new_due_time(given, clock, due_on=self.due_on)
 
 

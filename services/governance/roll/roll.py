@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.crypto.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, hash_leaf
 from contracts.governance.events import RollRequested
 from contracts.governance.views.rules import DecisionRule, Electorate
 from contracts.registry.events import RollAnswered, RollEntry
@@ -105,5 +105,5 @@ def root_of(entries: Iterable[RollEntry]) -> str:
     """Return the RFC 6962 tree hash of a roll, in hex."""
     tree = Frontier()
     for leaf in leaves(entries):
-        tree = tree.grown(leaf_hash(leaf))
+        tree = tree.with_leaf(hash_leaf(leaf))
     return tree.root.hex()

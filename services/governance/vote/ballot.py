@@ -44,4 +44,4 @@ def leaf_of(ballot: Ballot) -> bytes:
 
 def receipt_of(ballot: Ballot) -> str:
     """Return the receipt 回执, in hex: the leaf's hash by RFC 6962."""
-    return merkle.leaf_hash(leaf_of(ballot)).hex()
+    return merkle.hash_leaf(leaf_of(ballot)).hex()

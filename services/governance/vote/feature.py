@@ -1,6 +1,6 @@
 """Votes, from the draft to the signed bundle."""
 
-from chassis.crypto.signing import signing_key
+from chassis.crypto.signing import load_signing_key
 from chassis.data.engine import Database
 from chassis.features import NAMES_STAFF, AfterChanges, Every, Feature, WhenDue, impersonal, kept
 from services.governance.vote import (
@@ -21,7 +21,7 @@ from services.governance.vote.late_papers import handlers as late_papers_handler
 
 def _sign_bundles(database: Database) -> None:
     """Sign the bundle of every vote that was counted."""
-    bundle_timers.sign_all(database, signing_key())
+    bundle_timers.sign_all(database, load_signing_key())
 
 
 VOTES = Feature(
@@ -55,5 +55,5 @@ VOTES = Feature(
         kept("hand_in_correction", "hand_out", "vote_correction", "vote_timeline", why=NAMES_STAFF),
         impersonal("ballot", "ballot_box", "bundle", "roll"),
     ),
-    startup_checks=(signing_key,),
+    startup_checks=(load_signing_key,),
 )

@@ -26,7 +26,7 @@ def append_seals(database: Database, key: SigningKey) -> int:
         if not waiting:
             return 0
         grown, leaves = log.append(repository.frontier(uow.connection), waiting)
-        district = key.signed_code(district_code(uow.connection))
+        district = key.choose_district_code(district_code(uow.connection))
         content = log.signed_content(district, grown, uow.now)
         head = Head(
             district=district,

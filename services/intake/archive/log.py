@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.crypto.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, hash_leaf
 
 MARK = b"\x03"
 _canonical = msgspec.json.Encoder(order="sorted")
@@ -31,7 +31,7 @@ class Head(msgspec.Struct, frozen=True, kw_only=True):
 
 def hash_of(case_id: UUID, seal: str) -> bytes:
     """Return the hash of a seal's leaf."""
-    return leaf_hash(_canonical.encode({"case_id": case_id, "seal": seal}))
+    return hash_leaf(_canonical.encode({"case_id": case_id, "seal": seal}))
 
 
 def append(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier, tuple[Leaf, ...]]:
@@ -39,7 +39,7 @@ def append(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier,
     leaves = []
     for case_id, seal in seals:
         leaves.append(Leaf(index=frontier.size, case_id=case_id, seal=seal))
-        frontier = frontier.grown(hash_of(case_id, seal))
+        frontier = frontier.with_leaf(hash_of(case_id, seal))
     return frontier, tuple(leaves)
 
 

@@ -2,7 +2,7 @@
 
 import sqlalchemy as sa
 
-from chassis.crypto.signing import SigningKey, signing_key
+from chassis.crypto.signing import SigningKey, load_signing_key
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
@@ -46,6 +46,6 @@ def log_leaves(database: Database, query: ListLogLeaves) -> LogLeaves:
 
 
 QUERIES = (
-    answer_anyone(GetLogHead, lambda database, _query: log_head(database, signing_key())),
+    answer_anyone(GetLogHead, lambda database, _query: log_head(database, load_signing_key())),
     answer_anyone(ListLogLeaves, log_leaves),
 )

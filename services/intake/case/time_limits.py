@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.working_calendar import Calendar
-from chassis.working_time import Due, Limit, due, yellow_at
+from chassis.working_time import Due, Limit, compute_due, compute_yellow_at
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
 from services.intake.case.advancing import Actor, Outcome, record_event
@@ -87,13 +87,13 @@ def limit_of(state: State, urgency: Urgency | None) -> Limit | None:
 def answer_due(asked_at: datetime, calendar: Calendar) -> Due:
     """Return the deadline for the reporter's answer to a question."""
     usual, _ = LIMITS[State.AWAITING_REPORTER]
-    return due(asked_at, usual, calendar)
+    return compute_due(asked_at, usual, calendar)
 
 
 def conference_due(referred_at: datetime, calendar: Calendar) -> Due:
     """Return the deadline for the joint conference's decision."""
     usual, _ = LIMITS[State.AWAITING_CONFERENCE]
-    return due(referred_at, usual, calendar)
+    return compute_due(referred_at, usual, calendar)
 
 
 def responsible_role(case: Case) -> By:
@@ -115,8 +115,8 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
         return None
     since = max(case.state_since, known_at or case.state_since)
     limit = limit_of(case.state, Urgency.URGENT if case.danger and case.returned else case.urgency)
-    ends = _review_due(case, calendar) if limit is None else due(since, limit, calendar)
-    reminder = ends.at if limit is None else yellow_at(since, ends.at, limit, calendar)
+    ends = _review_due(case, calendar) if limit is None else compute_due(since, limit, calendar)
+    reminder = ends.at if limit is None else compute_yellow_at(since, ends.at, limit, calendar)
     if case.waits_until is not None and (later := end_of(case.waits_until, calendar)).at > ends.at:
         ends, reminder = later, max(reminder, later.at - _NOTICE)
     return Wait(
@@ -139,7 +139,7 @@ def _review_due(case: Case, calendar: Calendar) -> Due:
 
 def end_of(day: date, calendar: Calendar) -> Due:
     """Return the closing time of a day as a deadline."""
-    end = calendar.moment(day.toordinal(), calendar.hours.closing)
+    end = calendar.to_utc(day.toordinal(), calendar.hours.closing)
     return Due(end, provisional=False, calendar_version=calendar.version)
 
 

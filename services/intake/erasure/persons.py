@@ -13,7 +13,7 @@ from chassis.context import Context
 from chassis.data import bulk
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.masking import numbers_in
+from chassis.masking import find_numbers
 from chassis.processing.queries import answer_system
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.intake.erasure_queries import ErasePerson
@@ -116,7 +116,7 @@ def _is_settled(case: Case) -> bool:
 def _with_stated(known: Wording, said: str) -> Wording:
     """Add the numbers in somebody's own words, and the name by which they introduce themselves."""
     return Wording(
-        passages=(*known.passages, *_INTRODUCED.findall(said)), numbers=(*known.numbers, *numbers_in(said))
+        passages=(*known.passages, *_INTRODUCED.findall(said)), numbers=(*known.numbers, *find_numbers(said))
     )
 
 
@@ -127,7 +127,7 @@ def _own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
     if case.redaction is None:
         return found
     # If somebody else's number vanished from what local staff read, they would know whose report it is.
-    passed_on = set(numbers_in(case.redaction.text)) - set(known.numbers)
+    passed_on = set(find_numbers(case.redaction.text)) - set(known.numbers)
     return replace(found, numbers=tuple(each for each in found.numbers if each not in passed_on))
 
 

@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.masking import numbers_in
+from chassis.masking import find_numbers
 from chassis.principal import Principal, own_account
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -68,7 +68,7 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
 def _checked_wording(command: ProposeErasure, case: Case) -> Wording | None:
     passage = cleaned(command.passage, "passage")
     if command.media is None and MIN_PASSAGE_LENGTH <= len(passage) <= MAX_PASSAGE_LENGTH:
-        return Wording(passages=(passage,), numbers=tuple(numbers_in(passage)))
+        return Wording(passages=(passage,), numbers=tuple(find_numbers(passage)))
     if not passage and any(each.media_id == command.media for each in case.documents):
         return None
     raise Invalid("copy 2 to 200 characters of the case, or choose one of its files", field="passage")

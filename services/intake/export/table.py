@@ -5,7 +5,7 @@ import io
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from chassis.spreadsheet import cell
+from chassis.spreadsheet import format_cell
 from contracts.intake.commands.exports import Language
 from contracts.intake.views.cases import CaseSummary
 from contracts.intake.views.exports import Encoding
@@ -45,7 +45,7 @@ def encode_rows(
     lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding, *, plain_codes: bool = False
 ) -> bytes:
     """Return the CSV rows of cases, each including the `EXTRA_COLUMNS` columns."""
-    rows = ([cell(value, plain_codes=plain_codes) for value in _build_row(*line)] for line in lines)
+    rows = ([format_cell(value, plain_codes=plain_codes) for value in _build_row(*line)] for line in lines)
     return _encode_csv(rows, encoding)
 
 

@@ -18,7 +18,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import Forbidden, Invalid
-from chassis.working_time import working_days_between
+from chassis.working_time import count_working_days
 from contracts.intake.queries import GetFigures, ListFigureCases, RankCommunities
 from contracts.intake.views import figures as views
 from contracts.vocabulary import Role
@@ -113,7 +113,7 @@ def figures_in(
     With `cut_on`, cases are grouped by the community that their grid belonged to on that day.
     """
     calendar = calendar_of(connection)
-    working_days = working_days_between(period.since, period.last, calendar)
+    working_days = count_working_days(period.since, period.last, calendar)
     communities = reads.grids(connection, period, on=cut_on or period.last)
     summed = scope if cut_on is None else Scope.GRID
     counted = reads.sums(connection, summed, period)
@@ -135,7 +135,7 @@ def figures_in(
         until=period.until,
         at=now,
         working_days=working_days,
-        provisional=calendar.provisional(period.since, period.last),
+        provisional=calendar.is_provisional(period.since, period.last),
         groups=groups,
     )
 

@@ -12,7 +12,7 @@ from sqlalchemy import Connection
 from chassis.crypto.signing import SigningKey
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.epochs import own_epoch
+from chassis.data.epochs import read_epoch
 from services.intake.archive import repository as archive
 from services.intake.archive.log import format_time
 from services.intake.figures import queries, reads
@@ -114,11 +114,11 @@ def _write_publication(
         written["unplaced.jsonl"] = _write_jsonl(folder / "unplaced.jsonl", shares)
     manifest: Line = {
         "format": SECOND_FORMAT if reading.needs_second_format(connection, period) else FORMAT,
-        "district": key.signed_code(district_code(connection)),
+        "district": key.choose_district_code(district_code(connection)),
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),
         "cut_off": format_time(now),
-        "epoch": own_epoch(connection, SOURCE),
+        "epoch": read_epoch(connection, SOURCE),
         "minimum_volume": minimum_volume,
         "working_days": found[Scope.DISTRICT].working_days,
         "published_at": format_time(now),

@@ -7,9 +7,9 @@ from typing import NamedTuple, TypeVar
 
 import msgspec
 
-from chassis.tables.errors import UnfitFile, Unreadable
-from chassis.tables.reader import records
-from chassis.tables.values import day_of, number_of
+from chassis.tables.errors import InvalidFile, Unreadable
+from chassis.tables.reader import read_records
+from chassis.tables.values import normalise_number, parse_day
 from chassis.working_calendar import Year
 from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
@@ -75,8 +75,8 @@ def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
     """Read a data file, even if a spreadsheet program has saved it. Raises: ReferenceDataError."""
     content = resources.files("services.registry").joinpath("data", name).read_bytes()
     try:
-        return [value_of(row) for row in records(content, _COLUMNS[name].split())]
-    except UnfitFile as error:
+        return [value_of(row) for row in read_records(content, _COLUMNS[name].split())]
+    except InvalidFile as error:
         raise UnreadableTableError(name, error) from error
     except ReferenceDataError:
         raise
@@ -87,7 +87,7 @@ def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
 def _parse_date(text: str) -> date:
     """Return the day in a cell. Raises: ReferenceDataError."""
     try:
-        found = day_of(text)
+        found = parse_day(text)
     except Unreadable:
         found = None
     if found is None:
@@ -98,7 +98,7 @@ def _parse_date(text: str) -> date:
 def _parse_integer(text: str) -> int:
     """Parse a whole number, which may be written as `12.0`. Raises: ReferenceDataError."""
     try:
-        return int(number_of(text).removesuffix(".0"))
+        return int(normalise_number(text).removesuffix(".0"))
     except ValueError as error:
         raise ReferenceDataError(text or "an empty cell", "no_number") from error
 
@@ -122,7 +122,7 @@ def place_of(row: Row) -> Place:
 
 
 def _parse_degrees(text: str) -> float | None:
-    return float(number_of(text)) if text else None
+    return float(normalise_number(text)) if text else None
 
 
 def _estate_places() -> Iterator[Place]:

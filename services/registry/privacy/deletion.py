@@ -47,7 +47,7 @@ def reapply_deletions(database: Database) -> None:
     if new := {
         each: at for each, at in known.items() if now - at <= UNREADABLE_AFTER and each not in periods.deleted
     }:
-        periods.note_deleted(new, now=now)
+        periods.record_deleted(new, now=now)
 
 
 def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name: str = "") -> None:

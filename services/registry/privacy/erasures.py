@@ -69,7 +69,7 @@ def record_erasure(database: Database, context: Context, query: RecordErasure) -
     with database.writing(context) as uow:
         uow.connection.execute(_RECORD, {"erasure_id": record.erasure_id})
     if periods is not None and record.erasure_id not in periods.erased:
-        periods.note_erased(record.erasure_id, msgspec.json.encode(record).decode())
+        periods.record_erased(record.erasure_id, msgspec.json.encode(record).decode())
 
 
 QUERIES = (

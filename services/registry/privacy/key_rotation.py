@@ -24,7 +24,7 @@ def reseal(database: Database) -> int:
     """
     vault = person_settings().vault
     with database.writing(Context.for_system()) as uow:
-        period = vault.follow(uow.now)
+        period = vault.advance_period(uow.now)
         number = _reseal_batch(uow, limit=AT_A_TIME)
     if number:
         log.info("persons.resealed", persons=number, version=vault.version)

@@ -12,7 +12,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from contracts.registry.commands.reference import LoadReference, StartReferenceJob
 from contracts.registry.queries.reference import GetReferenceJob
 from contracts.registry.views.imports import ImportState
@@ -26,11 +26,11 @@ from services.registry.residents.people.settings import person_settings
 
 
 def start(command: StartReferenceJob, uow: UnitOfWork) -> ReferenceJobView:
-    """Queue a file. Raises: Forbidden, UnfitFile, TooManyImports."""
+    """Queue a file. Raises: Forbidden, InvalidFile, TooManyImports."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
     if len(command.content) > LARGEST_BYTES:
-        raise UnfitFile("too_large")
+        raise InvalidFile("too_large")
     if repository.count_waiting(uow.connection) >= MAX_UNFINISHED:
         raise TooManyImports(at_a_time=MAX_UNFINISHED)
     load = LoadReference(

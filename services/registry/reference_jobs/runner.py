@@ -55,7 +55,7 @@ def _load(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
         return iter_with_progress(items, save_progress)
 
     assert job.content is not None, "a finished job is never claimed"
-    content = person_settings().vault.open_file(job.content, largest=2 * LARGEST_BYTES)
+    content = person_settings().vault.open_file(job.content, max_bytes=2 * LARGEST_BYTES)
     try:
         loaded, unused = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, track)
     except Refusal as error:

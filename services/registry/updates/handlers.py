@@ -10,7 +10,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, NotFound
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from chassis.working_calendar import OFFICE_HOURS, Calendar, Hours
 from contracts.envelope import uuid7
 from contracts.registry.commands.updates import (
@@ -58,7 +58,9 @@ def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpd
         content=Content(details=details),
         submitted_by=uow.principal.account,
         submitted_at=uow.now,
-        due_at=calendar.moment_of(calendar.worked_by(uow.now) + _WORKING_DAYS * calendar.hours.length),
+        due_at=calendar.find_moment(
+            calendar.measure_work_until(uow.now) + _WORKING_DAYS * calendar.hours.length
+        ),
     )
     _publish(update, UpdateNews.SUBMITTED, uow)
     return _save(update, uow)
@@ -131,7 +133,11 @@ def _checked(given: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
     matches = [
         each
         for each in members_of(uow.connection, home.household)
-        if (each.person_id == details.person_id if details.person_id else name_of(each.name) == details.name)
+        if (
+            each.person_id == details.person_id
+            if details.person_id
+            else normalise_name(each.name) == details.name
+        )
     ]
     if len(matches) != 1:
         return replace(details, person_id=None)

@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.refusal import Conflict
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.views.updates import UpdateDetails
 from services.registry.residents.people.identity import DoubtfulPerson
 from services.registry.residents.people.person import Person
@@ -55,6 +55,6 @@ def find_matches(connection: Connection, details: UpdateDetails) -> Matches:
     namesakes = tuple(
         each
         for _, each in sorted(PersonStore.find(connection, ids).items())
-        if name_of(each.name) == person.name and None in (each.id_number, person.id_number)
+        if normalise_name(each.name) == person.name and None in (each.id_number, person.id_number)
     )
     return Matches(namesakes, needs_choice=bool(namesakes))

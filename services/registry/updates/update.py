@@ -7,7 +7,7 @@ import msgspec
 from msgspec.structs import replace
 
 from chassis.refusal import Invalid
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.views.facts import HomeTenure
 from contracts.registry.views.updates import UpdateDetails, UpdateState
 from contracts.registry.views.updates import UpdateKind as Kind
@@ -77,7 +77,7 @@ def validate(given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
     if given.kind is Kind.VACANCY:
         return details
     person_id = None if given.kind in ARRIVALS else given.person_id
-    details = replace(details, name=name_of(given.name), person_id=person_id)
+    details = replace(details, name=normalise_name(given.name), person_id=person_id)
     if not details.name and person_id is None:
         raise UnfitPerson({"name": "required"})
     if given.kind is Kind.PHONE or (given.kind is Kind.MOVE_IN and given.phone):

@@ -42,7 +42,7 @@ def test_a_long_file_is_encrypted_for_registry_and_followed_by_its_address(cell:
     assert (first.import_id, first.command_id) == (again.import_id, again.command_id)
     assert (first.skip_faulty, first.dry_run, first.correct) == (True, False, False)
     assert FILE not in first.content
-    assert registry.open(first.content, largest=100) == FILE
+    assert registry.open(first.content, max_bytes=100) == FILE
 
 
 def test_confirmed_rows_and_estates_reach_registry(cell: Cell, clerk: str) -> None:

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 
 from bench.generated.tickets import tickets, workbook
 from chassis.local_time import SHANGHAI
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
@@ -223,7 +223,7 @@ def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is
 
 
 def test_a_file_that_is_no_table_is_refused() -> None:
-    with pytest.raises(UnfitFile):
+    with pytest.raises(InvalidFile):
         read("请查收今天的工单".encode())
 
 

@@ -10,8 +10,8 @@ from xml.etree import ElementTree as ET
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from chassis.tables.errors import UnfitFile
-from chassis.tables.workbook import sheets_of
+from chassis.tables.errors import InvalidFile
+from chassis.tables.workbook import read_sheets
 from chassis.working_calendar import Year
 from contracts.details import detail_of
 from contracts.intake.hotline_queries import FindTickets
@@ -96,7 +96,7 @@ def test_other_markup_has_to_be_saved_again(text):
 
 @pytest.mark.parametrize(("row", "word"), [('"李,2', "引号"), ('"李"明,2', "引号"), ("李,明,2", "逗号")])
 def test_a_stray_sign_names_its_row(row, word):
-    with pytest.raises(UnfitFile) as refusal:
+    with pytest.raises(InvalidFile) as refusal:
         table(f'姓名,电话\n"王\n明",1,\n{row}\n赵,3\n'.encode())
     detail = detail_of("invalid", "", refusal.value.fields, chinese=True)
     assert "第3行" in detail
@@ -183,7 +183,7 @@ def test_a_far_off_cell_does_not_make_an_ods_file_too_large(down, across):
         packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
         packed.writestr("META-INF/manifest.xml", "<manifest/>")
         packed.writestr("content.xml", content)
-    ((name, found),) = sheets_of(file.getvalue(), most_rows=10)
+    ((name, found),) = read_sheets(file.getvalue(), max_rows=10)
     assert (name, [(each.number, each.cells[-1].text) for each in found]) == (
         "甲",
         [(1, "内容"), (down + 2, "。")],

@@ -127,7 +127,7 @@ def test_a_host_without_its_mount_does_not_become_an_empty_district(pair: Pair, 
 def test_a_host_does_not_start_beside_another_version(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
     with start(pair[1]):
         start(pair[0]).close()
-        monkeypatch.setattr(hosts, "software_version", lambda: "99.0")
+        monkeypatch.setattr(hosts, "read_version", lambda: "99.0")
         with pytest.raises(OperatorError, match=f"down on {SECOND}"):
             start(pair[0])
     start(pair[0]).close()

@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
 from chassis.tables.cells import Cell
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.reader import Table, read
 from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
@@ -29,7 +29,7 @@ KINDS = pytest.mark.parametrize("kind", list(ImportKind))
 
 
 def table(kind: ImportKind, content: bytes) -> Table:
-    return read(content, LAYOUTS[kind], most_rows=10, largest_bytes=100_000)
+    return read(content, LAYOUTS[kind], max_rows=10, max_bytes=100_000)
 
 
 def filled_in(kind: ImportKind) -> bytes:
@@ -46,7 +46,7 @@ def filled_in(kind: ImportKind) -> bytes:
 
 @KINDS
 def test_the_examples_of_a_sample_are_never_imported_by_mistake(kind: ImportKind) -> None:
-    with pytest.raises(UnfitFile) as refusal:
+    with pytest.raises(InvalidFile) as refusal:
         table(kind, sample(kind))
     assert refusal.value.fields == {"file": "no_rows"}
 

@@ -63,7 +63,7 @@ def imported(kind: str, content: bytes) -> Any:
         return notice_of(content)
     if kind not in list(ImportKind):
         return list(definitions_of(table_of(content), on=TODAY, known=lambda *_: None).values())
-    faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], most_rows=10, largest_bytes=100_000)
+    faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], max_rows=10, max_bytes=100_000)
     if kind == "units":
         found = [
             each._replace(rows=()) for each in units.parse_deeds(table.lines, faults, demo=True, today=TODAY)

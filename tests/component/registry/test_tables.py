@@ -13,10 +13,10 @@ from openpyxl import Workbook
 
 from chassis.tables import text_file
 from chassis.tables.cells import Cell, Row
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Table, read
-from chassis.tables.workbook import sheets_of
+from chassis.tables.workbook import read_sheets
 from contracts.details import detail_of
 
 FILES = Path(__file__).with_name("files")
@@ -51,7 +51,7 @@ def saved(book: Workbook) -> bytes:
 
 
 def table(content: bytes, layout: Layout = LAYOUT) -> Table:
-    return read(content, layout, most_rows=MOST, largest_bytes=10_000_000)
+    return read(content, layout, max_rows=MOST, max_bytes=10_000_000)
 
 
 def texts(content: bytes, layout: Layout = LAYOUT) -> list[tuple[int, dict[str, str]]]:
@@ -61,7 +61,7 @@ def texts(content: bytes, layout: Layout = LAYOUT) -> list[tuple[int, dict[str, 
 
 
 def fault(content: bytes) -> str:
-    with pytest.raises(UnfitFile) as refusal:
+    with pytest.raises(InvalidFile) as refusal:
         table(content)
     return str(refusal.value.fields["file"])
 
@@ -90,7 +90,7 @@ def test_a_workbook_says_which_cells_are_numbers_and_shows_them_as_the_spreadshe
     ):
         book.active.append(row)
     book.active["A6"].number_format = "000000"
-    ((_, rows),) = sheets_of(saved(book), most_rows=MOST)
+    ((_, rows),) = read_sheets(saved(book), max_rows=MOST)
     assert [row.number for row in rows] == [1, 2, 3, 5, 6]
     assert rows[1].cells == [Cell("王小花"), Cell("13800000001", numeric=True)]
     assert rows[2].cells == [Cell("2012-06-01"), Cell("68.3", numeric=True)]
@@ -121,7 +121,7 @@ def test_what_says_that_a_cell_is_empty_is_no_content(nothing: str) -> None:
 
 
 def test_the_format_of_before_2007_is_read_with_its_merged_cells() -> None:
-    ((_, rows),) = sheets_of((FILES / "persons.xls").read_bytes(), most_rows=MOST)
+    ((_, rows),) = read_sheets((FILES / "persons.xls").read_bytes(), max_rows=MOST)
     assert rows[1] == Row(
         2, [Cell("c02-g01-s01-d1-h101"), Cell("户主"), Cell("王小花"), Cell(""), Cell("1965-03-02")]
     )
@@ -215,7 +215,7 @@ def test_what_is_no_table_is_told_by_a_word() -> None:
 
 
 def test_a_missing_column_is_named() -> None:
-    with pytest.raises(UnfitFile) as refusal:
+    with pytest.raises(InvalidFile) as refusal:
         table("电话,民族\n1,汉\n".encode())
     assert refusal.value.fields == {"file": "column_missing", "columns": "姓名", "headings": "电话、民族"}
 
@@ -261,7 +261,7 @@ def test_nothing_that_stands_in_a_cell_is_printed(capfd: pytest.CaptureFixture[s
 
 def test_a_byte_order_mark_decides() -> None:
     assert text_file.decode("姓名".encode("utf-16")) == "姓名"
-    with pytest.raises(UnfitFile):
+    with pytest.raises(InvalidFile):
         text_file.decode(b"\xef\xbb\xbf\xff")
 
 
@@ -274,7 +274,7 @@ def test_a_hidden_row_refuses_its_file_by_number_but_a_hidden_note_does_not() ->
     sheet.row_dimensions[5].hidden = True
     assert len(texts(saved(book))) == 3
     sheet.row_dimensions[2].hidden = sheet.row_dimensions[4].hidden = True
-    with pytest.raises(UnfitFile) as refused:
+    with pytest.raises(InvalidFile) as refused:
         table(saved(book))
     assert "第2、4行" in detail_of("invalid", "", refused.value.fields, chinese=True)
 
@@ -283,7 +283,7 @@ def test_a_hidden_row_is_found_in_the_format_of_before_2007() -> None:
     content = bytearray((FILES / "persons.xls").read_bytes())
     # The record ROW of the second row, and its flag for no height.
     content[content.index(struct.pack("<HHH", 0x0208, 16, 1)) + 16] |= 0x20
-    ((_, rows),) = sheets_of(bytes(content), most_rows=MOST)
+    ((_, rows),) = read_sheets(bytes(content), max_rows=MOST)
     assert [row.number for row in rows if row.hidden] == [2]
 
 
@@ -296,5 +296,5 @@ def test_a_filtered_row_is_found_in_an_open_document() -> None:
         packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
         packed.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
         packed.writestr("content.xml", f'<x><table:table table:name="一">{body}</table:table></x>')
-    ((_, rows),) = sheets_of(stream.getvalue(), most_rows=MOST)
+    ((_, rows),) = read_sheets(stream.getvalue(), max_rows=MOST)
     assert [row.hidden for row in rows] == [False, False, True, False]

@@ -190,7 +190,7 @@ def test_a_repeat_beside_a_culprit_is_counted_once(inbox: Database) -> None:
 def test_a_redelivered_message_on_which_a_process_died_is_parked_untried(inbox: Database) -> None:
     thing = a_thing()
     suspect = bumped(thing, 1)._replace(redelivered=True)
-    parking.record_attempt(inbox, parking.key_of(suspect), survived=False)
+    parking.record_attempt(inbox, parking.compute_key(suspect), survived=False)
     EVENTS.process(inbox, [suspect, bumped(a_thing(), 1)])
     assert parked(inbox) == ["suspected: the process died on it"]
     assert heard(inbox, thing) == []
@@ -206,14 +206,14 @@ def test_what_comes_for_the_first_time_beside_a_redelivered_message_is_no_suspec
         noted.extend(row[0] for row in rows(inbox, "SELECT message_key FROM inbox_attempt"))
 
     EventProcessor("toy", [on(Bumped, killed_here)]).process(inbox, [again, fresh])
-    assert noted == [parking.key_of(again)]
+    assert noted == [parking.compute_key(again)]
 
 
 def test_a_process_that_died_after_the_commit_did_not_die_of_the_message(inbox: Database) -> None:
     thing = a_thing()
     message = bumped(thing, 1)
     EVENTS.process(inbox, [message])
-    parking.record_attempt(inbox, parking.key_of(message), survived=False)
+    parking.record_attempt(inbox, parking.compute_key(message), survived=False)
     EVENTS.process(inbox, [message._replace(redelivered=True)])
     assert parked(inbox) == []
     assert count(inbox, "inbox_attempt") == 0

@@ -39,7 +39,7 @@ def test_a_production_clock_is_not_moved(clocked: Database) -> None:
     with clocked.engine.begin() as connection, pytest.raises(ClockIsFixedError):
         clock.set_offset(connection, DAY, mode="production")
     with clocked.reading() as connection:
-        assert clock.offset(connection) == timedelta(0)
+        assert clock.read_offset(connection) == timedelta(0)
 
 
 def test_a_production_process_with_a_moved_clock_refuses_to_start(own_toy: ToyCell) -> None:

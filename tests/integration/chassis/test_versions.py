@@ -108,7 +108,7 @@ def test_what_kills_the_process_when_it_is_taken_up_is_parked_at_the_next_start(
     thing, other = a_thing(), a_thing()
     killing = second(thing, 1)
     OLD.process(inbox, [killing, second(other, 1)])
-    parking.record_attempt(inbox, parking.key_of(killing), survived=False)
+    parking.record_attempt(inbox, parking.compute_key(killing), survived=False)
     NEW.replay_unknown_versions(inbox)
     assert parked(inbox)[0] == ("parked", parking.SUSPECTED)
     assert (heard(inbox, thing), heard(inbox, other)) == ([], [1])

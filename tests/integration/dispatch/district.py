@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.bus.inbound import Inbound
-from chassis.data.clock import cell_now, offset, set_offset
+from chassis.data.clock import cell_now, read_offset, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.department import CompleteOrder, CompletePart, SignOrder
@@ -108,7 +108,7 @@ def do_part(database: Database, department: str, order_id: UUID = ORDER) -> None
 def let_pass(database: Database, time: timedelta) -> datetime:
     """Move the cell's clock on; return what it shows."""
     with database.engine.begin() as connection:
-        set_offset(connection, offset(connection) + time, mode="test")
+        set_offset(connection, read_offset(connection) + time, mode="test")
         return cell_now(connection)
 
 

@@ -6,9 +6,9 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.data.working_years import WorkingYears, calendar_of, office_hours
+from chassis.data.working_years import WorkingYears, calendar_of, get_default_hours
 from chassis.working_calendar import Calendar, Hours, Year
-from chassis.working_time import Limit, due
+from chassis.working_time import Limit, compute_due
 from contracts.dispatch.queries import CountReferences
 from contracts.registry.events import CalendarPublished, WorkingHoursDefined
 from services.dispatch.responsibility.queries import reference_counts
@@ -40,12 +40,12 @@ def held(database: Database) -> Calendar:
 
 def due_day(calendar: Calendar) -> date:
     """When one working day ends that begins on the Friday."""
-    return due(FRIDAY, Limit.parse("1wd"), calendar).at.date()
+    return compute_due(FRIDAY, Limit.parse("1wd"), calendar).at.date()
 
 
 def test_without_a_year_every_day_is_provisional(database: Database) -> None:
     calendar = held(database)
-    assert due(FRIDAY, Limit.parse("1wd"), calendar).provisional
+    assert compute_due(FRIDAY, Limit.parse("1wd"), calendar).provisional
     assert due_day(calendar) == date(2012, 10, 1)
 
 
@@ -54,7 +54,7 @@ def test_the_mirror_keeps_what_registry_said_last(database: Database) -> None:
     assert due_day(held(database)) == date(2012, 9, 29)
     publish(database, MONDAY_OFF, Year(year=2013))
     assert due_day(held(database)) == date(2012, 10, 2)
-    assert not due(FRIDAY, Limit.parse("1wd"), held(database)).provisional
+    assert not compute_due(FRIDAY, Limit.parse("1wd"), held(database)).provisional
     assert reference_counts(database, CountReferences()).years == 2
 
 
@@ -67,12 +67,12 @@ def test_the_mirrored_calendar_has_the_version_that_the_same_years_have_anywhere
 
 def test_deadlines_follow_the_hours_that_the_district_has_set(database: Database) -> None:
     publish(database, SATURDAY_WORKED)
-    before = due(FRIDAY, Limit.parse("4wh"), held(database)).at
+    before = compute_due(FRIDAY, Limit.parse("4wh"), held(database)).at
     told = WorkingHoursDefined(hours="08:30-12:00,14:30-18:00")
     EVENTS.process(
         database, [an_event(told, subject="working-hours:district", sequence=1, source="registry")]
     )
-    assert due(FRIDAY, Limit.parse("4wh"), held(database)).at - before == timedelta(minutes=30)
+    assert compute_due(FRIDAY, Limit.parse("4wh"), held(database)).at - before == timedelta(minutes=30)
     publish(database, MONDAY_OFF)
     assert held(database).hours == Hours.parse(told.hours)
 
@@ -135,9 +135,11 @@ def test_the_hours_are_those_that_the_process_was_told(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("QIAOTOU_WORKING_HOURS", "09:00-17:00")
-    office_hours.cache_clear()
+    get_default_hours.cache_clear()
     try:
         publish(database, MONDAY_OFF)
-        assert due(FRIDAY, Limit.parse("1wd"), held(database)).at == datetime(2012, 10, 2, 9, tzinfo=UTC)
+        assert compute_due(FRIDAY, Limit.parse("1wd"), held(database)).at == datetime(
+            2012, 10, 2, 9, tzinfo=UTC
+        )
     finally:
-        office_hours.cache_clear()
+        get_default_hours.cache_clear()

@@ -91,7 +91,7 @@ class Services:
 
 @pytest.fixture
 def services(intake, database, monkeypatch, tmp_path):
-    period_keys.replace(tmp_path / "keys.json", period_keys.new_file())
+    period_keys.replace(tmp_path / "keys.json", period_keys.generate_file())
     monkeypatch.setenv("QIAOTOU_PERIOD_KEYS", str(tmp_path / "keys.json"))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64}")
     monkeypatch.setenv("QIAOTOU_INDEX_KEY", "a" * 64)

@@ -67,7 +67,7 @@ def let_pass(database: Database, time: timedelta) -> None:
 
 def holders(database: Database) -> list[UUID]:
     with database.reading() as connection:
-        indexes = person_settings().vault.person_indexes(PHONE, column="phone")
+        indexes = person_settings().vault.list_person_indexes(PHONE, column="phone")
         return list(reads.with_number(connection, indexes))
 
 
@@ -123,7 +123,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
         vault = person_settings().vault
         with pytest.raises(UnsealableError, match="destroyed"):
             vault.open(bytes(name), ColumnRef("person", asked.person_id, "name"))
-        known = {*vault.person_indexes(PHONE, column="phone"), vault.index(PHONE, column="phone")}
+        known = {*vault.list_person_indexes(PHONE, column="phone"), vault.index(PHONE, column="phone")}
         assert bytes(phone_index) not in known
     remove(third_folder)
 

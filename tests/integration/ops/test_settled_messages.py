@@ -4,7 +4,7 @@ import psycopg
 import pytest
 
 from chassis.processing import parking, settling
-from chassis.processing.chain import unknown_hashes
+from chassis.processing.chain import find_unknown_hashes
 from ops.errors import OperatorError
 from ops.parked.repository import ParkedMessages
 from tests.integration.ops.works import SERVICE, Works, a_lamp
@@ -75,15 +75,15 @@ def test_a_record_that_was_written_anew_stands_and_lacks_the_hash_that_was_kept(
     """Seen failing: with the chain alone looked at: nothing is found out."""
     _settle_two(works, lot)
     kept = [each.hash.hex() for each in lot.history()]
-    assert unknown_hashes(lot.history(), kept) == []
-    assert unknown_hashes(lot.history(), [kept[1].upper()]) == []
+    assert find_unknown_hashes(lot.history(), kept) == []
+    assert find_unknown_hashes(lot.history(), [kept[1].upper()]) == []
     with psycopg.connect(works.url(SERVICE)) as connection:
         connection.execute("ALTER TABLE message_settled DISABLE TRIGGER message_settled_never_changes")
         connection.execute("TRUNCATE message_settled RESTART IDENTITY")
         for each in lot.all(settled=True):
             settling.record(connection, each, action="skipped", by="wang", because="none")
     assert [each.stands for each in lot.history()] == [True, True]
-    assert unknown_hashes(lot.history(), kept) == kept
+    assert find_unknown_hashes(lot.history(), kept) == kept
 
 
 def test_a_hash_that_does_not_stand_vouches_for_nothing(works: Works, lot: ParkedMessages) -> None:
@@ -93,7 +93,7 @@ def test_a_hash_that_does_not_stand_vouches_for_nothing(works: Works, lot: Parke
     with psycopg.connect(works.url(SERVICE)) as connection:
         connection.execute("ALTER TABLE message_settled DISABLE TRIGGER message_settled_never_changes")
         connection.execute("UPDATE message_settled SET settled_by = 'wang' WHERE position = 1")
-    assert unknown_hashes(lot.history(), [last]) == [last]
+    assert find_unknown_hashes(lot.history(), [last]) == [last]
 
 
 def _settle_two(works: Works, lot: ParkedMessages) -> None:

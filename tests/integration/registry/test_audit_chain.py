@@ -9,7 +9,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from chassis.data.engine import Database
-from chassis.processing.chain import chain_hash, unknown_hashes
+from chassis.processing.chain import find_unknown_hashes, hash_entry
 from ops.admin import audit
 from services.registry.audit import HeadLog
 from tests.integration.registry.test_noted_callers import noting, told
@@ -80,7 +80,7 @@ def unguard(connection: psycopg.Connection) -> None:
 
 def missed(connection: psycopg.Connection, folder: Path) -> bool:
     found = list(audit.read(connection))
-    return all(each.stands for each in found) and not unknown_hashes(
+    return all(each.stands for each in found) and not find_unknown_hashes(
         found, audit.logged_heads(connection, folder)
     )
 
@@ -108,7 +108,7 @@ def test_a_chain_that_was_written_anew_does_not_have_the_logged_head(
     seen.execute("UPDATE reveal SET reason = 'none' WHERE position = 2")
     last = b""
     for each in list(audit.read(seen)):
-        last = chain_hash(last, each.text or "")
+        last = hash_entry(last, each.text or "")
         seen.execute("UPDATE audit_link SET hash = %s WHERE position = %s", (last, each.position))
     assert all(each.stands for each in audit.read(seen))
     assert not missed(seen, tmp_path)

@@ -11,7 +11,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.crypto.period_keys import new_file, period_of, read, replace
+from chassis.crypto.period_keys import compute_period, generate_file, read, replace
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
 from contracts.intake.erasure import Wording
@@ -161,7 +161,7 @@ def test_data_that_is_still_needed_stays(estate: Database, flower: Principal) ->
 def period_keys(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """Let registry have keys that are destroyed, as in a cell."""
     path = tmp_path / "period-keys.json"
-    replace(path, new_file())
+    replace(path, generate_file())
     monkeypatch.setenv("QIAOTOU_PERIOD_KEYS", str(path))
     person_settings.cache_clear()
     yield path
@@ -176,7 +176,7 @@ def test_what_an_earlier_version_stored_is_found_and_encrypted_with_keys_that_ar
     again = registering(HOME, name="欧阳晓花", id_number=NUMBER)
     assert do(estate, again)["code"] == "conflict"
     assert [reseal(estate), reseal(estate)] == [2, 0]
-    assert read(period_keys).settled == period_of(datetime.now(UTC))
+    assert read(period_keys).settled == compute_period(datetime.now(UTC))
     for column, table in (("name", "person"), ("earlier", "person_correction"), ("text", "data_request")):
         ((sealed,),) = rows(estate, f"SELECT {column} FROM {table}")  # noqa: S608
         assert bytes(sealed).startswith(person_settings().vault.header)

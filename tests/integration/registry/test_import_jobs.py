@@ -45,7 +45,7 @@ def seen(database: Database, receipt: dict[str, Any], by: Principal = CLERK) -> 
 def result(database: Database, receipt: dict[str, Any]) -> list[list[str]]:
     reader = Recipient()
     query = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
-    content = reader.open(background.get_import_file(database, CLERK, query).content, largest=10**6)
+    content = reader.open(background.get_import_file(database, CLERK, query).content, max_bytes=10**6)
     return list(csv.reader(io.StringIO(content.decode("utf-8-sig"))))
 
 
@@ -100,7 +100,7 @@ def test_the_rows_that_came_back_are_imported_once_they_are_right(estate: Databa
     IMPORTS.run_queued(estate)
     reader = Recipient()
     query = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
-    returned = reader.open(background.get_import_file(estate, CLERK, query).content, largest=10**6)
+    returned = reader.open(background.get_import_file(estate, CLERK, query).content, max_bytes=10**6)
     again = started(estate, returned.replace(MISTYPED.encode(), an_id_number(date(2010, 1, 1), 5).encode()))
     IMPORTS.run_queued(estate)
     found = seen(estate, again)

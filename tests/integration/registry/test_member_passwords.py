@@ -5,7 +5,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from chassis.data.engine import Database
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.registry.queries.accounts import AcceptInvitation, CheckPassword, IssueInvitation
 from contracts.registry.queries.electors import InviteMember
@@ -24,7 +24,7 @@ from tests.integration.registry.test_rolls import CLERK, HOME, NEXT_DOOR, settle
 from tests.support.messages import rows
 
 PASSWORD, SITE = "river lantern walnut", "https://qiaotou.example"
-ANYBODY = by(the_system())
+ANYBODY = by(get_system_principal())
 
 
 def invite(election: Election, person_id: UUID, who: Principal = DISTRICT) -> MemberInvitation:

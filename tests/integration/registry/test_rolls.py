@@ -8,7 +8,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.crypto.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, hash_leaf
 from chassis.data.engine import Database
 from chassis.principal import INHERITED, Principal
 from chassis.refusal import Forbidden, MalformedCursor, NotFound
@@ -92,7 +92,7 @@ def check_sums(chunks: list[RollAnswered]) -> None:
     entries = entries_of(chunks)
     tree = Frontier()
     for leaf in roll.leaves(entries):
-        tree = tree.grown(leaf_hash(leaf))
+        tree = tree.with_leaf(hash_leaf(leaf))
     expected = (len(entries), sum(entry.area_hundredths_m2 for entry in entries), tree.root.hex())
     for number, chunk in enumerate(chunks, start=1):
         assert (chunk.count, chunk.area_hundredths_m2, chunk.root) == expected

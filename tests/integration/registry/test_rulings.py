@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 
 from chassis.data.engine import Database
-from chassis.principal import the_system
+from chassis.principal import get_system_principal
 from chassis.refusal import Forbidden
 from contracts.registry.queries.electors import RevealRulings
 from contracts.registry.queries.people import ListRollEntries
@@ -162,7 +162,7 @@ def test_grounds_are_encrypted_shown_to_their_person_and_not_kept_for_ever(elect
     assert not any(b"deprived" in bytes(row[0]) for row in rows(database, "SELECT grounds FROM roll_ruling"))
     record = own_record(database, resident(kept), GetOwnRecord())
     assert [each.ground for each in record.rulings or ()] == ["deprived_of_rights"]
-    with database.writing(by(the_system())) as uow:
+    with database.writing(by(get_system_principal())) as uow:
         delete_person(uow, deleted, at=uow.now)
     delete_old(database, now=uow.now + timedelta(days=731))
     assert rows(database, "SELECT person_id, grounds FROM roll_ruling") == [(kept, None)]

@@ -51,7 +51,7 @@ def test_a_trial_that_is_answered_opens_the_door() -> None:
 
 def test_an_answer_that_came_too_late_opens_every_door() -> None:
     breaker = a_silent_one()
-    breaker.note_late_answer()
+    breaker.record_late_answer()
     assert not entered(breaker).is_trial
 
 

@@ -65,9 +65,9 @@ def test_headers_that_make_no_sense_are_refused(headers: dict[str, object]) -> N
 
 def test_a_deadline_has_passed_from_its_very_moment_on() -> None:
     context = Context(correlation_id="c1", deadline=100.0)
-    assert not context.passed(99.999)
-    assert context.passed(100.0)
-    assert not Context(correlation_id="c1").passed(1e12)
+    assert not context.is_expired(99.999)
+    assert context.is_expired(100.0)
+    assert not Context(correlation_id="c1").is_expired(1e12)
 
 
 def test_nobody_is_not_a_principal() -> None:

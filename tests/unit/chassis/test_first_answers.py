@@ -19,7 +19,7 @@ for number in range(200):
 
     def first():
         together.wait()
-        rpc_client._answer_decoder(request).decode(b'{"b1": {"a1": 2}}')
+        rpc_client._get_decoder(request).decode(b'{"b1": {"a1": 2}}')
 
     threads = [threading.Thread(target=first) for _ in range(8)]
     for each in threads:

@@ -4,7 +4,7 @@ from hashlib import sha256
 
 import pytest
 
-from chassis.crypto.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, hash_leaf
 
 LEAVES = ("", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f")
 ROOTS = (
@@ -23,5 +23,5 @@ ROOTS = (
 def test_a_growing_tree_has_the_published_roots(size: int) -> None:
     tree = Frontier()
     for leaf in LEAVES[:size]:
-        tree = tree.grown(leaf_hash(bytes.fromhex(leaf)))
+        tree = tree.with_leaf(hash_leaf(bytes.fromhex(leaf)))
     assert tree.root.hex() == (ROOTS[size - 1] if size else sha256(b"").hexdigest())

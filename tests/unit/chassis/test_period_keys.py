@@ -11,8 +11,8 @@ from chassis.crypto.period_keys import (
     UNREADABLE_AFTER,
     DestroyedKeyError,
     PeriodKeys,
-    new_file,
-    period_of,
+    compute_period,
+    generate_file,
     read,
     replace,
 )
@@ -26,7 +26,7 @@ NOW = datetime.now(UTC)
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
-    replace(tmp_path / "period-keys.json", new_file())
+    replace(tmp_path / "period-keys.json", generate_file())
     return tmp_path / "period-keys.json"
 
 
@@ -35,7 +35,7 @@ def vault(path: Path) -> Vault:
 
 
 def pass_a_period(here: Vault, at: datetime) -> None:
-    here.settle(here.follow(at))
+    here.settle(here.advance_period(at))
 
 
 def test_a_value_opens_for_a_period_more_and_then_never_again(path: Path) -> None:
@@ -59,46 +59,46 @@ def test_an_old_copy_of_the_file_opens_what_was_encrypted_later(path: Path, tmp_
     assert read(path).key != read(copy).key
     assert vault(copy).open(here.seal("19900000001", HERE), HERE) == "19900000001"
     with pytest.raises(DestroyedKeyError):
-        read(path).key_of(read(copy).period)
+        read(path).derive_key(read(copy).period)
 
 
 def test_a_person_is_found_while_everything_is_encrypted_again(path: Path) -> None:
-    before = Vault.parse(KEYS, INDEX).person_index("19900000001", column="phone")
+    before = Vault.parse(KEYS, INDEX).compute_person_index("19900000001", column="phone")
     here = vault(path)
-    assert before in here.person_indexes("19900000001", column="phone")
-    first = here.person_index("19900000001", column="phone")
+    assert before in here.list_person_indexes("19900000001", column="phone")
+    first = here.compute_person_index("19900000001", column="phone")
     pass_a_period(here, NOW)
-    assert here.person_indexes("19900000001", column="phone") == (first,)
-    here.follow(NOW + PERIOD)
-    assert here.person_indexes("19900000001", column="phone") == (
-        here.person_index("19900000001", column="phone"),
+    assert here.list_person_indexes("19900000001", column="phone") == (first,)
+    here.advance_period(NOW + PERIOD)
+    assert here.list_person_indexes("19900000001", column="phone") == (
+        here.compute_person_index("19900000001", column="phone"),
         first,
     )
     pass_a_period(here, NOW + PERIOD)
-    assert first not in here.person_indexes("19900000001", column="phone")
+    assert first not in here.list_person_indexes("19900000001", column="phone")
 
 
 def test_a_file_that_was_sent_before_a_new_period_can_be_read(path: Path) -> None:
     here = vault(path)
     sent = seal_for(here.recipient().public, b"a file")
-    here.follow(NOW + PERIOD)
+    here.advance_period(NOW + PERIOD)
     assert here.recipient().public != vault(path).recipient().public
-    assert here.open_file(sent, largest=10) == b"a file"
+    assert here.open_file(sent, max_bytes=10) == b"a file"
 
 
 def test_a_clock_that_goes_back_brings_no_earlier_period_back(path: Path) -> None:
     here = vault(path)
-    later = here.follow(NOW + 3 * PERIOD)
-    assert here.follow(NOW) == later == period_of(NOW + 3 * PERIOD)
+    later = here.advance_period(NOW + 3 * PERIOD)
+    assert here.advance_period(NOW) == later == compute_period(NOW + 3 * PERIOD)
 
 
 def test_who_was_deleted_is_remembered_as_long_as_a_backup_can_name_them(path: Path) -> None:
     one, other = UUID(int=1), UUID(int=2)
     keys = PeriodKeys(path)
-    keys.note_deleted({one: NOW}, now=NOW)
-    keys.note_deleted({other: NOW + UNREADABLE_AFTER}, now=NOW + UNREADABLE_AFTER)
+    keys.record_deleted({one: NOW}, now=NOW)
+    keys.record_deleted({other: NOW + UNREADABLE_AFTER}, now=NOW + UNREADABLE_AFTER)
     assert read(path).deleted.keys() == {one, other}
-    keys.note_deleted({}, now=NOW + UNREADABLE_AFTER + timedelta(seconds=1))
+    keys.record_deleted({}, now=NOW + UNREADABLE_AFTER + timedelta(seconds=1))
     assert read(path).deleted.keys() == {other}
 
 

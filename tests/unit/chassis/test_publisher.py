@@ -75,7 +75,7 @@ def test_a_message_without_an_ordering_key_is_refused(monkeypatch: pytest.Monkey
 
 def test_between_pipelines_it_reads_and_beats(monkeypatch: pytest.MonkeyPatch) -> None:
     link = ConfirmingLink()
-    publisher_on(monkeypatch, link).idle()
+    publisher_on(monkeypatch, link).keep_alive()
     assert (link.drains, link.beats) == ([0], 1)
 
 

@@ -1,17 +1,17 @@
 """How long the relay waits for more rows."""
 
-from chassis.relay import pause_after
+from chassis.relay import compute_pause_s
 
 
 def settled_pause(rows_per_s):
-    pause = pause_after(1)
+    pause = compute_pause_s(1)
     for _ in range(20):
-        pause = pause_after(round(rows_per_s * pause))
+        pause = compute_pause_s(round(rows_per_s * pause))
     return pause
 
 
 def test_the_events_of_one_step_do_not_delay_those_of_the_next():
-    assert pause_after(4) == pause_after(1) == 0.04
+    assert compute_pause_s(4) == compute_pause_s(1) == 0.04
 
 
 def test_twenty_cases_a_second_fill_the_messages_and_five_do_not_wait_for_that():

@@ -2,7 +2,7 @@ from uuid import UUID
 
 import pytest
 
-from chassis.crypto.sealing import ColumnRef, NoSealingKeysError, UnsealableError, Vault, version_of
+from chassis.crypto.sealing import ColumnRef, NoSealingKeysError, UnsealableError, Vault, read_version
 
 ROW, OTHER = UUID(int=1), UUID(int=2)
 HERE = ColumnRef("person", ROW, "phone")
@@ -52,7 +52,7 @@ def test_the_newest_key_seals_and_the_older_ones_still_open() -> None:
     old, new = vault(FIRST), vault(FIRST, SECOND)
     sealed = old.seal("19900000001", HERE)
     assert new.open(sealed, HERE) == "19900000001"
-    assert (version_of(sealed), version_of(new.seal("x", HERE))) == (1, 2)
+    assert (read_version(sealed), read_version(new.seal("x", HERE))) == (1, 2)
     with pytest.raises(UnsealableError):
         old.open(new.seal("x", HERE), HERE)
 

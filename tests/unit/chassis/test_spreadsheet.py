@@ -2,7 +2,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.spreadsheet import cell
+from chassis.spreadsheet import format_cell
 
 
 @pytest.mark.parametrize(
@@ -21,4 +21,4 @@ from chassis.spreadsheet import cell
     ],
 )
 def test_a_spreadsheet_shows_what_is_meant(value: object, shown: str) -> None:
-    assert cell(value) == shown
+    assert format_cell(value) == shown

@@ -173,5 +173,5 @@ def test_after_commit_runs_for_kept_messages_alone_and_not_before(uow: UnitOfWor
     uow.flush()
     assert ran == []
     assert uow.store(AfterCommit).ready
-    uow.committed()
+    uow.run_after_commit()
     assert ran == ["kept"]

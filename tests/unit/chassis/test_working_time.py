@@ -8,12 +8,12 @@ from chassis.working_calendar import Calendar, Hours, Year
 from chassis.working_time import (
     Due,
     Limit,
-    due,
-    extended,
-    remaining,
-    resumed,
-    working_days_between,
-    yellow_at,
+    compute_due,
+    compute_remaining,
+    compute_yellow_at,
+    count_working_days,
+    extend_due,
+    resume_due,
 )
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 
@@ -31,14 +31,14 @@ def local(moment: datetime) -> str:
 
 
 def due_at(start: str, limit: str, calendar: Calendar = CHINA) -> str:
-    return local(due(at(start), Limit.parse(limit), calendar).at)
+    return local(compute_due(at(start), Limit.parse(limit), calendar).at)
 
 
 @pytest.mark.parametrize("row", VECTORS, ids=lambda row: row["start_date"])
 @pytest.mark.parametrize("hour", [0, 11, 23])
 def test_the_checked_due_dates_come_out(row: dict[str, str], hour: int) -> None:
     start = datetime.combine(date.fromisoformat(row["start_date"]), time(hour), SHANGHAI)
-    found = due(start, Limit.parse(f"{row['working_days']}wd"), CHINA)
+    found = compute_due(start, Limit.parse(f"{row['working_days']}wd"), CHINA)
     assert local(found.at) == f"{row['due_date']} 18:00:00"
     assert found.at.tzinfo is UTC
 
@@ -78,7 +78,7 @@ def test_a_limit_ends_when_it_should(start: str, limit: str, end: str) -> None:
 
 def test_a_start_in_utc_counts_by_the_local_day() -> None:
     start = datetime(2012, 6, 7, 16, 30, tzinfo=UTC)
-    assert due(start, Limit.parse("1wd"), CHINA).at == datetime(2012, 6, 11, 10, tzinfo=UTC)
+    assert compute_due(start, Limit.parse("1wd"), CHINA).at == datetime(2012, 6, 11, 10, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,7 @@ def test_a_start_in_utc_counts_by_the_local_day() -> None:
 )
 def test_a_limit_has_half_rounded_up_and_whole_days(text: str, half: str, days: int) -> None:
     limit = Limit.parse(text)
-    assert (str(limit), str(limit.half()), limit.days) == (text, half, days)
+    assert (str(limit), str(limit.halve()), limit.days) == (text, half, days)
 
 
 @pytest.mark.parametrize("text", ["", "0d", "01d", "3 wd", "3w", "d", "-1d", "10000d", "1.5h", "2H", "1wd\n"])
@@ -117,13 +117,13 @@ def test_what_is_no_limit_is_refused(text: str) -> None:
     ],
 )
 def test_an_extension_runs_in_the_unit_of_the_limit(due_: str, limit: str, days: int, end: str) -> None:
-    assert local(extended(at(due_), days, Limit.parse(limit), CHINA).at) == end
+    assert local(extend_due(at(due_), days, Limit.parse(limit), CHINA).at) == end
 
 
 @pytest.mark.parametrize("days", [0, -1])
 def test_an_extension_by_nothing_is_refused(days: int) -> None:
     with pytest.raises(ValueError, match="at least one day"):
-        extended(at("2012-06-08 18:00"), days, Limit.parse("3wd"), CHINA)
+        extend_due(at("2012-06-08 18:00"), days, Limit.parse("3wd"), CHINA)
 
 
 @pytest.mark.parametrize(
@@ -144,7 +144,7 @@ def test_an_extension_by_nothing_is_refused(days: int) -> None:
     ],
 )
 def test_a_stopped_clock_keeps_what_is_left(now: str, due_: str, limit: str, left: timedelta) -> None:
-    assert remaining(at(now), at(due_), Limit.parse(limit), CHINA) == left
+    assert compute_remaining(at(now), at(due_), Limit.parse(limit), CHINA) == left
 
 
 @pytest.mark.parametrize(
@@ -167,7 +167,7 @@ def test_a_stopped_clock_keeps_what_is_left(now: str, due_: str, limit: str, lef
 def test_a_clock_that_runs_again_ends_after_what_was_left(
     now: str, left: timedelta, limit: str, end: str
 ) -> None:
-    assert local(resumed(at(now), left, Limit.parse(limit), CHINA).at) == end
+    assert local(resume_due(at(now), left, Limit.parse(limit), CHINA).at) == end
 
 
 @pytest.mark.parametrize(
@@ -184,13 +184,13 @@ def test_a_clock_that_runs_again_ends_after_what_was_left(
     ],
 )
 def test_the_yellow_card_comes_when_a_quarter_is_left(start: str, due_: str, limit: str, yellow: str) -> None:
-    assert local(yellow_at(at(start), at(due_), Limit.parse(limit), CHINA)) == yellow
+    assert local(compute_yellow_at(at(start), at(due_), Limit.parse(limit), CHINA)) == yellow
 
 
 def test_the_second_half_of_2012_has_its_known_working_days() -> None:
-    assert working_days_between(date(2012, 6, 1), date(2012, 11, 30), CHINA) == 126
-    assert working_days_between(date(2012, 6, 2), date(2012, 6, 1), CHINA) == 0
-    assert working_days_between(date(2012, 9, 29), date(2012, 9, 29), CHINA) == 1
+    assert count_working_days(date(2012, 6, 1), date(2012, 11, 30), CHINA) == 126
+    assert count_working_days(date(2012, 6, 2), date(2012, 6, 1), CHINA) == 0
+    assert count_working_days(date(2012, 9, 29), date(2012, 9, 29), CHINA) == 1
 
 
 @pytest.mark.parametrize(
@@ -203,22 +203,22 @@ def test_the_second_half_of_2012_has_its_known_working_days() -> None:
     ],
 )
 def test_a_due_date_in_a_year_not_published_is_provisional(start: str, limit: str) -> None:
-    assert due(at(start), Limit.parse(limit), CHINA).provisional
-    assert extended(at(start), 1, Limit.parse(limit), CHINA).provisional
+    assert compute_due(at(start), Limit.parse(limit), CHINA).provisional
+    assert extend_due(at(start), 1, Limit.parse(limit), CHINA).provisional
 
 
 @pytest.mark.parametrize(
     ("start", "limit"), [("2026-12-01 09:00", "5wd"), ("2027-06-01 09:00", "30d"), ("2027-06-01 09:00", "2h")]
 )
 def test_a_due_date_of_published_days_or_of_the_wall_clock_is_settled(start: str, limit: str) -> None:
-    assert not due(at(start), Limit.parse(limit), CHINA).provisional
-    assert not extended(at(start), 1, Limit.parse(limit), CHINA).provisional
+    assert not compute_due(at(start), Limit.parse(limit), CHINA).provisional
+    assert not extend_due(at(start), 1, Limit.parse(limit), CHINA).provisional
 
 
 def test_a_year_loaded_as_provisional_stays_provisional_and_its_days_count() -> None:
     year = Year(year=2027, provisional=True, holidays=(date(2027, 2, 8),))
     calendar = Calendar.of([year])
-    assert due(at("2027-02-05 09:00"), Limit.parse("1wd"), calendar) == Due(
+    assert compute_due(at("2027-02-05 09:00"), Limit.parse("1wd"), calendar) == Due(
         datetime(2027, 2, 9, 10, tzinfo=UTC), provisional=True, calendar_version=calendar.version
     )
 
@@ -279,5 +279,5 @@ def test_what_are_no_hours_is_refused(text: str) -> None:
 
 def test_a_calendar_of_no_year_is_monday_to_friday() -> None:
     week = [date(2012, 10, 1) + timedelta(days=n) for n in range(7)]
-    assert [MONDAY_TO_FRIDAY.works(day) for day in week] == [True] * 5 + [False] * 2
-    assert [CHINA.works(day) for day in week] == [False] * 7
+    assert [MONDAY_TO_FRIDAY.is_working_day(day) for day in week] == [True] * 5 + [False] * 2
+    assert [CHINA.is_working_day(day) for day in week] == [False] * 7

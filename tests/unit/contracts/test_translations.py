@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[3]
 WORDED_FROM_FIELDS = {
     "BrokenRows",
     "IllegalTransition",
-    "UnfitFile",
+    "InvalidFile",
     "UnfitPerson",
     "UnfitPlan",
     "UnfitReference",

@@ -45,12 +45,14 @@ def drawn_before(now: datetime) -> list[list[Turn]]:
 def test_on_any_day_the_steps_are_in_past_office_hours_and_can_be_compared(now: datetime) -> None:
     turns = turns_before(now)
     assert {step for turn in turns for step in turn.steps} == set(STEPS)
-    assert all(turn.at < now and 8 <= turn.at.hour < 17 and CALENDAR.works(turn.at.date()) for turn in turns)
+    assert all(
+        turn.at < now and 8 <= turn.at.hour < 17 and CALENDAR.is_working_day(turn.at.date()) for turn in turns
+    )
     reported = {turn.case.key: turn.at for turn in turns if turn.steps[0] in REPORTS}
     today = local_day(now)
     assert {1, 12} <= {12 * (today.year - at.year) + today.month - at.month for at in reported.values()}
     (urged,) = (turn for turn in turns if "urge" in turn.steps)
-    assert working_time.due(reported[urged.case.key], urged.case.matter.limit, CALENDAR).at < urged.at
+    assert working_time.compute_due(reported[urged.case.key], urged.case.matter.limit, CALENDAR).at < urged.at
 
 
 @ON_ANY_DAY
@@ -77,7 +79,7 @@ def test_on_any_day_drawn_cases_take_their_steps_in_order_and_mostly_in_time(now
             re.sub(" dissatisfied( sign complete( check)?)?", "", course)
         )
         assert [each.at for each in turns] == sorted({each.at for each in turns})
-        due = working_time.due(turns[0].at, turns[0].case.matter.limit, CALENDAR).at
+        due = working_time.compute_due(turns[0].at, turns[0].case.matter.limit, CALENDAR).at
         is_late += [each.at > due for each in turns if {"complete", "approve"} & set(each.steps)][:1]
     assert 0 < sum(is_late) < len(is_late) / 4
 

@@ -5,7 +5,7 @@ from uuid import uuid1, uuid4
 import msgspec
 import pytest
 
-from chassis.principal import SHARED_PHONE, the_system
+from chassis.principal import SHARED_PHONE, get_system_principal
 from chassis.refusal import Forbidden
 from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
@@ -93,7 +93,7 @@ def test_who_shares_a_phone_votes_only_after_a_proof() -> None:
 
 def test_only_an_account_votes() -> None:
     with pytest.raises(Forbidden):
-        take(by=the_system())
+        take(by=get_system_principal())
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 import pytest
 
-from chassis.masking import numbers_in
+from chassis.masking import find_numbers
 from contracts.intake.erasure import Wording
 from services.blackout import blacked_out
 
@@ -10,7 +10,7 @@ from services.blackout import blacked_out
 )
 def test_a_number_is_found_and_blacked_out_however_it_is_written(written: str) -> None:
     text = f"3号楼101，电话{written}。"
-    assert numbers_in(text) == ["13912345678"]
+    assert find_numbers(text) == ["13912345678"]
     assert blacked_out(text, Wording(numbers=("13912345678",))) == text.replace(written, "█" * len(written))
 
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from chassis.masking import INDEXED_NUMBER, masked, phones_in
+from chassis.masking import INDEXED_NUMBER, find_phones, masked
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.search.terms import normalise
 from tests.unit.intake.builders import a_case
@@ -92,7 +92,7 @@ def test_a_house_number_with_a_flat_is_no_phone_number(address: str) -> None:
     ],
 )
 def test_the_phone_numbers_of_a_text_can_be_dialled(text, phones):
-    assert phones_in(text) == phones
+    assert find_phones(text) == phones
 
 
 def test_a_department_reads_the_account_number_that_redactions_and_neighbours_do_not_get() -> None:

@@ -8,7 +8,7 @@ from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
 import msgspec
 
 from chassis.data.working_years import WorkingYears
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from chassis.processing.events import on
 from chassis.refusal import NotFound, Refusal
 from chassis.working_calendar import Calendar
@@ -143,7 +143,7 @@ class Loop:
         self.now += timedelta(**length)
         service = self.services["intake"]
         for case in self.cases():
-            with service.writing(now=self.now, principal=the_system()) as uow:
+            with service.writing(now=self.now, principal=get_system_principal()) as uow:
                 if case.danger_due_at is not None and case.danger_due_at < self.now:
                     save(danger_timers.confirm_overdue(case, uow), uow)
                 timers.enforce_limit(uow.store(cases.CaseStore).get(case.case_id), uow)

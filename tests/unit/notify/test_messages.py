@@ -3,7 +3,7 @@ from string import Formatter
 
 import pytest
 
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from contracts.dispatch import events as dispatch
 from contracts.errors import CODES
 from contracts.intake import events as intake
@@ -191,7 +191,7 @@ def test_what_is_not_ones_own_is_as_if_it_were_not_there(message: Received | Non
 def test_only_a_person_has_messages() -> None:
     assert reader_of(Principal(subject=str(REPORTER))) == REPORTER
     with pytest.raises(NotAPerson):
-        reader_of(the_system())
+        reader_of(get_system_principal())
 
 
 @pytest.mark.parametrize(

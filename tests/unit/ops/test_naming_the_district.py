@@ -70,7 +70,7 @@ def test_half_a_name_is_refused_before_anything_is_prepared(init, arguments, sai
     [("330108", "330106", "330108"), ("", "330106", "330106"), ("", None, "140303")],
 )
 def test_the_setting_comes_before_the_name_and_an_unnamed_cell_signs_as_ever(setting, named, signed):
-    assert SigningKey("11" * 32, district=setting).signed_code(named) == signed
+    assert SigningKey("11" * 32, district=setting).choose_district_code(named) == signed
 
 
 def test_a_terminal_is_asked_again_for_a_password_that_is_unfit(tmp_path, monkeypatch):

@@ -5,7 +5,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal, get_system_principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.errors import CODES
 from contracts.registry.events import Tier
@@ -69,7 +69,7 @@ def test_nobody_but_an_operator_opens_an_account(role: Role) -> None:
 
 def test_not_even_the_system_opens_an_account() -> None:
     with pytest.raises(Forbidden):
-        open_account(asking(), the_system(), a_posting())
+        open_account(asking(), get_system_principal(), a_posting())
 
 
 @pytest.mark.parametrize("login", ["abc", "worker-c01-g01", "zhang.san_2", "0" * 64])

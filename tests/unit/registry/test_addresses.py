@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.reader import read
 from contracts.registry.events import Tier
 from contracts.registry.views.people import ImportKind
@@ -65,7 +65,7 @@ def placed(text: str, directory: Directory | None = None, community: str | None 
     directory, faults = directory or a_directory(), Faults()
     heading, *rows = text.split("\n")
     content = "\n".join([f"姓名,{heading}", *(f"某人,{row}" for row in rows)]).encode()
-    table = read(content, LAYOUTS[ImportKind.PERSONS], most_rows=100, largest_bytes=10**6)
+    table = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=100, max_bytes=10**6)
     written = {
         line.number: Written._make(line.text(name) or "" for name in ADDRESS)
         for line in lines_of(table, ImportKind.PERSONS)
@@ -221,12 +221,12 @@ def test_an_address_that_may_have_been_forgotten_is_not_filled_in(rows: str) -> 
 
 def test_the_parts_of_an_address_may_stand_below_one_heading() -> None:
     content = "姓名,家庭住址,,\n,小区,楼,门牌\n某人,甲,1,101".encode()
-    table = read(content, LAYOUTS[ImportKind.PERSONS], most_rows=9, largest_bytes=999)
+    table = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=9, max_bytes=999)
     assert [each.name for each in table.columns] == ["name", "estate", "building", "flat"]
 
 
 def test_a_roster_without_homes_is_told_which_columns_would_do() -> None:
-    with pytest.raises(UnfitFile) as refusal:
+    with pytest.raises(InvalidFile) as refusal:
         placed("户籍地址\n某处")
     assert refusal.value.fields["columns"] == "住址/门牌/户编码"
 

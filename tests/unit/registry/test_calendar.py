@@ -29,7 +29,7 @@ def test_the_years_from_2004_are_settled_and_the_next_ten_are_provisional() -> N
 @pytest.mark.parametrize("year", range(2027, 2037))
 def test_no_provisional_year_works_on_a_statutory_holiday_with_a_fixed_date(year: int) -> None:
     fixed = [date(year, *day) for day in ((1, 1), (5, 1), (5, 2), (10, 1), (10, 2), (10, 3))]
-    assert [day for day in fixed if CALENDAR.works(day)] == []
+    assert [day for day in fixed if CALENDAR.is_working_day(day)] == []
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_no_provisional_year_works_on_a_statutory_holiday_with_a_fixed_date(year
 )
 def test_a_provisional_year_has_the_holidays_that_move(days: tuple[str, ...]) -> None:
     calendar = Calendar.of(known_years())
-    assert [day for day in days if calendar.works(date.fromisoformat(day))] == []
+    assert [day for day in days if calendar.is_working_day(date.fromisoformat(day))] == []
 
 
 @pytest.mark.parametrize("year", range(2006, LAST.year + 1))
@@ -56,7 +56,7 @@ def test_the_source_of_provisional_years_agrees_with_the_published_ones(year: in
 
 @given(day=st.dates(FIRST, LAST))
 def test_a_day_is_worked_where_the_package_says_so(day: date) -> None:
-    assert CALENDAR.works(day) is chinese_calendar.is_workday(day)
+    assert CALENDAR.is_working_day(day) is chinese_calendar.is_workday(day)
 
 
 def test_the_national_day_of_2012_is_taken_with_a_saturday_worked_before_it() -> None:

@@ -23,7 +23,7 @@ CONTACT = {"emergency_name": "李强", "emergency_phone": "12000000002"}
 
 def parsed(heading: str, cells: str) -> tuple[dict[str, Any], Faults]:
     content = f"户编码,姓名,出生日期,电话,{heading}\nh1,王小花,1940-01-01,12000000001,{cells}\n".encode()
-    table, faults = read(content, LAYOUTS[ImportKind.PERSONS], most_rows=9, largest_bytes=999), Faults()
+    table, faults = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=9, max_bytes=999), Faults()
     (line,) = screen_residents(table.lines, table.columns, faults, present_rows=(), demo=True)
     return known_facts(parse_newcomer(line, faults, demo=True, today=date(2026, 1, 1)).person.facts), faults
 

@@ -9,12 +9,12 @@ import pytest
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line, read
 from chassis.tables.values import (
-    code_of,
-    day_of,
-    id_number_of,
-    name_of,
-    number_of,
-    phone_of,
+    normalise_code,
+    normalise_id_number,
+    normalise_name,
+    normalise_number,
+    normalise_phone,
+    parse_day,
 )
 from contracts.registry.views.people import ImportKind, Relation
 from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
@@ -29,7 +29,7 @@ SERVICE = Path(__file__).parents[3] / "services" / "registry"
 
 
 def lines(text: str, kind: ImportKind = ImportKind.PERSONS) -> list[Line]:
-    return read(text.encode(), LAYOUTS[kind], most_rows=100, largest_bytes=10_000).lines
+    return read(text.encode(), LAYOUTS[kind], max_rows=100, max_bytes=10_000).lines
 
 
 def test_columns_are_known_by_their_headings_in_both_languages() -> None:
@@ -44,7 +44,7 @@ def test_no_heading_means_two_columns(kind: ImportKind) -> None:
     columns = LAYOUTS[kind].columns
     headings = [heading for name, others in columns.items() for heading in (name, *others)]
     assert len(set(headings)) == len(headings)
-    assert all(LAYOUTS[kind].name_of(each) == name for name, others in columns.items() for each in others)
+    assert all(LAYOUTS[kind].find_column(each) == name for name, others in columns.items() for each in others)
 
 
 @pytest.mark.parametrize(
@@ -63,12 +63,12 @@ def test_no_heading_means_two_columns(kind: ImportKind) -> None:
     ],
 )
 def test_a_day_is_read_in_the_ways_that_people_write_it(text: str) -> None:
-    assert day_of(text) == date(2012, 6, 1)
+    assert parse_day(text) == date(2012, 6, 1)
 
 
 @pytest.mark.parametrize("text", ["2012111", "2012-13-01", "", "昨天"])
 def test_what_is_no_day_is_none(text: str) -> None:
-    assert day_of(text) is None
+    assert parse_day(text) is None
 
 
 @pytest.mark.parametrize(
@@ -82,12 +82,12 @@ def test_what_is_no_day_is_none(text: str) -> None:
 )
 def test_a_day_that_could_be_another_is_asked_about(text: str, code: str) -> None:
     with pytest.raises(Unreadable) as refusal:
-        day_of(text)
+        parse_day(text)
     assert refusal.value.code == code
 
 
 def test_day_and_month_are_told_apart_where_one_of_them_is_above_twelve() -> None:
-    assert day_of("13/02/2012") == day_of("2/13/2012") == date(2012, 2, 13)
+    assert parse_day("13/02/2012") == parse_day("2/13/2012") == date(2012, 2, 13)
 
 
 @pytest.mark.parametrize(
@@ -108,25 +108,25 @@ def test_day_and_month_are_told_apart_where_one_of_them_is_above_twelve() -> Non
     ],
 )
 def test_a_phone_is_its_digits(text: str, digits: str) -> None:
-    assert phone_of(text) == digits
+    assert normalise_phone(text) == digits
 
 
 def test_one_of_several_phones_is_not_guessed() -> None:
     with pytest.raises(Unreadable) as refusal:
-        phone_of("13800000001/13800000002")
+        normalise_phone("13800000001/13800000002")
     assert refusal.value.code == "several_phones"
 
 
 def test_numbers_codes_and_names_are_read_as_typed() -> None:
-    assert id_number_of("'990303 19700101 901ｘ") == "99030319700101901X"
-    assert code_of("Ｃ02－g01 ") == "c02-g01"
-    assert [name_of(each) for each in ("李　明", " 李 明 ", "阿依古丽•买买提", "Mary  Ann Li")] == [
+    assert normalise_id_number("'990303 19700101 901ｘ") == "99030319700101901X"
+    assert normalise_code("Ｃ02－g01 ") == "c02-g01"
+    assert [normalise_name(each) for each in ("李　明", " 李 明 ", "阿依古丽•买买提", "Mary  Ann Li")] == [
         "李明",
         "李明",
         "阿依古丽·买买提",
         "Mary Ann Li",
     ]
-    assert [number_of(each) for each in ("1,068.50", "68.25㎡", "68 平方米", "68,25")] == [
+    assert [normalise_number(each) for each in ("1,068.50", "68.25㎡", "68 平方米", "68,25")] == [
         "1068.50",
         "68.25",
         "68",

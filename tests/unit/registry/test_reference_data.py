@@ -113,12 +113,12 @@ def test_the_street_lamp_is_urban_managements_within_three_working_days(data: Re
 
 
 def test_a_row_that_is_no_department_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    rows = reference_data.records
+    rows = reference_data.read_records
 
     def with_a_fence(content: bytes, columns: list[str]) -> list[dict[str, str]]:
         fence = [dict.fromkeys(columns, "") | {"code": "```"}] if columns[-1] == "former" else []
         return [*rows(content, columns), *fence]
 
-    monkeypatch.setattr(reference_data, "records", with_a_fence)
+    monkeypatch.setattr(reference_data, "read_records", with_a_fence)
     with pytest.raises(ReferenceDataError, match="is no code of a department"):
         reference_data.read()

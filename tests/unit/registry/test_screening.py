@@ -14,7 +14,7 @@ PHONE = "13800000001"
 def table_of(cells, kind):
     cells = {"住址": "1-1-101", "姓名": "郝守仁", "身份证号": "1", "面积": "60"} | cells
     content = f"{','.join(cells)}\n{','.join(cells.values())}\n".encode()
-    return read(content, LAYOUTS[kind], most_rows=9, largest_bytes=999)
+    return read(content, LAYOUTS[kind], max_rows=9, max_bytes=999)
 
 
 def screened(cells, *present_rows):

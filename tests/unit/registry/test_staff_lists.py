@@ -74,7 +74,7 @@ EXPECTED = [
 
 def planned(file, *members, **answers):
     content = file if isinstance(file, bytes) else file.encode()
-    return plan_of(read(content, LAYOUT, most_rows=100, largest_bytes=2**20), DIRECTORY, members, **answers)
+    return plan_of(read(content, LAYOUT, max_rows=100, max_bytes=2**20), DIRECTORY, members, **answers)
 
 
 def member(login, name, *appointments, closed=False):

@@ -51,7 +51,7 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
     row = transition(order.state, Step.CASE_CORRECTED, facts, kind=Trigger.FACT)
     assert row is not None, "only a running order is corrected"
     changed, whole = with_category(order, case, record.limit), Limit.parse(record.limit)
-    limit = whole.half() if record.reason is DeadlineReason.REWORK else whole
+    limit = whole.halve() if record.reason is DeadlineReason.REWORK else whole
     moves = record.due_on is None and record.limit != order.limit
     parties, deadlines = renew_deadlines(
         changed,
@@ -77,7 +77,9 @@ def _corrected_due(party: Party, *, limit: Limit, offered_at: datetime, clock: C
     So a correction gives no more time than the right category would have, and makes nobody late.
     """
     as_it_is = Due(party.term.due_at, party.term.provisional, clock.calendar.version)
-    from_offer, from_now = (working_time.due(at, limit, clock.calendar) for at in (offered_at, clock.now))
+    from_offer, from_now = (
+        working_time.compute_due(at, limit, clock.calendar) for at in (offered_at, clock.now)
+    )
     return max(from_offer, min(as_it_is, from_now, key=attrgetter("at")), key=attrgetter("at"))
 
 

@@ -138,19 +138,19 @@ def digest_of(whole: Object) -> str:
     roll = {name: value for name, value in whole["roll"].items() if name != "leaves"}
     apart = ("ballots", "signature")
     head = {name: value for name, value in whole.items() if name not in apart} | {"roll": roll}
-    return merkle.leaf_hash(rfc8785.dumps(head)).hex()
+    return merkle.hash_leaf(rfc8785.dumps(head)).hex()
 
 
 def sorted_leaves(ballots: Iterable[Ballot]) -> list[bytes]:
     """Return the leaves of ballots, sorted by receipt."""
-    return sorted((leaf_of(each) for each in ballots), key=merkle.leaf_hash)
+    return sorted((leaf_of(each) for each in ballots), key=merkle.hash_leaf)
 
 
 def root_of(leaves: Iterable[bytes]) -> str:
     """Return the Merkle root of leaves, in hex."""
     tree = merkle.Frontier()
     for leaf in leaves:
-        tree = tree.grown(merkle.leaf_hash(leaf))
+        tree = tree.with_leaf(merkle.hash_leaf(leaf))
     return tree.root.hex()
 
 

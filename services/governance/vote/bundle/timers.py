@@ -69,7 +69,7 @@ def _build_signed_files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[Fi
         parts = subtotals(vote, polling, list_sizes(uow.connection, polling))
         content = with_boxes(content, vote, polling, parts)
     content = replace(content, corrections=_corrections_for_bundle(vote, content.ballots, uow))
-    district = key.signed_code(district_code(uow.connection))
+    district = key.choose_district_code(district_code(uow.connection))
     return files(vote, bundle(content, district=district, key=key.public, sign=key.sign))
 
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from chassis.masking import phones_in
+from chassis.masking import find_phones
 from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from contracts.procedures import Procedure
@@ -72,7 +72,7 @@ def stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
     """
     answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
     own = "\n".join((case.text, *(each.text for each in case.additions if each.role == By.REPORTER)))
-    stated = [phone for each in (*_CONTACT.findall(own), *answers) for phone in phones_in(each)]
+    stated = [phone for each in (*_CONTACT.findall(own), *answers) for phone in find_phones(each)]
     return stated[-1] if stated else None
 
 

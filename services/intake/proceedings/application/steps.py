@@ -9,7 +9,7 @@ from chassis.local_time import local_day
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid
 from chassis.working_calendar import Calendar
-from chassis.working_time import Limit, Unit, due
+from chassis.working_time import Limit, Unit, compute_due
 from contracts.intake.commands.applications import SupplyPapers, TakeApplication, VoidCertificate
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.events import Closure
@@ -138,7 +138,7 @@ def _pass_on(
     ):
         return _issue(_with(case, application), item, principal, now)
     limit = Limit(item.working_days, Unit.WORKING_DAYS)
-    due_on = None if is_urgent else local_day(due(now, limit, destination.calendar).at)
+    due_on = None if is_urgent else local_day(compute_due(now, limit, destination.calendar).at)
     accepted = _with(case, replace(application, due_on=due_on))
     return classify_by_rule(accepted, destination.category, now=now, lead=item.department, due_on=due_on)
 

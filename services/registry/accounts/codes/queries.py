@@ -73,7 +73,7 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     if channel is None and outlet is None:
         raise Unavailable("codes cannot be sent here; please go to the community service centre")
     request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
-    phone_index = b"".join(person_settings().vault.person_indexes(phone, column="phone"))
+    phone_index = b"".join(person_settings().vault.list_person_indexes(phone, column="phone"))
     address_index = person_settings().vault.index(query.address, column="address")
     with database.writing(context) as uow:
         repository.lock(uow.connection, phone_index)

@@ -11,9 +11,9 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.queries import answer, answer_in_context
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Match, match_file
-from chassis.tables.reader import aligned_table_of
+from chassis.tables.reader import build_aligned_table
 from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import (
     MAX_STAFF_FILE_BYTES,
@@ -59,13 +59,13 @@ _KIND = "staff"
 def load_staff(database: Database, context: Context, query: LoadStaff) -> ListedStaff:
     """Open the accounts and add the appointments that a file lists, and end the chosen ones that it does not.
 
-    Raises: Forbidden, UnfitFile.
+    Raises: Forbidden, InvalidFile.
     """
     require_operator(context.required())
     match = _match_list(database, query)
     if query.choice.ask and not match.is_settled:
         return ListedStaff(people=(), faults=(), match=match.view(read_as))
-    table = aligned_table_of(match, most_rows=MOST_ROWS)
+    table = build_aligned_table(match, max_rows=MOST_ROWS)
     # One for all: nobody knows its password, and a hash for each would take seconds.
     unknown_hash = "" if query.dry_run else passwords().unknown()
     opened: dict[str, Account] = {}
@@ -100,11 +100,11 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
 
 def _match_list(database: Database, query: LoadStaff) -> Match:
     if len(query.content) > MAX_STAFF_FILE_BYTES:
-        raise UnfitFile("too_large")
+        raise InvalidFile("too_large")
     with database.reading() as connection:
         remembered = mappings.remembered(connection, query.choice, kind=_KIND)
     return match_file(
-        query.content, LAYOUT, query.choice, remembered={}, forms=remembered, most_rows=MOST_ROWS
+        query.content, LAYOUT, query.choice, remembered={}, forms=remembered, max_rows=MOST_ROWS
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from chassis.tables.reader import Table
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from chassis.yielding import iter_yielding
 from contracts.appointments import Appointment
 from contracts.registry.views.staffing import FaultyStaffRow, StaffOutcome
@@ -120,7 +120,7 @@ class _Accounts:
 
     def __init__(self, members: Sequence[Member], *, reserved: set[str]) -> None:
         self._by_login = {each.login: each for each in members}
-        self._names = {each.login: name_of(each.account.display_name) for each in members}
+        self._names = {each.login: normalise_name(each.account.display_name) for each in members}
         self._taken = reserved | self._by_login.keys()
         self._unclaimed: dict[str, list[Member]] = defaultdict(list)
         # `zhangsan2` before `zhangsan10`, as they were made.

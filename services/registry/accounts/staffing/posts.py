@@ -2,7 +2,7 @@
 
 import re
 
-from chassis.tables.cells import compact, half_width
+from chassis.tables.cells import compact, to_half_width
 from contracts.vocabulary import Role
 from services.registry.accounts.staffing.faults import RowError
 
@@ -79,7 +79,7 @@ def has_title(text: str) -> bool:
 
 
 def _posts(text: str) -> list[str]:
-    posts = [post for each in _BETWEEN.split(_BESIDE.sub("", half_width(text))) if (post := compact(each))]
+    posts = [post for each in _BETWEEN.split(_BESIDE.sub("", to_half_width(text))) if (post := compact(each))]
     if not posts:
         raise RowError("post_missing", posts=RECOMMENDED)
     return posts

@@ -6,10 +6,10 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from chassis.mail import is_address
-from chassis.tables.cells import compact, half_width
+from chassis.tables.cells import compact, to_half_width
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Line
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.appointments import Appointment
 from contracts.vocabulary import Role
 from services.registry.accounts.account import LONGEST_NAME, is_login
@@ -65,7 +65,7 @@ class StaffRow(NamedTuple):
 
 def name_in(line: Line) -> str:
     """Return the name in a row, empty if it has none."""
-    return name_of(_cell(line, "name"))
+    return normalise_name(_cell(line, "name"))
 
 
 def row_of(line: Line, directory: Directory) -> StaffRow:
@@ -73,7 +73,7 @@ def row_of(line: Line, directory: Directory) -> StaffRow:
     if line.hidden:
         raise RowError("hidden_row")
     if line.differing:
-        raise RowError("columns_differ", given=LAYOUT.called(min(line.differing)))
+        raise RowError("columns_differ", given=LAYOUT.get_heading(min(line.differing)))
     name = _checked_name(name_in(line))
     appointments = tuple(dict.fromkeys(_appointments(line, directory)))
     login, email = _digits_or_text(_cell(line, "login")).lower(), compact(_cell(line, "email")).lower()
@@ -85,7 +85,7 @@ def row_of(line: Line, directory: Directory) -> StaffRow:
 
 
 def _cell(line: Line, column: str) -> str:
-    return half_width((line.text(column) or "")[:_LONGEST_CELL]).strip()
+    return to_half_width((line.text(column) or "")[:_LONGEST_CELL]).strip()
 
 
 def _digits_or_text(text: str) -> str:

@@ -44,5 +44,5 @@ _COLUMNS = {
 
 def staff_sample(_database: Database, _principal: Principal, _query: GetStaffSample) -> ImportSample:
     """Return the template workbook (.xlsx)."""
-    explained = [(LAYOUT.called(column), *words) for column, words in _COLUMNS.items()]
+    explained = [(LAYOUT.get_heading(column), *words) for column, words in _COLUMNS.items()]
     return ImportSample(content=workbook_of("工作人员", explained))

@@ -8,7 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import NotFound
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.queries.updates import FindGridResidents, RevealResidentPhone
 from contracts.registry.views.facts import PersonFacts
 from contracts.registry.views.people import PhoneRevealed
@@ -31,10 +31,10 @@ def find_residents(database: Database, context: Context, query: FindGridResident
     require_carer(context.required())
     with database.writing(context) as uow:
         if query.household is None:
-            part = name_of(query.name).casefold()
+            part = normalise_name(query.name).casefold()
             doors = repository.doorsteps(uow.connection, worked_grids(uow.principal)) if part else ()
             everybody = _residents_of([each.code for each in doors], uow, with_facts=False)
-            found = tuple(each for each in everybody if part in name_of(each.name).casefold())
+            found = tuple(each for each in everybody if part in normalise_name(each.name).casefold())
             result = GridResidents(items=found[:_MOST_FOUND], more=len(found) > _MOST_FOUND, is_vacant=False)
         else:
             try:

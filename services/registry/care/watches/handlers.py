@@ -75,7 +75,7 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
 def _relatives_with_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
     if not phone:
         return ()
-    indexes = person_settings().vault.person_indexes(parse_phone(phone, demo=True), column="phone")
+    indexes = person_settings().vault.list_person_indexes(parse_phone(phone, demo=True), column="phone")
     found = phone_holders(uow.connection, b"".join(indexes))
     if not found:
         raise Invalid("nobody is registered with this number; register the relative first", field="kin_phone")

@@ -3,7 +3,7 @@
 import smtplib
 from uuid import UUID
 
-from chassis.mail import MailSettings, compose_email, connect_smtp, failure_reason
+from chassis.mail import MailSettings, compose_email, connect_smtp, describe_failure
 from services.registry.messaging.delivery.message import Email, Outcome, State
 
 _REFUSED_FOR_NOW, _REFUSED = 400, 500
@@ -20,7 +20,7 @@ class MailServer:
         try:
             client = connect_smtp(self._settings)
         except (OSError, smtplib.SMTPException) as error:
-            return Outcome(State.WAITING, reason=failure_reason(error))
+            return Outcome(State.WAITING, reason=describe_failure(error))
         try:
             return self._transmit(client, delivery_id, email)
         finally:
@@ -31,7 +31,7 @@ class MailServer:
         try:
             connect_smtp(self._settings).close()
         except (OSError, smtplib.SMTPException) as error:
-            return failure_reason(error)
+            return describe_failure(error)
         return ""
 
     def _transmit(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
@@ -44,7 +44,7 @@ class MailServer:
                 if code >= _REFUSED_FOR_NOW:
                     return _outcome_of_smtp_error(code)
         except (OSError, smtplib.SMTPException) as error:
-            return Outcome(State.WAITING, reason=failure_reason(error))
+            return Outcome(State.WAITING, reason=describe_failure(error))
         try:
             code, _ = client.data(content)
         except smtplib.SMTPDataError as error:

@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError, MailSettings, mail_settings
+from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError, MailSettings, read_mail_settings
 from services.registry.messaging.delivery.message import Channel, Template
 from services.registry.messaging.delivery.tencent_settings import VARIABLES as TENCENT
 from services.registry.messaging.delivery.tencent_settings import (
@@ -127,7 +127,7 @@ class DeliverySettings(NamedTuple):
 def read(environ: Mapping[str, str]) -> DeliverySettings:
     """Read the variables. Raises: WrongDeliverySettingsError."""
     try:
-        email = mail_settings(environ)
+        email = read_mail_settings(environ)
     except InvalidMailSettingsError as error:
         raise WrongDeliverySettingsError(str(error)) from error
     settings = DeliverySettings(

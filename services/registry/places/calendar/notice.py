@@ -11,11 +11,11 @@ from datetime import date
 from typing import NamedTuple
 
 from chassis.tables.cells import compact
-from chassis.tables.errors import UnfitFile, Unreadable
+from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Line, read
 from chassis.tables.text_file import decode
-from chassis.tables.values import day_of
+from chassis.tables.values import parse_day
 from chassis.working_calendar import Year, is_weekend
 from services.registry.places.calendar.notice_text import UnreadableYearError, days_of_notice, is_notice
 from services.registry.places.organisation.errors import UnreadableCellError, UnreadableTableError
@@ -118,7 +118,7 @@ def _words_of(content: bytes) -> str:
         content = document.read(_LARGEST_BYTES)
     try:
         return html.unescape(_TAG.sub("", decode(content)))
-    except UnfitFile:
+    except InvalidFile:
         return ""
 
 
@@ -136,15 +136,15 @@ def _notice_of_table(content: bytes) -> HolidayNotice:
 
 def _read_lines(content: bytes) -> list[Line]:
     try:
-        return read(content, _LAYOUT, most_rows=_MOST_DAYS, largest_bytes=_LARGEST_BYTES).lines
-    except UnfitFile as error:
+        return read(content, _LAYOUT, max_rows=_MOST_DAYS, max_bytes=_LARGEST_BYTES).lines
+    except InvalidFile as error:
         raise UnreadableTableError("the table", error) from error
 
 
 def _parse_date(line: Line) -> date:
     text, code = line.text("date"), "not_a_date"
     try:
-        day = day_of(text or "")
+        day = parse_day(text or "")
     except Unreadable as error:
         day, code = None, error.code
     if day is None:

@@ -8,7 +8,7 @@ from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import NotFound
 from chassis.working_calendar import Calendar, Year
-from chassis.working_time import working_days_between
+from chassis.working_time import count_working_days
 from contracts.registry.queries.reference import GetCalendarYear, GetTime
 from contracts.registry.views.reference import CalendarView
 from services.registry.places.calendar.published import provisional_year
@@ -31,7 +31,7 @@ def calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
 def view(found: Year, *, hours: str | None) -> CalendarView:
     """Return a year as the API shows it, with the working hours that the district has set, if any."""
     year = found.year
-    days = working_days_between(date(year, 1, 1), date(year, 12, 31), Calendar.of([found]))
+    days = count_working_days(date(year, 1, 1), date(year, 12, 31), Calendar.of([found]))
     return CalendarView(
         year=year,
         version=found.version,

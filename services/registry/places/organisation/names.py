@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from chassis.tables.cells import compact
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import Place
 
@@ -54,13 +54,13 @@ def grid_key(name: str, community: str = "") -> str:
 
 def street_name(typed: str) -> str:
     """Return a street office's name as it is stored: `城关街道` for `城关` and `城关街道办事处`."""
-    name = name_of(typed)
+    name = normalise_name(typed)
     return name if name.endswith(("镇", "乡")) or name.isascii() else f"{_OFFICE.sub('', name)}街道"
 
 
 def community_name(typed: str) -> str:
     """Return a community's name as it is stored: `东风社区` for `东风` and `东风社区居委会`."""
-    name = _COMMITTEE.sub("", _OF_VILLAGE.sub("村", name_of(typed)))
+    name = _COMMITTEE.sub("", _OF_VILLAGE.sub("村", normalise_name(typed)))
     return name if "社区" in name or name.endswith("村") else f"{name}社区"
 
 
@@ -71,7 +71,7 @@ def grid_name(typed: str, community: str) -> str:
     """
     if (number := _number_in(grid_key(typed, community))) is not None:
         return f"{community}第{_numeral(number)}网格"
-    name = name_of(typed)
+    name = normalise_name(typed)
     name = name if "网格" in name else f"{name}网格"
     return name if compact(name).lower().startswith(short_community_key(community)) else community + name
 

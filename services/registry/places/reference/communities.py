@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from chassis.tables.cells import compact
 from chassis.tables.heading import Column, Layout
 from chassis.tables.reader import Line, Table
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.names import street_name
@@ -148,7 +148,7 @@ def _name_in(line: Line, column: str) -> str | None:
 
 
 def _checked(text: str, row: int) -> str:
-    name = name_of(text)
+    name = normalise_name(text)
     if not name or len(name) > _LONGEST_NAME:
         raise ReferenceDataError(f"row {row}", "unfit_name", longest=_LONGEST_NAME)
     if _FAILED_FORMULA.fullmatch(name):
@@ -170,7 +170,7 @@ def text_of(places: Sequence[Place]) -> str:
     none = "无" if any(each.street for each in communities) else ""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
-    writer.writerow(LAYOUT.called(name) for name in LAYOUT.columns)
+    writer.writerow(LAYOUT.get_heading(name) for name in LAYOUT.columns)
     for each in communities:
         writer.writerows((each.street or none, each.name_zh, grid) for grid in grids.get(each.code, [""]))
     return file.getvalue()

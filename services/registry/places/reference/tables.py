@@ -13,10 +13,10 @@ from typing import Any
 from msgspec.structs import replace
 
 from chassis.tables.cells import compact
-from chassis.tables.errors import UnfitFile, Unreadable
+from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Line, Table, read
-from chassis.tables.values import code_of, day_of, name_of, number_of
+from chassis.tables.values import normalise_code, normalise_name, normalise_number, parse_day
 from contracts.registry.events import Tier
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceKind
@@ -116,7 +116,7 @@ _LIMIT = re.compile(rf"(?P<amount>[0-9]+|{'|'.join(_AMOUNTS)})个?(?P<unit>{'|'.
 
 
 def table_of(content: bytes) -> Table:
-    """Read a file with codes, or else a list of communities and grids by name. Raises: UnfitFile."""
+    """Read a file with codes, or else a list of communities and grids by name. Raises: InvalidFile."""
     coded = _read_with(content, LAYOUT)
     # A list by name may have a column of the district's own codes, and one of street offices.
     if isinstance(coded, Table) and {each.name for each in coded.columns} - {None, "code", "street"}:
@@ -127,16 +127,16 @@ def table_of(content: bytes) -> Table:
     if isinstance(coded, Table):
         return coded
     lacking = named.fields.get("columns", "")
-    if lacking == "、".join(map(communities.LAYOUT.called, communities.LAYOUT.needed)):
+    if lacking == "、".join(map(communities.LAYOUT.get_heading, communities.LAYOUT.needed)):
         named.fields["columns"] = f"{lacking}，或{coded.fields.get('columns', '')}"
     raise named
 
 
-def _read_with(content: bytes, layout: Layout) -> Table | UnfitFile:
-    """Return the table, or the refusal if it lacks a column. Raises: UnfitFile."""
+def _read_with(content: bytes, layout: Layout) -> Table | InvalidFile:
+    """Return the table, or the refusal if it lacks a column. Raises: InvalidFile."""
     try:
-        return read(content, layout, most_rows=_MOST_ROWS, largest_bytes=LARGEST_BYTES)
-    except UnfitFile as error:
+        return read(content, layout, max_rows=_MOST_ROWS, max_bytes=LARGEST_BYTES)
+    except InvalidFile as error:
         if error.fields["file"] != "column_missing":
             raise
         return error
@@ -221,7 +221,7 @@ def _parse_code(text: str) -> tuple[ReferenceKind, str]:
         return ReferenceKind.CATEGORY, plain.zfill(len(plain) + len(plain) % 2)
     if _DEPARTMENT_CODE.fullmatch(plain):
         return ReferenceKind.DEPARTMENT, plain
-    return ReferenceKind.PLACE, code_of(plain)
+    return ReferenceKind.PLACE, normalise_code(plain)
 
 
 def _read_cell(line: Line, column: str) -> str:
@@ -242,7 +242,7 @@ def _normalise_cell(column: str, text: str) -> str:
     if column in ("code", "parent", "successor"):
         return _parse_code(text)[1] if text else ""
     if column in ("zh", "en", "former", "street"):
-        return street_name(text) if column == "street" else name_of(text)
+        return street_name(text) if column == "street" else normalise_name(text)
     if column in _POSITION:
         return _normalise_coordinate(text) if text else ""
     plain = compact(text)
@@ -261,7 +261,7 @@ def normalise_limit(text: str) -> str:
 
 
 def _normalise_coordinate(text: str) -> str:
-    plain = number_of(text)
+    plain = normalise_number(text)
     try:
         is_right = abs(float(plain)) < _LARGEST_COORDINATE
     except ValueError:
@@ -272,7 +272,7 @@ def _normalise_coordinate(text: str) -> str:
 
 
 def _normalise_date(text: str) -> str:
-    found = day_of(text)
+    found = parse_day(text)
     if found is None:
         raise Unreadable("not_a_date")
     return found.isoformat()

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Invalid, NotFound
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.envelope import uuid7
 from contracts.registry.commands.rulings import (
     MAX_REASON_LENGTH,
@@ -107,7 +107,7 @@ def _stated_person(message: AddElector, uow: UnitOfWork) -> Person:
         raise UnfitPerson({"id_number": fault})
     person = Person(
         person_id=uuid4(),
-        name=name_of(message.name),
+        name=normalise_name(message.name),
         birthday=numbers.birthday_of(number),
         id_number=number,
         phone=parse_phone(message.phone, demo=demo) if message.phone else None,
@@ -118,10 +118,10 @@ def _stated_person(message: AddElector, uow: UnitOfWork) -> Person:
 
 def _find_on_register(stated: Person, uow: UnitOfWork) -> UUID | None:
     """Return the id of the person with this identity number, or None for a new one. Raises: Conflict."""
-    indexes = person_settings().vault.person_indexes(stated.id_number or "", column="id_number")
+    indexes = person_settings().vault.list_person_indexes(stated.id_number or "", column="id_number")
     ids = persons_by_id_number(uow.connection, indexes).values()
     for known in PersonStore.find(uow.connection, ids).values():
-        if name_of(known.name) != stated.name or known.died_on is not None:
+        if normalise_name(known.name) != stated.name or known.died_on is not None:
             raise Conflict(
                 "the register differs on this identity number; check it, or ask the service centre",
                 field="id_number",
@@ -129,7 +129,7 @@ def _find_on_register(stated: Person, uow: UnitOfWork) -> UUID | None:
         return known.person_id
     # Entered a second time, the same person could be on two rolls.
     unnumbered = PersonStore.read(uow.connection, _WITHOUT_NUMBER, {"birthday": stated.birthday})
-    if any(name_of(each.name) == stated.name for each in unnumbered):
+    if any(normalise_name(each.name) == stated.name for each in unnumbered):
         raise Conflict(
             "this name and birthday are on record without a number; ask the service centre to enter it",
             field="id_number",

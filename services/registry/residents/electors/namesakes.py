@@ -6,7 +6,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.vocabulary import Name
 
 # In the place of the address of somebody whom a ruling has added.
@@ -28,7 +28,7 @@ def published_names(adults: Iterable[NamedAdult]) -> dict[UUID, str]:
     """Return a different name for each adult, which discloses no more than it must, in whatever order."""
     by_name: dict[str, list[NamedAdult]] = defaultdict(list)
     for each in adults:
-        by_name[name_of(each.name)].append(each)
+        by_name[normalise_name(each.name)].append(each)
     names: dict[UUID, str] = {}
     for group in by_name.values():
         names |= {group[0].person_id: group[0].name} if len(group) == 1 else _tell_apart(group)

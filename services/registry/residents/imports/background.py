@@ -7,7 +7,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
-from chassis.tables.reader import aligned_table_of
+from chassis.tables.reader import build_aligned_table
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
 from contracts.registry.views.imports import (
@@ -29,12 +29,14 @@ from services.registry.residents.people.settings import person_settings
 
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
-    """导入: validate a file and queue its import. Raises: Forbidden, UnfitFile, TooManyImports."""
+    """导入: validate a file and queue its import. Raises: Forbidden, InvalidFile, TooManyImports."""
     community = imported_community(uow.principal, correct=command.correct)
     choice = command.choice or NO_CHOICE
     remembered = mappings.remembered(uow.connection, choice, kind=command.kind, community=community)
     match = match_encrypted_file(command.content, command.kind, choice, remembered)
-    rows = len(aligned_table_of(match, most_rows=MAX_ROWS).lines) if match.is_settled or not choice.ask else 0
+    rows = (
+        len(build_aligned_table(match, max_rows=MAX_ROWS).lines) if match.is_settled or not choice.ask else 0
+    )
     unfinished = job_repository.count_unfinished(uow.connection, uow.principal.subject)
     job = imports.create_job(command, uow.principal, rows=rows, unfinished=unfinished, now=uow.now)
     uow.store(Jobs).put(job.import_id, job)
@@ -68,7 +70,7 @@ def get_import_file(database: Database, principal: Principal, query: GetImportFi
         raise NotFound
     if job.result is None:
         raise NotFinished(state=job.state)
-    content = person_settings().vault.open_file(job.result, largest=2 * MAX_BYTES)
+    content = person_settings().vault.open_file(job.result, max_bytes=2 * MAX_BYTES)
     return ImportFile(content=seal_for(query.reader, content))
 
 

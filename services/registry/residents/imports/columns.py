@@ -7,7 +7,7 @@ from typing import TypeVar
 from chassis.tables.cells import compact
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
-from chassis.tables.values import id_number_of
+from chassis.tables.values import normalise_id_number
 from contracts.registry.views.people import IdKind, RowFault, UnitUse
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.people import documents
@@ -104,7 +104,7 @@ class Faults:
         cell = line.cells.get(column)
         if cell is None:
             return None
-        written = id_number_of(cell.text)
+        written = normalise_id_number(cell.text)
         number = in_present_form(written)
         is_whole = number != written or len(number) == documents.USUAL_DIGITS.get(kind)
         if (cell.numeric and not is_whole) or _POWER.fullmatch(compact(cell.text)):

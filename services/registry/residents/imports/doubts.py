@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 from uuid import UUID
 
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from services.registry.residents.imports.newcomer import Newcomer
 from services.registry.residents.people.identity import DoubtfulPerson, Register, RegisteredPerson
 from services.registry.residents.people.person import Household
@@ -28,7 +28,7 @@ class AmbiguityResolver:
         self.correct = correct
         self._numbers: dict[tuple[str, str, date], set[str | None]] = defaultdict(set)
         for each in rows:
-            listed = each.household, name_of(each.person.name), each.person.birthday
+            listed = each.household, normalise_name(each.person.name), each.person.birthday
             self._numbers[listed].add(each.person.id_number)
         self._names = {(household, name) for household, name, _ in self._numbers}
         self._birthdays = {(household, birthday) for household, _, birthday in self._numbers}
@@ -51,7 +51,7 @@ class AmbiguityResolver:
         return (
             each.has_relation
             and known.latest.relation is each.relation
-            and (each.household, name_of(known.person.name)) not in self._names
+            and (each.household, normalise_name(known.person.name)) not in self._names
             and not self._register.at_home(each.household, each.person.name)
         )
 
@@ -95,7 +95,7 @@ class AmbiguityResolver:
     def _is_listed(self, known: RegisteredPerson, household: str) -> bool:
         """Return whether the file has a row for this person in a household."""
         person = known.person
-        numbers = self._numbers.get((household, name_of(person.name), person.birthday), set())
+        numbers = self._numbers.get((household, normalise_name(person.name), person.birthday), set())
         return bool(numbers) and (
             person.id_number is None or not numbers.isdisjoint({None, person.id_number})
         )

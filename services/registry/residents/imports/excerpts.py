@@ -51,7 +51,7 @@ def open_excerpts(sealed: bytes | None) -> Excerpts:
     """Decrypt excerpts; there are none if their key has been retired since."""
     if sealed is not None:
         with suppress(UnreadableFileError):
-            opened = person_settings().vault.open_file(sealed, largest=MAX_BYTES)
+            opened = person_settings().vault.open_file(sealed, max_bytes=MAX_BYTES)
             return msgspec.json.decode(opened, type=Excerpts)
     return Excerpts()
 

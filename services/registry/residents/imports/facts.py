@@ -6,7 +6,7 @@ from typing import Any
 from chassis.tables.cells import compact
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
-from chassis.tables.values import is_phone, phone_of
+from chassis.tables.values import is_phone, normalise_phone
 from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH, HomeTenure, Hukou, PersonFacts, Sex
 from services.registry.residents.people.facts import CARE_NEEDS
 from services.wording import is_words
@@ -131,7 +131,7 @@ def _parse_contact(line: Line, *, demo: bool) -> tuple[dict[str, Any], list[str]
 def _parse_phone(text: str, *, demo: bool) -> str | None:
     numbers = _PHONE.findall(text)
     try:
-        phone = phone_of(numbers[0] if len(numbers) == 1 else text)
+        phone = normalise_phone(numbers[0] if len(numbers) == 1 else text)
     except Unreadable:
         return None
     return phone if phone and is_phone(phone, demo=demo) else None

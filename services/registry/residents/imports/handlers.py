@@ -45,7 +45,7 @@ _PERSONS_AT_ONCE = 1000
 
 
 def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
-    """试导入: return the changes that a file would make, and all its faults. Raises: Forbidden, UnfitFile."""
+    """试导入: return the changes that a file would make, and its faults. Raises: Forbidden, InvalidFile."""
     community = managed_community(context.required())
     with database.transaction(context) as uow:
         today = local_day(uow.now)
@@ -53,7 +53,7 @@ def check_rows(database: Database, context: Context, query: CheckRows) -> Import
 
 
 def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
-    """导入: import a file within the command. Raises: Forbidden, UnfitFile, BrokenRows, Unavailable."""
+    """导入: import a file within the command. Raises: Forbidden, InvalidFile, BrokenRows, Unavailable."""
     community = managed_community(uow.principal)
     if not repository.try_lock_imports(uow.connection):
         # Waiting would keep every other command waiting too.

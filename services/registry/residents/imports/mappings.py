@@ -6,7 +6,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.tables.matching import Forms, Match, form_of
+from chassis.tables.matching import Forms, Match, compute_form_key
 from contracts.tables import TableChoice
 
 _SAVE = sa.text(
@@ -42,5 +42,10 @@ def remember(
         columns = msgspec.json.encode(match.overrides).decode()
         connection.execute(
             _SAVE,
-            {"kind": kind, "scope": community or "", "form": form_of(match.heading), "columns": columns},
+            {
+                "kind": kind,
+                "scope": community or "",
+                "form": compute_form_key(match.heading),
+                "columns": columns,
+            },
         )

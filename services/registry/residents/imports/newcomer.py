@@ -6,7 +6,7 @@ from uuid import UUID
 
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
-from chassis.tables.values import code_of, day_of, name_of, phone_of
+from chassis.tables.values import normalise_code, normalise_name, normalise_phone, parse_day
 from contracts.registry.views.people import IdKind, Relation
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.facts import parse_facts
@@ -41,7 +41,10 @@ class Newcomer(NamedTuple):
 def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer:
     """Parse a row into a person and their household, recording any faults."""
     faults.check(line)
-    household, name = faults.required(line, "household", code_of), faults.required(line, "name", name_of)
+    household, name = (
+        faults.required(line, "household", normalise_code),
+        faults.required(line, "name", normalise_name),
+    )
     relation = faults.read(line, "relation", relation_of, "not_one_of_these")
     kind = faults.id_kind(line, "id_kind")
     number = faults.id_number(line, "id_number", kind)
@@ -51,8 +54,8 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     since = _clear_day(line, "since")
     if is_unclear := since is None and "since" in line.cells:
         faults.warn(line.number, "since", "date_left_out")
-    died_on = faults.read(line, "died_on", day_of, "not_a_date")
-    phone = faults.read(line, "phone", phone_of, "not_a_phone")
+    died_on = faults.read(line, "died_on", parse_day, "not_a_date")
+    phone = faults.read(line, "phone", normalise_phone, "not_a_phone")
     if number is None and phone is None and birthday is None and not faults.of(line.number):
         faults.add(line.number, "id_number", "number_or_phone")
     if (
@@ -89,12 +92,12 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
 def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | None:
     """Return the birthday from its column, or else from the row's identity number if that is valid."""
     if number is None:
-        return faults.read(line, "birthday", day_of, "not_a_date")
+        return faults.read(line, "birthday", parse_day, "not_a_date")
     return _clear_day(line, "birthday") or numbers.birthday_of(number)
 
 
 def _clear_day(line: Line, column: str) -> date | None:
     try:
-        return day_of(line.text(column) or "")
+        return parse_day(line.text(column) or "")
     except Unreadable:
         return None

@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.tables.cells import Cell
 from chassis.tables.reader import Line, Table, read
-from chassis.tables.values import code_of
+from chassis.tables.values import normalise_code
 from chassis.yielding import YieldingList
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
@@ -70,8 +70,8 @@ class Plan(NamedTuple):
 
 
 def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
-    """Read a file and return the changes that it would make in a community. Raises: UnfitFile."""
-    table = read(asked.content, LAYOUTS[asked.kind], most_rows=MOST_ROWS, largest_bytes=LARGEST_BYTES)
+    """Read a file and return the changes that it would make in a community. Raises: InvalidFile."""
+    table = read(asked.content, LAYOUTS[asked.kind], max_rows=MOST_ROWS, max_bytes=LARGEST_BYTES)
     terms = ImportOptions(asked.kind, asked.correct, community, today, frozenset(asked.present_rows))
     return compare_rows(connection, table, lines_of(table, asked.kind), terms)
 
@@ -194,8 +194,8 @@ def _other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[
 
     A unit is imported with all of its owners or not at all.
     """
-    codes = {code_of(line.text("code") or "") for line in lines if line.number in faulty} - {""}
-    return {line.number for line in lines if code_of(line.text("code") or "") in codes} - faulty
+    codes = {normalise_code(line.text("code") or "") for line in lines if line.number in faulty} - {""}
+    return {line.number for line in lines if normalise_code(line.text("code") or "") in codes} - faulty
 
 
 def _build_report(

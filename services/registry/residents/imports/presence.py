@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from chassis.tables.cells import Cell, compact, half_width
+from chassis.tables.cells import Cell, compact, to_half_width
 from chassis.tables.heading import Column
 from chassis.tables.reader import Line
 
@@ -133,7 +133,7 @@ class PresenceReader:
                 yield Absence(kind, f"{heading}：{text}", is_certain=False)
 
     def _split_name(self, text: str) -> tuple[str, str]:
-        text = half_width(text[:_LONGEST_READ])
+        text = to_half_width(text[:_LONGEST_READ])
         mention = self._wording.mention.search(text.lower())
         if mention is None:
             return text, ""

@@ -80,7 +80,7 @@ def persons_of(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]
     vault = person_settings().vault
     numbers = {owner.id_number for deed in deeds for owner in deed.owners if owner.id_number is not None}
     indexes = {
-        index: number for number in numbers for index in vault.person_indexes(number, column="id_number")
+        index: number for number in numbers for index in vault.list_person_indexes(number, column="id_number")
     }
     return {
         indexes[index]: person_id

@@ -9,7 +9,7 @@ import io
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from chassis.spreadsheet import cell
+from chassis.spreadsheet import format_cell
 from chassis.tables.cells import Cell
 from chassis.tables.heading import Column
 from chassis.tables.reader import Line, Table
@@ -48,7 +48,7 @@ def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: 
     write = csv.writer(stream, lineterminator="\r\n").writerow
     write([_summary_text(report, len(faults) - report.warned, job, chinese=chinese)])
     write([_READ_AS[chinese], "", *(_describe_column(column, chinese=chinese) for column in table.columns)])
-    write([_NUMBER[chinese], _WRONG[chinese], *(cell(column.heading) for column in table.columns)])
+    write([_NUMBER[chinese], _WRONG[chinese], *(format_cell(column.heading) for column in table.columns)])
     for line in lines:
         if line.number in faults:
             wrong = ("；" if chinese else "; ").join(
@@ -78,7 +78,7 @@ def _cell_text(line: Line, column: Column) -> str:
     if found.numeric and found.text.isdigit() and len(found.text) > _DIGITS:
         # Its last digits are lost. As a plain text it would look like a number that is complete.
         return f"{int(found.text):.{_DIGITS - 1}E}"
-    return cell(found.text)
+    return format_cell(found.text)
 
 
 def _cell_at(row: Sequence[Cell], position: int) -> Cell:

@@ -15,9 +15,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.jobs.runner import AttemptLimit, JobRunner, iter_with_progress
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Forms, Match, match_file
-from chassis.tables.reader import aligned_table_of
+from chassis.tables.reader import build_aligned_table
 from contracts.registry.views.imports import ImportState, RowMention, RowQuote
 from contracts.registry.views.people import ImportKind
 from contracts.tables import TableChoice
@@ -46,14 +46,14 @@ T = TypeVar("T")
 
 
 def match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, remembered: Forms) -> Match:
-    """Decrypt a file, and match its columns to the layout of its kind. Raises: UnfitFile."""
+    """Decrypt a file, and match its columns to the layout of its kind. Raises: InvalidFile."""
     try:
-        found = person_settings().vault.open_file(content, largest=MAX_BYTES + 1)
+        found = person_settings().vault.open_file(content, max_bytes=MAX_BYTES + 1)
     except UnreadableFileError as error:
         raise Invalid("the file was not encrypted for registry", field="file") from error
     if len(found) > MAX_BYTES:
-        raise UnfitFile("too_large")
-    return match_file(found, LAYOUTS[kind], choice, remembered={}, forms=remembered, most_rows=MAX_ROWS)
+        raise InvalidFile("too_large")
+    return match_file(found, LAYOUTS[kind], choice, remembered={}, forms=remembered, max_rows=MAX_ROWS)
 
 
 def _run(job: Job, uow: UnitOfWork, database: Database) -> None:
@@ -90,7 +90,7 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     match = match_encrypted_file(job.content, job.kind, job.choice, remembered)
     if not match.is_settled:
         return imports.refuse(_add_excerpts(job, match))
-    table = aligned_table_of(match, most_rows=MAX_ROWS)
+    table = build_aligned_table(match, max_rows=MAX_ROWS)
     lines = lines_of(table, job.kind, grid=job.grid)
     options = ImportOptions(
         job.kind,

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from chassis.spreadsheet import xml_text
+from chassis.spreadsheet import clean_xml_text
 from contracts.registry.queries.imports import GetImportSample
 from contracts.registry.views.imports import ImportSample
 from contracts.registry.views.people import ImportKind
@@ -31,7 +31,7 @@ def sample(kind: ImportKind) -> bytes:
     """Return the template workbook (.xlsx) for a kind of import."""
     rows = [row for row in _load_sample_rows() if row["kind"] == kind]
     explained = [
-        [LAYOUTS[kind].called(row["column"]), row["zh"], row["en"], row["first"], row["second"]]
+        [LAYOUTS[kind].get_heading(row["column"]), row["zh"], row["en"], row["first"], row["second"]]
         for row in rows
     ]
     return workbook_of(_TITLES[kind], explained)
@@ -66,7 +66,7 @@ def _fill_sheet(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Seque
         column = sheet.column_dimensions[get_column_letter(number)]
         column.width, column.number_format = width, _TEXT
     for row in rows:
-        sheet.append([xml_text(each) for each in row])
+        sheet.append([clean_xml_text(each) for each in row])
     for cells in sheet.iter_rows():
         for cell in cells:
             cell.number_format, cell.alignment = _TEXT, Alignment(wrap_text=True, vertical="top")

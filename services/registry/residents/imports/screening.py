@@ -7,7 +7,7 @@ from chassis.tables.cells import Cell, compact
 from chassis.tables.errors import Unreadable
 from chassis.tables.heading import Column
 from chassis.tables.reader import Line, Table
-from chassis.tables.values import is_phone, phone_of
+from chassis.tables.values import is_phone, normalise_phone
 from contracts.registry.views.imports import RowMention
 from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.columns import Faults
@@ -107,7 +107,7 @@ def _is_relation(text: str) -> bool:
 
 def _usable_phone(text: str, *, demo: bool) -> str | None:
     try:
-        phone = phone_of(_OWN.sub("", compact(text)))
+        phone = normalise_phone(_OWN.sub("", compact(text)))
     except Unreadable:
         return None
     return phone if is_phone(phone, demo=demo) else None

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from chassis.tables.reader import Line
-from chassis.tables.values import code_of, day_of, name_of, number_of
+from chassis.tables.values import normalise_code, normalise_name, normalise_number, parse_day
 from contracts.registry.views.people import IdKind, UnitUse
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.imports.columns import Faults, use_of
@@ -73,19 +73,19 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
 
 def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
     faults.check(line)
-    code = faults.required(line, "code", code_of)
+    code = faults.required(line, "code", normalise_code)
     if code and not is_code(code):
         faults.add(line.number, "code", "not_a_code")
     faults.required(line, "area_m2")
-    area = faults.read(line, "area_m2", lambda text: area_of(number_of(text)), "not_an_area")
+    area = faults.read(line, "area_m2", lambda text: area_of(normalise_number(text)), "not_an_area")
     use = faults.read(line, "use", use_of, "not_one_of_these")
-    since = faults.read(line, "since", day_of, "not_a_date")
+    since = faults.read(line, "since", parse_day, "not_a_date")
     if since is not None and since > today:
         faults.add(line.number, "since", "out_of_range")
     return Deed(
         rows=(line.number,),
         code=code,
-        place=code_of(line.text("place") or code),
+        place=normalise_code(line.text("place") or code),
         use=use or UnitUse.DWELLING,
         area_hundredths_m2=area or 0,
         owners=frozenset([_parse_owner(line, faults, demo=demo, today=today)]),
@@ -114,7 +114,7 @@ def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owne
 
 def _parse_name(line: Line, column: str) -> str | None:
     text = line.text(column)
-    return None if text is None else name_of(text)
+    return None if text is None else normalise_name(text)
 
 
 def _check_name(line: Line, column: str, name: str, faults: Faults) -> None:

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.refusal import Invalid
 from chassis.tables.errors import Unreadable
-from chassis.tables.values import is_phone, name_of, phone_of
+from chassis.tables.values import is_phone, normalise_name, normalise_phone
 from contracts.retention import period_of
 from services.registry.residents.people.person import LONGEST_NAME
 from services.wording import is_words
@@ -34,7 +34,7 @@ class Caller(msgspec.Struct, frozen=True, kw_only=True):
 def parse_phone(text: str, *, demo: bool) -> str:
     """Return a phone number as digits, however it was typed. Raises: Invalid."""
     try:
-        digits = phone_of(text)
+        digits = normalise_phone(text)
     except Unreadable as error:
         raise Invalid(field="phone", reason=error.code) from error
     if not is_phone(digits, demo=demo):
@@ -47,7 +47,7 @@ def new_caller(
 ) -> Caller:
     """Return a new caller. Raises: Invalid for a malformed phone number or name."""
     digits = "" if phone is None and name else parse_phone(phone or "", demo=demo)
-    given = None if name is None else name_of(name)
+    given = None if name is None else normalise_name(name)
     if given is not None and not is_words(given, LONGEST_NAME):
         raise Invalid(field="name", reason="length")
     return Caller(caller_id=caller_id, phone=digits, name=given, noted_by=by, expires_at=now + KEPT_FOR)

@@ -4,7 +4,7 @@ import re
 from datetime import date
 
 from chassis.tables.cells import compact
-from chassis.tables.values import id_number_of
+from chassis.tables.values import normalise_id_number
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind
 from services.registry.residents.people import id_number as numbers
 
@@ -39,7 +39,7 @@ def kind_of(text: str) -> IdKind | None:
 
 def number_of(text: str) -> str:
     """Return a typed number as it is stored and searched."""
-    return numbers.in_present_form(id_number_of(text))
+    return numbers.in_present_form(normalise_id_number(text))
 
 
 def fault_of(kind: IdKind, number: str, *, demo: bool, today: date) -> str | None:

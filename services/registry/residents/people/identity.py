@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from services.registry.residents.people.person import Person, Residence
 
 
@@ -50,7 +50,7 @@ class Register:
 
     def add(self, known: RegisteredPerson) -> None:
         """Add a person."""
-        person, name = known.person, name_of(known.person.name)
+        person, name = known.person, normalise_name(known.person.name)
         if person.id_number is not None:
             self._by_number[person.id_number] = known
         if person.phone is not None:
@@ -62,7 +62,7 @@ class Register:
 
     def at_home(self, household: str, name: str) -> Sequence[RegisteredPerson]:
         """Return the persons with this name who have ever lived in a household."""
-        return self._by_home.get((household, name_of(name)), ())
+        return self._by_home.get((household, normalise_name(name)), ())
 
     def of_age(self, household: str, birthday: date) -> Sequence[RegisteredPerson]:
         """Return a household's current residents with this birthday."""
@@ -74,10 +74,10 @@ class Register:
 
     def find(self, person: Person, household: str) -> RegisteredPerson | None:
         """Return the matching person on record, or None for a new person. Raises: DoubtfulPerson."""
-        name = name_of(person.name)
+        name = normalise_name(person.name)
         if person.id_number is not None and person.id_number in self._by_number:
             found = self._by_number[person.id_number]
-            if name_of(found.person.name) != name:
+            if normalise_name(found.person.name) != name:
                 raise DoubtfulPerson("id_number", "of_another_name", found)
             return found
         at_home = self._by_home.get((household, name), [])

@@ -11,7 +11,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from chassis.tables.values import name_of
+from chassis.tables.values import normalise_name
 from contracts.registry.queries.people import (
     FindCaller,
     GetPerson,
@@ -181,11 +181,15 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
     with database.reading() as connection:
         found = [
             person_of(reads.person(connection, each), vault)
-            for each in phone_holders(connection, b"".join(vault.person_indexes(phone, column="phone")))
+            for each in phone_holders(connection, b"".join(vault.list_person_indexes(phone, column="phone")))
         ]
         if len(found) > 1 and query.name is None:
             raise SeveralPersons
-        named = [each for each in found if query.name is None or name_of(each.name) == name_of(query.name)]
+        named = [
+            each
+            for each in found
+            if query.name is None or normalise_name(each.name) == normalise_name(query.name)
+        ]
         if not named:
             raise UnknownPerson
         grid = home_grid_of(connection, named[0].person_id)
@@ -200,7 +204,7 @@ def list_callers(database: Database, principal: Principal, query: ListCallers) -
         phone = parse_phone(query.phone, demo=True)
     except Invalid:
         return ()
-    indexes = b"".join(person_settings().vault.person_indexes(phone, column="phone"))
+    indexes = b"".join(person_settings().vault.list_person_indexes(phone, column="phone"))
     with database.reading() as connection:
         return (*phone_holders(connection, indexes), *callers_with(connection, phone=phone, name=None))
 

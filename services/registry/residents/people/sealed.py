@@ -27,7 +27,7 @@ def row_of(person: Person, vault: Vault) -> dict[str, Any]:
         row[column] = None if text is None else vault.seal(text, ColumnRef(TABLE, person.person_id, column))
     for column in FOUND:
         text = getattr(person, column)
-        row[f"{column}_index"] = None if text is None else vault.person_index(text, column=column)
+        row[f"{column}_index"] = None if text is None else vault.compute_person_index(text, column=column)
     return row
 
 
@@ -51,7 +51,7 @@ def decrypt_column(sealed: bytes | None, person_id: UUID | str, column: str, vau
 def indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:
     """Return the keyed hashes to find a person by, per column."""
     return {
-        column: vault.person_indexes(text, column=column)
+        column: vault.list_person_indexes(text, column=column)
         for column in FOUND
         if (text := getattr(person, column)) is not None
     }

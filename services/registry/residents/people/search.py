@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from chassis.tables.errors import Unreadable
-from chassis.tables.values import name_of, phone_of
+from chassis.tables.values import normalise_name, normalise_phone
 from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
 from services.registry.residents.people import reads
@@ -52,19 +52,19 @@ def _household_of(connection: Connection, person_id: UUID) -> str | None:
 
 def _find_by_number(connection: Connection, column: str, text: str) -> Iterable[UUID]:
     try:
-        number = phone_of(text) if column == "phone" else number_of(text)
+        number = normalise_phone(text) if column == "phone" else number_of(text)
     except Unreadable as error:
         raise Invalid("one number", field=column) from error
-    return reads.with_number(connection, person_settings().vault.person_indexes(number, column=column))
+    return reads.with_number(connection, person_settings().vault.list_person_indexes(number, column=column))
 
 
 def _find_by_name(connection: Connection, community: str, text: str) -> Iterator[UUID]:
     """Yield the persons whose name contains `text`, decrypting each name since there is no index."""
-    wanted, vault = name_of(text), person_settings().vault
+    wanted, vault = normalise_name(text), person_settings().vault
     if len(wanted) < _SHORTEST_NAME:
         raise Invalid(f"at least {_SHORTEST_NAME} characters", field="name")
     for person_id, sealed in reads.names(connection, community):
-        if wanted in name_of(decrypt_column(sealed, person_id, "name", vault)):
+        if wanted in normalise_name(decrypt_column(sealed, person_id, "name", vault)):
             yield person_id
 
 

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.crypto.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, hash_leaf
 from contracts import roll as contract
 from contracts.governance.events import RollRequested
 from contracts.registry.events import RollAnswered, RollEntry
@@ -129,7 +129,7 @@ def summarise(
     """Return the summary of a complete roll: count, area and Merkle root."""
     tree = Frontier()
     for leaf in contract.leaves(entries):
-        tree = tree.grown(leaf_hash(leaf))
+        tree = tree.with_leaf(hash_leaf(leaf))
     return Roll(
         roll_id=request.roll_id,
         vote_id=request.vote_id,

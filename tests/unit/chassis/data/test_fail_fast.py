@@ -18,13 +18,13 @@ class Machine:
 @pytest.fixture
 def machine() -> Machine:
     made = Machine()
-    made.breaker.answered()
+    made.breaker.record_answer()
     return made
 
 
 def test_one_caller_at_a_time_tries_a_silent_database(machine: Machine) -> None:
     machine.now += SILENT_AFTER_S + 1
-    machine.breaker.timed_out()
+    machine.breaker.record_timeout()
     # The pool asks, and a new connection again.
     machine.breaker.admit()
     machine.breaker.admit()
@@ -37,16 +37,16 @@ def test_one_caller_at_a_time_tries_a_silent_database(machine: Machine) -> None:
 
 def test_an_answer_lets_everybody_in_again(machine: Machine) -> None:
     machine.now += SILENT_AFTER_S + 1
-    machine.breaker.timed_out()
+    machine.breaker.record_timeout()
     machine.breaker.admit()
-    machine.breaker.answered()
+    machine.breaker.record_answer()
     with ThreadPoolExecutor(1) as another:
         another.submit(machine.breaker.admit).result()
 
 
 def test_a_slow_statement_among_answers_keeps_nobody_out(machine: Machine) -> None:
     machine.now += SILENT_AFTER_S - 1
-    machine.breaker.timed_out()
+    machine.breaker.record_timeout()
     machine.breaker.admit()
     with ThreadPoolExecutor(1) as another:
         another.submit(machine.breaker.admit).result()

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from chassis.tables.cells import compact
-from chassis.tables.errors import UnfitFile
+from chassis.tables.errors import InvalidFile
 from chassis.tables.text_file import decode
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 
@@ -52,5 +52,5 @@ def text_of(content: bytes) -> str:
     """Decode a file in any common encoding. Raises: UnreadableTableError."""
     try:
         return decode(content)
-    except UnfitFile as error:
+    except InvalidFile as error:
         raise UnreadableTableError("the file", error) from error

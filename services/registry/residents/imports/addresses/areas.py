@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Sequence
 
-from chassis.tables.addresses import plain
+from chassis.tables.addresses import normalise_address
 from contracts.registry.events import Tier
 from services.registry.places.organisation.names import PlaceNames, short_community_key
 from services.registry.places.organisation.place import Place
@@ -18,7 +18,7 @@ class Areas:
     def __init__(self, places: Sequence[Place]) -> None:
         self.names = PlaceNames(each for each in places if not each.street_office)
         self.communities = {
-            each.code: plain(short_community_key(each.name_zh)) + "社区"
+            each.code: normalise_address(short_community_key(each.name_zh)) + "社区"
             for each in places
             if each.tier is Tier.COMMUNITY and not each.street_office
         }
@@ -26,7 +26,9 @@ class Areas:
         for each in places:
             if each.tier is Tier.GRID:
                 self.grids[each.parent].append(each.code)
-        names = "|".join(re.escape(plain(each.name_zh)) for each in places if each.tier is Tier.DISTRICT)
+        names = "|".join(
+            re.escape(normalise_address(each.name_zh)) for each in places if each.tier is Tier.DISTRICT
+        )
         self._district = re.compile(f"^(.*[省市州盟]-?)?({names})(?!小区)")
 
     def split(self, address: str) -> tuple[list[str], str]:

@@ -8,7 +8,7 @@ from itertools import count
 from typing import NamedTuple
 
 from chassis.tables import addresses
-from chassis.tables.addresses import Address, estate_key, plain
+from chassis.tables.addresses import Address, make_estate_key, normalise_address
 from chassis.tables.errors import Unreadable
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import LONGEST_CODE
@@ -57,13 +57,13 @@ class Directory:
                 self._index(each, *self._read(each.name_zh))
 
     def _read(self, name: str) -> tuple[str, str]:
-        return addresses.building_of(self.areas.split(plain(name))[1])
+        return addresses.parse_building(self.areas.split(normalise_address(name))[1])
 
     def _index(self, building: Site, estate: str, number: str) -> None:
         community = self.community_of(building)
         self.estates[building.code] = estate
         for within in (community, ""):
-            self._by_name[within, f"{estate_key(estate)} {number}"].append(building)
+            self._by_name[within, f"{make_estate_key(estate)} {number}"].append(building)
             self._by_number[within, number].append(building)
 
     def above(self, site: Site, tier: Tier) -> Site:
@@ -78,7 +78,7 @@ class Directory:
 
     def buildings(self, address: Address, community: str | None) -> list[Site]:
         """Return the buildings with the estate and number of an address, in a community or in all."""
-        return self._by_name.get((community or "", f"{estate_key(address.estate)} {address.number}"), [])
+        return self._by_name.get((community or "", f"{make_estate_key(address.estate)} {address.number}"), [])
 
     def numbered(self, number: str, community: str | None) -> list[Site]:
         """Return the buildings of any estate that have a number."""
@@ -151,8 +151,8 @@ class Directory:
 
 def _number_of(part: Site, whole: Site) -> str:
     """Return the number of a doorway or home on record, whose name may or may not repeat the whole's."""
-    name = plain(part.name_zh)
-    own = name.removeprefix(plain(whole.name_zh)).strip("-")
+    name = normalise_address(part.name_zh)
+    own = name.removeprefix(normalise_address(whole.name_zh)).strip("-")
     if part.tier == Tier.DOORWAY:
-        return addresses.doorway_of(own)
-    return addresses.flat_of(own) or addresses.flat_of(_BEFORE_THE_FLAT.sub("", name)) or name
+        return addresses.parse_doorway(own)
+    return addresses.parse_flat(own) or addresses.parse_flat(_BEFORE_THE_FLAT.sub("", name)) or name

@@ -5,11 +5,11 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from chassis.tables.addresses import (
-    LONGEST,
+    MAX_ADDRESS_CHARS,
     Address,
-    address_of,
-    estate_key,
-    joined,
+    join_address,
+    make_estate_key,
+    parse_address,
 )
 from chassis.tables.errors import Unreadable
 from chassis.yielding import iter_yielding
@@ -42,7 +42,7 @@ class _Wanted(NamedTuple):
 
     @property
     def estate(self) -> tuple[str | None, str]:
-        return self.community, estate_key(self.address.estate)
+        return self.community, make_estate_key(self.address.estate)
 
 
 class _Unplaced(Unreadable):
@@ -95,7 +95,7 @@ def _read(written: Written, areas: Areas, own: str | None, estates: Mapping[str,
     if meant := estates.get(address.estate):
         address = address._replace(estate=_printable(meant))
     if written.community:
-        named = [each.code for each in areas.names.communities(written.community[:LONGEST])]
+        named = [each.code for each in areas.names.communities(written.community[:MAX_ADDRESS_CHARS])]
         if not named:
             raise _Unplaced(COMMUNITY, "no_such_community")
     if own is not None and named and own not in named:
@@ -103,7 +103,7 @@ def _read(written: Written, areas: Areas, own: str | None, estates: Mapping[str,
     community = own or _only(named) or _only(list(areas.communities))
     if not written.grid:
         return _Wanted(address, community, None)
-    grids = areas.names.grids(written.grid[:LONGEST], community=community)
+    grids = areas.names.grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
     if len(grids) != 1:
         is_open = community is None and bool(grids)
         raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
@@ -130,7 +130,7 @@ def _address(written: Written, areas: Areas) -> tuple[list[str], Address]:
     named, text = areas.split(_printable(*cells))
     if not text:
         raise Unreadable("required")
-    address = address_of(text)
+    address = parse_address(text)
     if home and estate and address.estate in {"", "平房"}:
         address = address._replace(estate=areas.split(_printable(estate))[1] + address.estate)
     return named, address
@@ -138,8 +138,8 @@ def _address(written: Written, areas: Areas) -> tuple[list[str], Address]:
 
 def _printable(*cells: str) -> str:
     """Join cells into a text that can name a place. Raises: Unreadable."""
-    text = joined(*cells)
-    if text and not is_words(text, LONGEST):
+    text = join_address(*cells)
+    if text and not is_words(text, MAX_ADDRESS_CHARS):
         raise Unreadable("length")
     return text
 
@@ -147,7 +147,7 @@ def _printable(*cells: str) -> str:
 def _is_whole(home: str) -> bool:
     """Return whether a cell names a building by its number, and a flat in it."""
     try:
-        return bool(address_of(joined(home)).number)
+        return bool(parse_address(join_address(home)).number)
     except Unreadable:
         return False
 

@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
-from chassis.tables.addresses import estate_key
+from chassis.tables.addresses import make_estate_key
 from chassis.yielding import iter_yielding
 from contracts.registry.events import Tier
 from contracts.registry.views.people import GrownBuilding, NewPlaces
@@ -60,7 +60,7 @@ def preview(directory: Directory) -> NewPlaces | None:
 def _similar_estates(directory: Directory, new: set[str], homes: Counter[str]) -> dict[str, str]:
     """Return, by new building, a similar estate of its community that is on record or is larger."""
     estates = {
-        code: (directory.community_of(directory.sites[code]), estate_key(name))
+        code: (directory.community_of(directory.sites[code]), make_estate_key(name))
         for code, name in iter_yielding(directory.estates.items())
         if name and not name.endswith("平房")
     }

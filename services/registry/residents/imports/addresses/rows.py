@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.tables.cells import Cell
 from chassis.tables.reader import Line
-from chassis.tables.values import code_of
+from chassis.tables.values import normalise_code
 from chassis.yielding import YieldingList
 from contracts.registry.events import Tier
 from contracts.registry.views.people import ImportKind, UnitUse
@@ -64,7 +64,7 @@ def place_rows(
 ) -> Placed:
     """Find the home of each row that has an address and no code of a place; faults are recorded."""
     lines, columns = YieldingList(lines), _CODES[kind]
-    codes = {code_of(text) for line in lines if (text := _code_cell(line, columns))}
+    codes = {normalise_code(text) for line in lines if (text := _code_cell(line, columns))}
     known = repository.known_codes(connection, codes) if codes else set()
     found = ((line.number, _written(line, columns, known, has_addresses=not codes)) for line in lines)
     written = {row: each for row, each in found if each is not None}
@@ -105,7 +105,7 @@ def _written(
 ) -> Written | None:
     """Return the address of a row, or None if its code counts. A roster's own numbers are no such codes."""
     code = _code_cell(line, columns)
-    if code and code_of(code) in known:
+    if code and normalise_code(code) in known:
         return None
     written = Written._make(line.text(name) or "" for name in ADDRESS)
     if written.flat or written.home:
