@@ -1,14 +1,13 @@
 """Exports of cases to files."""
 
 from chassis.features import AfterChanges, Every, Feature, kept
-from services.intake.export import handlers, queries, repository
-from services.intake.export.runner import EXPORTS
+from services.intake.export import handlers, queries, repository, runner
 
 EXPORTS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     timers=(
-        AfterChanges("write_exports", EXPORTS.run_queued, seconds=1.0),
+        AfterChanges("write_exports", runner.EXPORTS.run_queued, seconds=1.0),
         Every("drop_expired_exports", repository.delete_expired, seconds=60.0),
     ),
     tables=(kept("case_export", "case_export_chunk", why="an export is deleted after a day"),),

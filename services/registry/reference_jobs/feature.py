@@ -1,14 +1,13 @@
 """Files of reference data, loaded in the background."""
 
 from chassis.features import AfterChanges, Every, Feature, kept
-from services.registry.reference_jobs import handlers, repository
-from services.registry.reference_jobs.runner import REFERENCE_JOBS
+from services.registry.reference_jobs import handlers, repository, runner
 
 REFERENCE_JOBS = Feature(
     commands=handlers.COMMANDS,
     queries=handlers.QUERIES,
     timers=(
-        AfterChanges("load_reference_files", REFERENCE_JOBS.run_queued, seconds=1.0, eager=True),
+        AfterChanges("load_reference_files", runner.REFERENCE_JOBS.run_queued, seconds=1.0, eager=True),
         Every("forget_old_reference_files", repository.delete_expired, seconds=3600.0),
     ),
     tables=(kept("reference_job"),),
