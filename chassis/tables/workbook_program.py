@@ -68,7 +68,7 @@ def _read_markup_sheets(content: bytes, max_rows: int, markup: str) -> str | She
                 if packed.getinfo("content.xml").file_size > MAX_UNPACKED_BYTES:
                     return "too_large"
                 content = packed.read("content.xml")
-        for sheet in runpy.run_path(str(_MARKUP))[f"{markup}_sheets"](content.decode()):
+        for sheet in runpy.run_path(str(_MARKUP))[f"parse_{markup}_sheets"](content.decode()):
             rows = _convert_rows(sheet.rows.items(), sheet.merged, max_rows)
             found.append((sheet.name, [(number, cells, number in sheet.hidden) for number, cells in rows]))
     except MemoryError:
@@ -108,7 +108,7 @@ def read_sheets(content: bytes, max_rows: int) -> str | Sheets:
 
 
 def _find_hidden_rows(content: bytes) -> list[set[int]]:
-    found: list[set[int]] = runpy.run_path(str(_HIDDEN_ROWS))["hidden_rows"](content)
+    found: list[set[int]] = runpy.run_path(str(_HIDDEN_ROWS))["find_hidden_rows"](content)
     return found
 
 
@@ -126,7 +126,7 @@ def _find_sparse_sheets(content: bytes) -> list[bytes | None]:
     with zipfile.ZipFile(io.BytesIO(content)) as packed:
         if "xl/workbook.xml" not in packed.namelist():
             return []
-        paths = runpy.run_path(str(_HIDDEN_ROWS))["xlsx_sheets"](packed)
+        paths = runpy.run_path(str(_HIDDEN_ROWS))["list_xlsx_sheets"](packed)
         return [xml if _is_sparse(xml) else None for xml in map(packed.read, paths)]
 
 

@@ -63,7 +63,7 @@ def _first_of_month(day: date, months_ago: int) -> date:
 
 
 def _working_days(begin: date, calendar: Calendar, direction: int) -> Iterator[date]:
-    return filter(calendar.works, (begin + days * DAY for days in count(0, direction)))
+    return filter(calendar.is_working_day, (begin + days * DAY for days in count(0, direction)))
 
 
 def _of(day: date) -> list[datetime]:

@@ -109,7 +109,7 @@ class ScriptedLink:
     def drop(self) -> None:
         self.did.append("drop")
 
-    def beat(self) -> None:
+    def send_heartbeat(self) -> None:
         self.beats += 1
 
 
@@ -156,7 +156,7 @@ class ConfirmingLink:
         self._due.popleft()()
         return True
 
-    def beat(self) -> None:
+    def send_heartbeat(self) -> None:
         self.beats += 1
 
     def drop(self) -> None:
@@ -215,7 +215,7 @@ class AnsweringLink:
         self._due.popleft()()
         return True
 
-    def beat(self) -> None:
+    def send_heartbeat(self) -> None:
         """Nobody listens."""
 
     def drop(self) -> None:

@@ -304,6 +304,6 @@ def test_heartbeats_end_quietly_where_the_link_is_gone() -> None:
     def gone() -> None:
         raise ConnectionResetError
 
-    link.beat = gone  # type: ignore[method-assign]
+    link.send_heartbeat = gone  # type: ignore[method-assign]
     over = Stopping([])
     module._send_heartbeats(link, over)  # type: ignore[arg-type]

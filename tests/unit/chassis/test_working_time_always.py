@@ -40,7 +40,7 @@ def test_the_same_days_are_worked_as_were_published(day: date) -> None:
 def test_working_days_are_counted_as_by_walking(first: date, length: int) -> None:
     walked = [first + timedelta(days=n) for n in range(length)]
     last = first + timedelta(days=length - 1)
-    assert count_working_days(first, last, CHINA) == sum(map(CHINA.works, walked))
+    assert count_working_days(first, last, CHINA) == sum(map(CHINA.is_working_day, walked))
 
 
 @given(start=MOMENTS, limit=LIMITS_IN_WORKING_DAYS, calendar=CALENDARS)
