@@ -3,6 +3,7 @@
 from chassis.features import Every, Feature, erased, kept
 from services.registry.accounts import (
     colleagues,
+    deletion,
     election_members,
     email_addresses,
     grids,
@@ -10,11 +11,19 @@ from services.registry.accounts import (
     invitations,
     provider_queries,
     queries,
+    second_factor,
     second_factor_queries,
     staff_handlers,
     staff_queries,
 )
 from services.registry.accounts.staffing import handlers as staffing_handlers
+from services.registry.hooks import (
+    DELETE_ROWS,
+    DELETE_UNREADABLE,
+    ENCRYPTED_TABLES,
+    END_ROLES,
+    EncryptedTable,
+)
 
 ACCOUNTS = Feature(
     commands=(*handlers.COMMANDS, *staff_handlers.COMMANDS),
@@ -40,5 +49,19 @@ ACCOUNTS = Feature(
         kept("account_entry", why="it is a part of the audit chain, which must not change"),
         kept("failed_sign_in", why="it has hashes of logins, only for as long as they limit attempts"),
         kept("identity", why="it links the accounts of staff to a sign-in provider; residents have none"),
+    ),
+    hooks=(
+        END_ROLES.attach(deletion.close_account),
+        DELETE_ROWS.attach(deletion.DELETE_MEMBER_LOGINS),
+        # With a secret that nobody knows, the password alone is not enough, and recovery codes still work.
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable(
+                "second_factor",
+                "account_id",
+                ("sealed", "offered"),
+                replacements={"sealed": second_factor.new_secret},
+            )
+        ),
+        DELETE_UNREADABLE.attach("UPDATE second_factor SET offered = NULL WHERE offered < :oldest"),
     ),
 )

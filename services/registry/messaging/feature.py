@@ -3,11 +3,19 @@
 from functools import partial
 
 from chassis.features import ONLY_IDS, Every, Feature, erased, kept
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
 from services.registry.messaging import contact_queries, preview, sender, trial
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import any_configured, configured
 from services.registry.messaging.delivery.startup import check_delivery_settings
 from services.registry.messaging.notices import handlers as notice_handlers
+
+_DELETE_UNSETTLED = """
+DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = ANY(:ids)
+"""
+_DELETE_TO_OLD_NUMBERS = """
+DELETE FROM delivery USING phone_change WHERE delivery_id = change_id AND person_id = ANY(:ids)
+"""
 
 
 def _declare_sender(name: str, channel: Channel, *, seconds: float) -> Every:
@@ -40,5 +48,17 @@ MESSAGING = Feature(
         Every("forget_old_deliveries", sender.forget_old, seconds=3600.0),
     ),
     tables=(erased("contact", "delivery"), kept("reach", why=ONLY_IDS)),
+    hooks=(
+        DELETE_ROWS.attach(
+            "DELETE FROM contact WHERE account_id = ANY(:ids)", _DELETE_UNSETTLED, _DELETE_TO_OLD_NUMBERS
+        ),
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable("contact", "contact_id", ("sealed",)),
+            EncryptedTable("delivery", "delivery_id", ("sealed",)),
+        ),
+        DELETE_UNREADABLE.attach(
+            "DELETE FROM contact WHERE sealed < :oldest", "DELETE FROM delivery WHERE sealed < :oldest"
+        ),
+    ),
     startup_checks=(check_delivery_settings,),
 )

@@ -12,16 +12,13 @@ from chassis.crypto.period_keys import UNREADABLE_AFTER
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.erasure import DeletedPerson, Wording
-from services.registry.care.canvasses.repository import Targets
-from services.registry.care.rounds.watch_events import report_deletion
 from services.registry.deleted_persons import Deletion, record_deletion
+from services.registry.hooks import ERASE_MENTIONS
 from services.registry.privacy.erasures import PersonsToErase
-from services.registry.residents.imports.excerpts import erase_mentions
 from services.registry.residents.people import reads
 from services.registry.residents.people.caller_repository import Callers, callers_with
 from services.registry.residents.people.repository import PersonStore, corrections_of
 from services.registry.residents.people.settings import person_settings
-from services.registry.updates.repository import updates_naming
 
 log = structlog.get_logger()
 
@@ -63,11 +60,9 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
         wording=wording,
     )
     uow.store(PersonsToErase).put(person_id, to_erase)
-    report_deletion(person_id, uow)
-    uow.store(Targets).erase_door_notes(person_id)
-    erase_mentions(uow.connection, (*wording.passages, *wording.numbers))
-    updates = updates_naming(uow.connection, person_id, names=wording.passages, numbers=wording.numbers)
-    record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers, updates=updates), uow)
+    for erase_mentions in ERASE_MENTIONS.collect():
+        erase_mentions(to_erase, uow)
+    record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers), uow)
     uow.after_commit(lambda: log.info("person.deleted"))
 
 

@@ -1,7 +1,13 @@
 """Requests about one's own data, the deletion of persons, and key rotation."""
 
 from chassis.features import Every, Feature, erased, impersonal, kept
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
 from services.registry.privacy import deletion, erasures, handlers, key_rotation, own_data, queries
+
+# Nobody could answer a request that was left open.
+_CLOSE_REQUESTS = """
+UPDATE data_request SET state = 'done' WHERE person_id = ANY(:ids) AND state IN ('open', 'checked')
+"""
 
 PRIVACY = Feature(
     commands=handlers.COMMANDS,
@@ -14,5 +20,20 @@ PRIVACY = Feature(
         erased("data_request"),
         kept("person_deletion", "person_to_erase"),
         impersonal("recorded_erasure"),
+    ),
+    hooks=(
+        DELETE_ROWS.attach(
+            _CLOSE_REQUESTS,
+            "UPDATE data_request SET text = NULL, answer = NULL WHERE person_id = ANY(:ids)",
+        ),
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable("data_request", "request_id", ("text", "answer")),
+            EncryptedTable("person_to_erase", "person_id", ("wording",)),
+        ),
+        DELETE_UNREADABLE.attach(
+            "UPDATE data_request SET text = NULL WHERE text < :oldest",
+            "UPDATE data_request SET answer = NULL WHERE answer < :oldest",
+            "UPDATE person_to_erase SET wording = NULL WHERE wording < :oldest",
+        ),
     ),
 )

@@ -1,11 +1,24 @@
 """Updates to the register that staff hand in."""
 
 from chassis.features import Every, Feature, erased
-from services.registry.updates import handlers, queries
+from services.registry.hooks import (
+    DELETE_ROWS,
+    DELETE_UNREADABLE,
+    ENCRYPTED_TABLES,
+    ERASE_MENTIONS,
+    EncryptedTable,
+)
+from services.registry.updates import deletion, handlers, queries
 
 UPDATES = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     timers=(Every("remind_of_updates", handlers.remind_of_overdue, seconds=600.0),),
     tables=(erased("register_update"),),
+    hooks=(
+        ERASE_MENTIONS.attach(deletion.delete_updates_about),
+        DELETE_ROWS.attach("DELETE FROM register_update WHERE person_id = ANY(:ids)"),
+        ENCRYPTED_TABLES.attach(EncryptedTable("register_update", "update_id", ("content",))),
+        DELETE_UNREADABLE.attach("DELETE FROM register_update WHERE content < :oldest"),
+    ),
 )

@@ -15,6 +15,7 @@ from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.people import CallerFound, PersonRevealed, Relation, Revealable
 from contracts.vocabulary import Point, Role
+from services.registry.hooks import ENCRYPTED_TABLES
 from services.registry.places import locating
 from services.registry.privacy import key_rotation
 from services.registry.privacy.key_rotation import reseal
@@ -236,11 +237,11 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
 
 
 def test_every_encrypted_column_is_sealed_again_since_its_key_is_destroyed(estate: Database) -> None:
-    """A new table with personal data belongs into `services.registry.privacy.key_rotation`."""
+    """A feature attaches each of its encrypted tables to `ENCRYPTED_TABLES`."""
     columns = "SELECT table_name, column_name FROM information_schema.columns WHERE data_type = 'bytea'"
     own = f"{columns} AND table_schema = 'public' AND table_name !~ '^(inbox|outbox|command|message)'"
     found = {(table, column) for table, column in rows(estate, own)}
-    resealed = {(each.table, column) for each in key_rotation._TABLES for column in each.columns}
+    resealed = {(each.name, column) for each in ENCRYPTED_TABLES.collect() for column in each.columns}
     persons = {("person", column) for column in (*SEALED, "facts")}
     hashes = {(table, column) for table, column in found if re.search("hash|index$", column)}
     # Encrypted for registry as a recipient, and deleted after a day.

@@ -2,9 +2,18 @@
 
 from chassis.features import Feature, kept
 from services.registry.care.agreements import handlers, queries
+from services.registry.deleted_persons import NOBODY
+from services.registry.hooks import ENCRYPTED_TABLES, EncryptedTable
 
 AGREEMENTS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     tables=(kept("agreement"),),
+    hooks=(
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable(
+                "agreement", "agreement_id", ("contact",), replacements={"contact": lambda: NOBODY}
+            )
+        ),
+    ),
 )

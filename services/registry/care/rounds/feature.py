@@ -2,10 +2,52 @@
 
 from chassis.features import Every, Feature, erased, impersonal
 from services.registry.care.rounds import cards, cover, directory, handlers, queries
+from services.registry.deleted_persons import NOBODY
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
+
+# These delete what was written about a home while the person lived there, unless it names somebody.
+_DELETE_HOME_ENTRIES = """
+DELETE FROM diary_entry e USING residence r
+WHERE r.person_id = ANY(:ids) AND r.household = e.household AND e.person_id IS NULL
+AND r.valid_from <= e.at::date AND (r.valid_to IS NULL OR e.at::date <= r.valid_to)
+"""
+_DELETE_HOME_COMMITMENTS = """
+DELETE FROM commitment c USING residence r
+WHERE r.person_id = ANY(:ids) AND r.household = c.household AND c.person_id IS NULL
+AND r.valid_from <= c.made_at::date AND (r.valid_to IS NULL OR c.made_at::date <= r.valid_to)
+"""
+# The promises of an agreement stay, with their texts replaced.
+_DELETE_UNREADABLE_COMMITMENTS = """
+DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND agreement_id IS NULL
+"""
 
 ROUNDS = Feature(
     commands=(*cover.COMMANDS, *handlers.COMMANDS),
     queries=(*directory.QUERIES, *queries.QUERIES, *cards.QUERIES),
     timers=(Every("forget_left_homes", handlers.forget_left_homes, seconds=3600.0),),
     tables=(erased("commitment", "diary_entry", "diary_version"), impersonal("service_card")),
+    hooks=(
+        DELETE_ROWS.attach(
+            _DELETE_HOME_ENTRIES,
+            _DELETE_HOME_COMMITMENTS,
+            "DELETE FROM diary_entry WHERE person_id = ANY(:ids)",
+            "DELETE FROM diary_version WHERE person_id = ANY(:ids)",
+            "DELETE FROM commitment WHERE person_id = ANY(:ids)",
+        ),
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable(
+                "commitment",
+                "commitment_id",
+                ("about", "reason", "errand", "watch"),
+                replacements={"about": lambda: NOBODY, "reason": lambda: NOBODY},
+            ),
+            EncryptedTable("diary_entry", "entry_id", ("heard", "promise", "withdrawal_reason")),
+            EncryptedTable("diary_version", "version_id", ("heard", "promise")),
+        ),
+        DELETE_UNREADABLE.attach(
+            _DELETE_UNREADABLE_COMMITMENTS,
+            "DELETE FROM diary_entry WHERE least(heard, promise, withdrawal_reason) < :oldest",
+            "DELETE FROM diary_version WHERE least(heard, promise) < :oldest",
+        ),
+    ),
 )

@@ -1,7 +1,9 @@
 """Neighbour watches, which are stored as commitments of the rounds."""
 
 from chassis.features import AfterChanges, Feature, WhenDue
+from services.registry.care.rounds.watch_events import report_deletion
 from services.registry.care.watches import handlers, queries
+from services.registry.hooks import ERASE_MENTIONS
 
 WATCHES = Feature(
     commands=handlers.COMMANDS,
@@ -12,4 +14,5 @@ WATCHES = Feature(
             "update_watches", handlers.apply_deaths_and_moves, seconds=5.0, eager=True, max_interval_s=60.0
         ),
     ),
+    hooks=(ERASE_MENTIONS.attach(lambda person, uow: report_deletion(person.person_id, uow)),),
 )

@@ -1,6 +1,7 @@
 """Announcements to the residents of some places."""
 
 from chassis.features import Feature, erased, impersonal, kept
+from services.registry.hooks import DELETE_ROWS
 from services.registry.messaging.announcements import handlers, incidents, queries
 
 ANNOUNCEMENTS = Feature(
@@ -8,4 +9,5 @@ ANNOUNCEMENTS = Feature(
     queries=queries.QUERIES,
     events=(*handlers.EVENTS, *incidents.EVENTS),
     tables=(erased("announced_to"), kept("announcement"), impersonal("text_allowance")),
+    hooks=(DELETE_ROWS.attach("DELETE FROM announced_to WHERE person_id = ANY(:ids)"),),
 )

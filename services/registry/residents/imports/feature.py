@@ -1,7 +1,16 @@
 """Imports of residents and owners from files."""
 
+from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import AfterChanges, Every, Feature, erased, impersonal
-from services.registry.residents.imports import background, handlers, job_repository, runner, sample
+from contracts.intake.erasure import DeletedPerson, Wording
+from services.registry.hooks import ERASE_MENTIONS
+from services.registry.residents.imports import background, excerpts, handlers, job_repository, runner, sample
+
+
+def _erase_excerpts(person: DeletedPerson, uow: UnitOfWork) -> None:
+    wording = person.wording or Wording()
+    excerpts.erase_mentions(uow.connection, (*wording.passages, *wording.numbers))
+
 
 IMPORTS = Feature(
     commands=(*handlers.COMMANDS, *background.COMMANDS),
@@ -11,4 +20,5 @@ IMPORTS = Feature(
         Every("forget_old_imports", job_repository.delete_expired, seconds=60.0),
     ),
     tables=(erased("import_job"), impersonal("column_mapping", "import_progress")),
+    hooks=(ERASE_MENTIONS.attach(_erase_excerpts),),
 )

@@ -1,6 +1,7 @@
 """The register of persons and their homes, and noted callers."""
 
 from chassis.features import Every, Feature, erased, impersonal, kept
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
 from services.registry.residents.people import (
     caller_handlers,
     case_persons,
@@ -28,6 +29,27 @@ PEOPLE = Feature(
         kept("caller_reveal", "reveal"),
         kept("account_review", why="it queues the ids of accounts to update, and empties within seconds"),
         impersonal("account_revision"),
+    ),
+    hooks=(
+        DELETE_ROWS.attach(
+            "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",
+            "DELETE FROM person_correction WHERE person_id = ANY(:ids)",
+            "DELETE FROM phone_change WHERE person_id = ANY(:ids)",
+            "DELETE FROM sign_out WHERE person_id = ANY(:ids)",
+            "DELETE FROM residence WHERE person_id = ANY(:ids)",
+            "DELETE FROM person WHERE person_id = ANY(:ids)",
+        ),
+        # Persons also have hashes of their numbers, so key rotation saves them through their store.
+        ENCRYPTED_TABLES.attach(
+            EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
+            EncryptedTable("person_correction", "correction_id", ("earlier",)),
+            EncryptedTable("phone_change", "change_id", ("old_number",)),
+        ),
+        DELETE_UNREADABLE.attach(
+            "DELETE FROM person_correction WHERE earlier < :oldest",
+            "UPDATE person SET facts = NULL WHERE facts < :oldest AND name >= :oldest",
+            "UPDATE phone_change SET old_number = NULL WHERE old_number < :oldest",
+        ),
     ),
     startup_checks=(person_settings,),
 )

@@ -1,0 +1,40 @@
+"""The hooks to which registry's features attach what they do when a person is deleted or a key changes."""
+
+from collections.abc import Callable, Mapping
+from uuid import UUID
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.features import Hook
+from contracts.intake.erasure import DeletedPerson
+
+_SERVICE = "services.registry.service"
+
+
+class EncryptedTable(msgspec.Struct, frozen=True):
+    """A table's name, its primary key and its encrypted columns.
+
+    For rows that must stay when their key was destroyed, `replacements` makes a new text for each column.
+    """
+
+    name: str
+    key: str
+    columns: tuple[str, ...]
+    replacements: Mapping[str, Callable[[], str]] = {}
+
+
+# A deletion runs these three in turn, in one transaction.
+# 1. Functions that have to decrypt data. They are left out if an arrival is undone or the key was destroyed.
+ERASE_MENTIONS = Hook[Callable[[DeletedPerson, UnitOfWork], None]](_SERVICE)
+# 2. Functions that end what the person with this id holds, such as a post. They must not decrypt anything.
+END_ROLES = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
+# 3. Statements, which run once the stores have written their changes. `:ids` are the deleted persons, and
+#    `:callers` those who were noted under the same names and phone numbers.
+DELETE_ROWS = Hook[str](_SERVICE)
+
+# Tables to encrypt again when the key changes.
+ENCRYPTED_TABLES = Hook[EncryptedTable](_SERVICE)
+# Statements that remove from a restored backup what a destroyed key has encrypted. An encrypted value begins
+# with the period of its key, so such values sort before `:oldest`.
+DELETE_UNREADABLE = Hook[str](_SERVICE)
