@@ -8,17 +8,9 @@ from chassis.processing.queries import answer_system
 from contracts.dispatch.queries import EraseInOrders, FindFilesInOrders
 from contracts.intake.erasure import FilesInOrders, ResultFile
 from contracts.intake.views.erasure import Mark
-from services.blackout import TextTable, black_out_case
+from services.blackout import black_out_case
+from services.dispatch.hooks import CASE_TEXTS
 
-_OF_ORDERS = "order_id IN (SELECT id FROM work_order WHERE case_id = :case_id)"
-_TABLES = (
-    TextTable("work_order", "id", ("denied_text", "ending", "parties", "plan")),
-    TextTable("work_order_result", "id", ("text", "contact"), _OF_ORDERS),
-    TextTable("work_order_statement", "id", ("text", "legal_basis"), _OF_ORDERS),
-    TextTable("work_order_timeline", "position", ("detail",), _OF_ORDERS),
-    TextTable("work_order_note", "note_id", ("text",)),
-    TextTable("supervision", "case_id", ("text", "entries")),
-)
 _ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")
 _RESULT_FILES = sa.text("""
     SELECT DISTINCT file.media_id, work_order.case_id
@@ -33,7 +25,7 @@ def erase_in_orders(database: Database, context: Context, query: EraseInOrders) 
     """Black out the texts of a case's orders, and return their marks."""
     with database.writing(context) as uow:
         return black_out_case(
-            uow.connection, _TABLES, query.case_id, wording=query.wording, marks=query.marks
+            uow.connection, CASE_TEXTS.collect(), query.case_id, wording=query.wording, marks=query.marks
         )
 
 

@@ -2,7 +2,9 @@
 
 from chassis.data.engine import Database
 from chassis.features import ONLY_IDS, Every, Feature, ReplyQueues, WhenDue, erased, impersonal, kept
+from services.blackout import TextTable
 from services.dispatch import metrics
+from services.dispatch.hooks import CASE_TEXTS
 from services.dispatch.responsibility import queries as responsibility_queries
 from services.dispatch.work_order import (
     deadline_queries,
@@ -15,6 +17,7 @@ from services.dispatch.work_order import (
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
+_OF_ORDERS = "order_id IN (SELECT id FROM work_order WHERE case_id = :case_id)"
 REPLIES = ReplyProcessor("dispatch")
 
 
@@ -34,6 +37,7 @@ WORK_ORDERS = Feature(
         WhenDue("watch_the_clock", timer_handlers.run_all_due),
     ),
     reply_queues=(
+        # A small window keeps a department that sends very many messages from holding up the others.
         ReplyQueues(
             name="departments",
             run=REPLIES.process,
@@ -46,5 +50,13 @@ WORK_ORDERS = Feature(
         erased("work_order", "work_order_result", "work_order_statement", "work_order_timeline"),
         kept("work_order_case", why=ONLY_IDS),
         impersonal("deadline", "due", "refused_reply", "work_order_part", "work_order_told"),
+    ),
+    hooks=(
+        CASE_TEXTS.attach(
+            TextTable("work_order", "id", ("denied_text", "ending", "parties", "plan")),
+            TextTable("work_order_result", "id", ("text", "contact"), _OF_ORDERS),
+            TextTable("work_order_statement", "id", ("text", "legal_basis"), _OF_ORDERS),
+            TextTable("work_order_timeline", "position", ("detail",), _OF_ORDERS),
+        ),
     ),
 )

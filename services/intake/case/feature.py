@@ -2,6 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.features import ONLY_IDS, Every, Feature, WhenDue, erased, impersonal, kept
+from services.blackout import TextTable
 from services.intake import metrics
 from services.intake.case import (
     danger_handlers,
@@ -12,6 +13,7 @@ from services.intake.case import (
     timers,
 )
 from services.intake.case.lists import own_reports, workload
+from services.intake.hooks import CASE_TEXTS
 
 OPEN_CASES = metrics.OpenCases()
 
@@ -44,5 +46,13 @@ CASES = Feature(
         erased("cases", "case_timeline", "case_words"),
         kept("case_supporter", why=ONLY_IDS),
         impersonal("case_number", "case_salt", "case_seal", "case_wait", "summed_week", "used_photo"),
+    ),
+    hooks=(
+        CASE_TEXTS.attach(
+            TextTable(
+                "cases", "case_id", ("text", "address", "question", "answer", "additions", "redaction")
+            ),
+            TextTable("case_timeline", "position", ("detail",)),
+        ),
     ),
 )

@@ -14,32 +14,18 @@ from chassis.processing.queries import answer_system
 from contracts.intake.erasure import ErasedInCase, Wording
 from contracts.intake.erasure_queries import EraseInCase, FinishErasure, ListQueuedErasures, RepeatErasure
 from contracts.intake.views.erasure import ErasureCause, ErasureRecord, ErasureState, Mark
-from services.blackout import TextTable, black_out_case
+from services.blackout import black_out_case
 from services.intake.case.case import Case
 from services.intake.case.erasures import Erasure, ErasureStore
 from services.intake.case.repository import CaseStore
 from services.intake.erasure import seals
+from services.intake.hooks import CASE_TEXTS, DELETE_HASHES
 
-_TABLES = (
-    TextTable("cases", "case_id", ("text", "address", "question", "answer", "additions", "redaction")),
-    TextTable("shared_result", "cycle", ("text",), "main_id = :case_id"),
-    TextTable("incident_log", "position", ("text",), "incident_id = :case_id"),
-    TextTable("incident", "incident_id", ("title", "latest"), "incident_id = :case_id"),
-    TextTable("case_timeline", "position", ("detail",)),
-    TextTable("case_note", "note_id", ("text",)),
-)
 _QUEUED = sa.text("SELECT erasure_id FROM case_erasure WHERE state = 'queued' ORDER BY at DESC LIMIT 100")
 _DROP = sa.text("DELETE FROM case_erasure WHERE erasure_id = :erasure_id AND state = 'queued'")
 # Erasures are rare, so the next statements scan their tables: every report would pay for an index.
 _ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")
 _IS_HELD = sa.text("SELECT EXISTS (SELECT FROM cases WHERE documents @> CAST(:file AS jsonb))")
-# These hashes of the words have no salt, so an erased number could be found by trying all.
-_DROP_HASHES = (
-    sa.text("DELETE FROM ticket_danger WHERE case_id = CAST(:case_id AS uuid)"),
-    sa.text(
-        "UPDATE command_log SET fingerprint = '' WHERE position(convert_to(:case_id, 'UTF8') IN reply) > 0"
-    ),
-)
 
 
 def queued(database: Database, _context: Context, _query: ListQueuedErasures) -> tuple[UUID, ...]:
@@ -92,8 +78,8 @@ def finish(database: Database, context: Context, query: FinishErasure) -> None:
             return
         if record.media_id is None:
             uow.connection.execute(_ALLOW_SCAN)
-            for statement in _DROP_HASHES:
-                uow.connection.execute(statement, {"case_id": str(record.case_id)})
+            for statement in DELETE_HASHES.collect():
+                uow.connection.execute(sa.text(statement), {"case_id": str(record.case_id)})
         uow.store(ErasureStore).put(
             record.erasure_id, replace(erasure, state=ErasureState.DONE, wording=None)
         )
@@ -104,7 +90,9 @@ def _erase(erasure: Erasure, marks: Sequence[Mark], uow: UnitOfWork) -> tuple[Ma
     before = store.get(case_id)
     assert before is not None, "no case is ever deleted"
     sealed = seals.documents_of(connection, before)
-    found = black_out_case(connection, _TABLES, case_id, wording=erasure.wording or Wording(), marks=marks)
+    found = black_out_case(
+        connection, CASE_TEXTS.collect(), case_id, wording=erasure.wording or Wording(), marks=marks
+    )
     after = _without_file(CaseStore.find(connection, [case_id])[case_id], erasure.media_id)
     # The store rewrites the search index.
     store.put(case_id, after)

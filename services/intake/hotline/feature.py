@@ -1,7 +1,8 @@
 """Questions answered on the spot, the city's tickets and historical cases."""
 
 from chassis.features import NAMES_STAFF, Feature, erased, impersonal, kept
-from services.intake.hotline import columns, dangers, history, progress, questions, tickets
+from services.intake.hooks import DELETE_HASHES, ERASE_MENTIONS
+from services.intake.hotline import columns, dangers, deletion, history, progress, questions, tickets
 
 HOTLINE = Feature(
     commands=(
@@ -23,5 +24,9 @@ HOTLINE = Feature(
         erased("answered_question", "historical_case", "ticket_danger"),
         kept("history_import", why=NAMES_STAFF),
         impersonal("city_ticket", "column_mapping"),
+    ),
+    hooks=(
+        ERASE_MENTIONS.attach(deletion.erase_in_questions, deletion.erase_in_history),
+        DELETE_HASHES.attach("DELETE FROM ticket_danger WHERE case_id = CAST(:case_id AS uuid)"),
     ),
 )

@@ -1,6 +1,8 @@
 """Incidents, and the answers to the reports that were merged."""
 
 from chassis.features import AfterChanges, Feature, WhenDue, erased, kept
+from services.blackout import TextTable
+from services.intake.hooks import CASE_TEXTS
 from services.intake.incident.answers import handlers as answer_handlers
 from services.intake.incident.joining import handlers as joining_handlers
 from services.intake.incident.overview import handlers as overview_handlers
@@ -28,4 +30,11 @@ INCIDENTS = Feature(
         AfterChanges("ask_households", answer_handlers.tick, seconds=3.0),
     ),
     tables=(erased("incident", "incident_log", "shared_result"), kept("merged_answer")),
+    hooks=(
+        CASE_TEXTS.attach(
+            TextTable("shared_result", "cycle", ("text",), "main_id = :case_id"),
+            TextTable("incident_log", "position", ("text",), "incident_id = :case_id"),
+            TextTable("incident", "incident_id", ("title", "latest"), "incident_id = :case_id"),
+        ),
+    ),
 )

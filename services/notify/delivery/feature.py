@@ -2,6 +2,7 @@
 
 from chassis.features import ONLY_IDS, Every, Feature, erased, kept
 from services.notify.delivery import handlers, preferences
+from services.notify.hooks import DELETE_ROWS
 
 DELIVERY = Feature(
     commands=preferences.COMMANDS,
@@ -9,4 +10,10 @@ DELIVERY = Feature(
     events=handlers.EVENTS,
     timers=(Every("hand_over_deliveries", handlers.hand_over, seconds=2.0),),
     tables=(erased("planned_delivery", "preference"), kept("reach", why=ONLY_IDS)),
+    hooks=(
+        DELETE_ROWS.attach(
+            "DELETE FROM planned_delivery WHERE person = ANY(:ids)",
+            "DELETE FROM preference WHERE person = ANY(:ids)",
+        ),
+    ),
 )

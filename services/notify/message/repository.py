@@ -16,6 +16,7 @@ from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
 from contracts.envelope import uuid7
+from services.notify.hooks import DELETE_ROWS
 from services.notify.message.followers import CaseFollowers
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
@@ -91,11 +92,6 @@ _PAGE = (
 _UNREAD, _BELOW = " AND read_at IS NULL", " AND (at, position) < (:at, :position)"
 _NO_EARLIER_SECRET = f" AND ({CONFIDENTIAL_SINCE} <= :unconfirmed_since) IS NOT true"
 _COUNT_UNREAD = "SELECT count(*) FROM message WHERE person = :person AND read_at IS NULL{about}"
-_FORGET = sa.text("""
-WITH planned AS (DELETE FROM planned_delivery WHERE person = ANY(:people)),
-    chosen AS (DELETE FROM preference WHERE person = ANY(:people))
-DELETE FROM message WHERE person = ANY(:people)
-""")
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a
 # channel reaches have planned deliveries: for the others a batch costs no statement more.
 _TELL = """
@@ -175,7 +171,8 @@ class DeletedPeople(Journal[UUID]):
 
     def write_many(self, rows: list[UUID]) -> None:
         """Delete these people's messages (even unsaved ones), deliveries and preferences."""
-        self.connection.execute(_FORGET, {"people": rows})
+        for statement in DELETE_ROWS.collect():
+            self.connection.execute(sa.text(statement), {"ids": rows})
 
 
 class FollowerStore(TableStore[UUID, CaseFollowers], table=circles, lock="UPDATE", upsert=True):

@@ -1,0 +1,33 @@
+"""Decides which names and numbers of a deleted person are looked for in texts."""
+
+import re
+from uuid import UUID
+
+from chassis.masking import find_numbers
+from contracts.intake.erasure import DeletedPerson, Wording
+
+# A shorter name, such as 文明, is often an ordinary word.
+_MIN_DISTINCT_NAME_CHARS = 3
+# A term in more reports of other people than this is a common word or an office's number. Without the limit,
+# staff could erase any word by registering and deleting somebody of that name.
+MAX_MENTIONS = 20
+_INTRODUCED = re.compile(
+    r"(?:我叫(?![了过他她你人来])|(?:来电人|反映人|联系人)[:：]\s*)([一-鿿]{2,4})(?![一-鿿])"
+)
+
+
+def list_accounts(person: DeletedPerson) -> list[UUID]:
+    """Return the person's id, and the ids under which they were noted as a caller."""
+    return [person.person_id, *person.callers]
+
+
+def add_stated_wording(known: Wording, said: str) -> Wording:
+    """Add the numbers in somebody's own words, and the name by which they introduce themselves."""
+    return Wording(
+        passages=(*known.passages, *_INTRODUCED.findall(said)), numbers=(*known.numbers, *find_numbers(said))
+    )
+
+
+def list_distinct_names(person: DeletedPerson, known: Wording) -> list[str]:
+    """Return the names that are looked for in other people's words. Nobody has checked a guest's."""
+    return [each for each in known.passages if person.community and len(each) >= _MIN_DISTINCT_NAME_CHARS]

@@ -1,0 +1,18 @@
+"""The hooks to which intake's features attach what they do when a person is deleted or words are erased."""
+
+from collections.abc import Callable
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.features import Hook
+from contracts.intake.erasure import DeletedPerson
+from services.blackout import TextTable
+
+_SERVICE = "services.intake.service"
+
+# Functions that erase a deleted person from texts that belong to no case. They may be called repeatedly.
+ERASE_MENTIONS = Hook[Callable[[DeletedPerson, UnitOfWork], None]](_SERVICE)
+# Tables with texts about a case, which are blacked out together with its report.
+CASE_TEXTS = Hook[TextTable](_SERVICE)
+# Statements that delete unsalted hashes of the words of the case `:case_id` (as text) after an erasure.
+# Otherwise an erased number could be found by hashing all numbers.
+DELETE_HASHES = Hook[str](_SERVICE)

@@ -1,0 +1,57 @@
+"""Blacks out a deleted person's names and numbers in answered questions and historical cases."""
+
+import msgspec
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.data import bulk
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.intake.erasure import DeletedPerson, Wording
+from contracts.intake.views.hotline import HistoricalCase
+from services.blackout import blacked_out
+from services.intake.case.search.terms import keys_of, normalise
+from services.intake.deleted_persons import (
+    MAX_MENTIONS,
+    add_stated_wording,
+    list_accounts,
+    list_distinct_names,
+)
+from services.intake.hotline import history
+from services.intake.hotline.questions import Questions
+
+_QUESTIONS = """
+WHERE caller = ANY(%(accounts)s::uuid[]) OR replace(words, ' ', '') LIKE ANY(%(patterns)s::text[])
+ORDER BY question_id FOR UPDATE
+"""
+_HISTORICAL = sa.text(f"""
+SELECT key, {", ".join(HistoricalCase.__struct_fields__)} FROM historical_case
+WHERE keys @> CAST(:keys AS text[]) AND (community IS NULL OR community = :community) AND NOT confidential
+ORDER BY key LIMIT :limit FOR UPDATE
+""")  # noqa: S608 - constants
+
+
+def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
+    """Black out the person's own questions, and those that contain one of their numbers."""
+    known = person.wording or Wording()
+    store, accounts = uow.store(Questions), list_accounts(person)
+    patterns = [f"%{each.lower()}%" for each in known.numbers]
+    for each in store.lock_where(_QUESTIONS, {"accounts": accounts, "patterns": patterns}):
+        wording = add_stated_wording(known, each.text) if each.caller in accounts else known
+        text, answer = blacked_out(each.text, wording), blacked_out(each.answer, wording)
+        store.put(
+            each.question_id, replace(each, text=text, answer=answer, words=normalise(f"{text} {answer}"))
+        )
+
+
+def erase_in_history(person: DeletedPerson, uow: UnitOfWork) -> None:
+    """Black out names in historical cases, whose numbers the import has masked."""
+    connection, known = uow.connection, person.wording or Wording()
+    for name in list_distinct_names(person, known):
+        params = {"keys": keys_of(normalise(name)), "community": person.community, "limit": MAX_MENTIONS + 1}
+        rows = []
+        for row in connection.execute(_HISTORICAL, params).mappings().all():
+            texts = {each: blacked_out(row[each], known) for each in ("text", "address", "result")}
+            case = msgspec.convert({each: row[each] for each in row if each != "key"} | texts, HistoricalCase)
+            rows.append(history.row_of(case) | {"key": row["key"]})
+        if 0 < len(rows) <= MAX_MENTIONS:
+            bulk.update(connection, history.history, rows, key=("key",))
