@@ -13,7 +13,8 @@ from services.registry.deleted_persons import NOBODY
 # Members of election committees are the only residents who have a password.
 DELETE_MEMBER_LOGINS = """
 WITH gone AS (DELETE FROM credential WHERE account_id = ANY(:ids) AND of_member RETURNING account_id),
-factors AS (DELETE FROM second_factor WHERE account_id IN (SELECT account_id FROM gone))
+factors AS (DELETE FROM second_factor WHERE account_id IN (SELECT account_id FROM gone)),
+codes AS (DELETE FROM recovery_code WHERE account_id IN (SELECT account_id FROM gone))
 DELETE FROM invitation WHERE account_id IN (SELECT account_id FROM gone)
 """
 
