@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 import msgspec
 import pytest
 
+from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.local_time import local_day
@@ -16,10 +17,12 @@ from chassis.refusal import Forbidden
 from contracts.dispatch import steering
 from contracts.dispatch.commands import RecallOrder, RedirectOrder
 from contracts.dispatch.events import WorkOrderSupervisionDue
-from contracts.dispatch.queries import GetOrder, ListOrders
+from contracts.dispatch.queries import EraseInOrders, GetOrder, ListOrders
 from contracts.dispatch.views import OrderView
+from contracts.intake.erasure import Wording
 from contracts.intake.events import CaseUrged
 from contracts.registry.events import DepartmentDefined
+from services.dispatch.erasure import erase_in_orders
 from services.dispatch.steering import reminders
 from services.dispatch.steering.queries import _CREWS, duty_phones, order_notes
 from services.dispatch.work_order import queries
@@ -85,6 +88,14 @@ def test_an_urging_reaches_those_who_are_still_at_work_but_not_each_neighbours(d
     urge(database, "dispatcher", first_today=False)
     assert [each["role"] for each in heard(database, LEAD, "urged")] == ["reporter", "dispatcher"]
     assert [each["role"] for each in heard(database, CO_HANDLER, "urged")] == ["reporter"]
+
+
+def test_an_erasure_reaches_the_answer_to_an_urging(database: Database) -> None:
+    urge(database, "dispatcher", first_today=True)
+    do(database, steering.ReportProgress, officer(), text="已联系欧阳素琴")
+    erasing = EraseInOrders(case_id=CLASSIFIED.case_id, wording=Wording(passages=("欧阳素琴",)), marks=())
+    erase_in_orders(database, Context.for_system(), erasing)
+    assert seen(database, DISPATCHER).parts[0].progress == "已联系████"
 
 
 def test_each_department_answers_an_urging_for_itself_and_to_the_centre_alone(database: Database) -> None:
