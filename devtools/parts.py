@@ -46,7 +46,11 @@ _NAMESPACES = Requirement("root and iproute2", "unshare --mount --net ip link ad
 _TIMED = Part("timed", Size.ALL, (), exclusive=True)
 # Parts start in this order, those of larger runs first, so that short ones fill the gaps at the end.
 PARTS = (
-    Part("cases", Size.QUICK, ("integration/intake/*", "integration/dispatch/*", "integration/notify/*")),
+    Part(
+        "cases",
+        Size.QUICK,
+        ("integration/intake/*", "integration/dispatch/*", "integration/notify/*", "integration/features/*"),
+    ),
     Part("unit", Size.QUICK, ("unit/*",)),
     Part("component", Size.QUICK, ("component/*", "contract/*")),
     Part("loop", Size.QUICK, ("e2e/test_one_case_goes_round.py",)),

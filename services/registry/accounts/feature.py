@@ -45,10 +45,9 @@ ACCOUNTS = Feature(
         Every("follow_the_calendar", staff_handlers.publish_appointment_changes, seconds=60.0),
     ),
     tables=(
-        erased("account", "credential", "invitation", "recovery_code", "second_factor"),
+        erased("account", "credential", "identity", "invitation", "recovery_code", "second_factor"),
         kept("account_entry", why="it is a part of the audit chain, which must not change"),
         kept("failed_sign_in", why="it has hashes of logins, only for as long as they limit attempts"),
-        kept("identity", why="it links the accounts of staff to a sign-in provider; residents have none"),
     ),
     hooks=(
         END_ROLES.attach(deletion.close_account),

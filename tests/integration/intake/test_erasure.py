@@ -47,7 +47,9 @@ from tests.integration.intake.district import (
 )
 from tests.integration.intake.test_intake_corrections import change, take, view
 from tests.integration.intake.test_intake_hotline import HOTLINE, OPERATOR, PAST, a_ticket
+from tests.support.features import find_missed_tables
 from tests.support.patience import patient_database
+from tests.support.statements import noted_statements
 
 NAME, PHONE = "欧阳素琴", "13912345678"
 TEXT = f"{NAME}家门口的楼道灯坏了，电话139 1234 5678。"
@@ -302,3 +304,10 @@ def test_an_interrupted_erasure_is_finished_and_a_restore_repeats_it(intake, ser
     assert (view(intake, case), services.read(ListErasures(case_id=case.case_id))) == erased
     assert (tables_with(intake, NAME), services.files) == (set(), {PHOTO.media_id})
     assert NAME not in (tmp_path / "keys.json").read_text("utf-8")
+
+
+def test_a_deletion_reaches_every_table_that_is_declared_as_erased(intake, services):
+    take(intake, a_withdrawal(reported(intake, text=TEXT)), RESIDENT)
+    with noted_statements() as statements:
+        services.delete_resident()
+    assert find_missed_tables("intake", statements) | find_missed_tables("dispatch", statements) == set()

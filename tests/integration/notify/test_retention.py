@@ -1,4 +1,5 @@
 from datetime import UTC, datetime, timedelta
+from uuid import uuid4
 
 import pytest
 import sqlalchemy as sa
@@ -7,7 +8,9 @@ from chassis.data.engine import Database
 from contracts.registry.events import PersonDeleted
 from services import retention
 from services.notify.service import EVENTS
+from tests.support.features import find_missed_tables
 from tests.support.messages import an_event, rows
+from tests.support.statements import noted_statements
 
 # Half past three at night in the district.
 NIGHT = datetime(2026, 3, 1, 19, 30, tzinfo=UTC)
@@ -48,3 +51,10 @@ def test_the_messages_to_somebody_whose_data_was_deleted_are_deleted(kept: Datab
     assert rows(
         kept, "SELECT count(*), count(*) FILTER (WHERE person = :person) FROM message", person=person
     ) == [(5, 0)]
+
+
+def test_a_deletion_reaches_every_table_that_is_declared_as_erased(kept: Database) -> None:
+    deleted = an_event(PersonDeleted(person_id=uuid4()), subject="deletion:1", sequence=1, source="registry")
+    with noted_statements() as statements:
+        EVENTS.process(kept, [deleted])
+    assert find_missed_tables("notify", statements) == set()

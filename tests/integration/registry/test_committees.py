@@ -40,7 +40,9 @@ from tests.integration.registry.test_people import (
     refused,
     somebody,
 )
+from tests.support.features import find_missed_tables
 from tests.support.messages import an_event, rows, sent_of
+from tests.support.statements import noted_statements
 from tests.unit.registry.neighbours import registering
 
 NOW = datetime.now(UTC)
@@ -380,3 +382,11 @@ def test_a_deleted_person_leaves_no_name_in_a_post(c02):
             delete_person(uow, c02.people[each], at=uow.now)
     assert (c02.unit().officers, c02.unit().supervisors.names) == ((), NAMES[5:7])
     assert [each for each in ("周晓峰", "zhouxiaofeng") if each.encode() in everything(c02.database)] == []
+
+
+def test_a_deletion_reaches_every_table_that_is_declared_as_erased(c02):
+    """An officer is deleted, because only such a person has every kind of account."""
+    c02.elect(director=[0])
+    with noted_statements() as statements, c02.database.writing(Context.for_system()) as uow:
+        delete_person(uow, c02.people[0], at=uow.now)
+    assert find_missed_tables("registry", statements) == set()
