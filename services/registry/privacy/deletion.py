@@ -1,4 +1,4 @@
-"""Deletes a person's data 删除个人信息. Records that refer to the person remain, but are anonymous."""
+"""Deletes a person's data 删除个人信息. Records that only have the person's id remain."""
 
 from datetime import datetime
 from uuid import UUID
@@ -22,15 +22,16 @@ from services.registry.residents.people.settings import person_settings
 
 log = structlog.get_logger()
 
-_MOST_CORRECTIONS = 100
-# The nameless stay out of the key file, which would delete them from a younger backup too.
+_MAX_CORRECTIONS = 100
+# People who only lost their name to a destroyed key are not recorded in the key file. Otherwise they would
+# also be deleted from a newer backup, which can still name them.
 _DELETED = sa.text(
     "SELECT person_id, deleted_at FROM person_deletion WHERE NOT nameless OR person_id = ANY(:listed)"
 )
 
 
 def reapply_deletions(database: Database) -> None:
-    """Record deletions outside the database, and repeat those that a restored backup has undone."""
+    """Repeat the deletions that a restored backup has undone, and record new ones in the key file."""
     periods = person_settings().vault.periods
     if periods is None:
         return
@@ -51,7 +52,7 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
     """Delete all data that identifies a person or a guest, and have the other services do so too."""
     known = uow.store(PersonStore).get(person_id) or uow.store(Callers).get(person_id)
     callers = () if known is None else callers_with(uow.connection, phone=known.phone, name=known.name)
-    wording = _wording_of(person_id, callers, stated_name, uow)
+    wording = _collect_wording(person_id, callers, stated_name, uow)
     to_erase = DeletedPerson(
         person_id=person_id,
         deleted_at=at,
@@ -66,11 +67,13 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name
     uow.after_commit(lambda: log.info("person.deleted"))
 
 
-def _wording_of(person_id: UUID, callers: tuple[UUID, ...], stated_name: str, uow: UnitOfWork) -> Wording:
+def _collect_wording(
+    person_id: UUID, callers: tuple[UUID, ...], stated_name: str, uow: UnitOfWork
+) -> Wording:
     """Return every name and number that a person has or had on record."""
     present = (uow.store(PersonStore).get(person_id), *map(uow.store(Callers).get, callers))
     values = [pair for each in present if each is not None for pair in msgspec.structs.asdict(each).items()]
-    for _, earlier in corrections_of(uow.connection, person_id, limit=_MOST_CORRECTIONS):
+    for _, earlier in corrections_of(uow.connection, person_id, limit=_MAX_CORRECTIONS):
         values += earlier.items()
     names = {stated_name, *(value for field, value in values if field == "name" and value)}
     numbers = {value for field, value in values if field in {"phone", "id_number"} and value}

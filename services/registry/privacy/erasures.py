@@ -1,4 +1,4 @@
-"""Keeps a deleted person's names until no report has them, and every erasure beyond a restore."""
+"""Keeps a deleted person's names until they are erased everywhere, and records erasures for restores."""
 
 from uuid import UUID
 
@@ -28,12 +28,12 @@ persons_to_erase = sa.Table(
     sa.Column("tried_at", TIMESTAMP(timezone=True)),
 )
 
-_AT_A_TIME = 50
+_BATCH_SIZE = 50
 _DUE = (
     "WHERE tried_at IS NULL OR tried_at < cell_now() - interval '1 hour' ORDER BY deleted_at LIMIT %(limit)s"
 )
 _POSTPONE = sa.text("UPDATE person_to_erase SET tried_at = cell_now() WHERE person_id = :person_id")
-_FORGET = sa.text("DELETE FROM person_to_erase WHERE person_id = :person_id")
+_DELETE = sa.text("DELETE FROM person_to_erase WHERE person_id = :person_id")
 _UNDONE = sa.text(
     "SELECT unnest(CAST(:ids AS uuid[])) EXCEPT SELECT erasure_id FROM recorded_erasure LIMIT :limit"
 )
@@ -41,26 +41,26 @@ _RECORD = sa.text("INSERT INTO recorded_erasure VALUES (:erasure_id) ON CONFLICT
 
 
 class PersonsToErase(SealedStore[UUID, DeletedPerson], table=persons_to_erase, upsert=True):
-    """Deleted persons by id; their names and numbers are encrypted."""
+    """Deleted persons who are still to be erased from reports, by id. Names and numbers are encrypted."""
 
     sealed = as_json = ("wording",)
 
 
-def due_erasures(database: Database, _context: Context, _query: ListDueErasures) -> DueErasures:
-    """Return deleted persons, and the erasures that the key file knows but the database does not."""
+def list_due_erasures(database: Database, _context: Context, _query: ListDueErasures) -> DueErasures:
+    """Return the deleted persons whose names are still to be erased, and the erasures that a restore undid."""
     periods = person_settings().vault.periods
     erased = {} if periods is None else periods.erased
     with database.reading() as connection:
-        undone = connection.scalars(_UNDONE, {"ids": list(erased), "limit": _AT_A_TIME}).all()
-        persons = PersonsToErase.read(connection, _DUE, {"limit": _AT_A_TIME})
+        undone = connection.scalars(_UNDONE, {"ids": list(erased), "limit": _BATCH_SIZE}).all()
+        persons = PersonsToErase.read(connection, _DUE, {"limit": _BATCH_SIZE})
     records = (msgspec.json.decode(erased[each], type=ErasureRecord) for each in undone)
     return DueErasures(persons=tuple(persons), undone=tuple(records))
 
 
 def finish_deletion(database: Database, context: Context, query: FinishDeletion) -> None:
-    """Forget a deleted person's names, or offer them again in an hour."""
+    """Delete the stored names of a deleted person, or postpone the person by an hour if a case is open."""
     with database.writing(context) as uow:
-        uow.connection.execute(_POSTPONE if query.waits else _FORGET, {"person_id": query.person_id})
+        uow.connection.execute(_POSTPONE if query.waits else _DELETE, {"person_id": query.person_id})
 
 
 def record_erasure(database: Database, context: Context, query: RecordErasure) -> None:
@@ -73,7 +73,7 @@ def record_erasure(database: Database, context: Context, query: RecordErasure) -
 
 
 QUERIES = (
-    answer_system(ListDueErasures, due_erasures),
+    answer_system(ListDueErasures, list_due_erasures),
     answer_system(FinishDeletion, finish_deletion),
     answer_system(RecordErasure, record_erasure),
 )

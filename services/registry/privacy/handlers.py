@@ -19,7 +19,7 @@ from services.registry.privacy import repository
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.errors import AskedBefore, DataStillNeeded
 from services.registry.privacy.repository import DataRequests
-from services.registry.privacy.request import DataRequest, apply_answer, fit_text
+from services.registry.privacy.request import DataRequest, apply_answer, validate_text
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
@@ -52,9 +52,10 @@ def note_data_request(command: NoteDataRequest, uow: UnitOfWork) -> DataRequestR
 def _create_request(
     command: AskAboutOwnData | NoteDataRequest, person_id: UUID, community: str | None, uow: UnitOfWork
 ) -> DataRequestReceipt:
+    """Store a new request. Raises: UnknownPerson, AskedBefore, Invalid."""
     if community is None:
         raise UnknownPerson
-    if repository.is_waiting(uow.connection, person_id, command.kind):
+    if repository.has_pending(uow.connection, person_id, command.kind):
         raise AskedBefore
     request = DataRequest(
         request_id=command.request_id,
@@ -62,7 +63,7 @@ def _create_request(
         community=community,
         kind=command.kind,
         state=State.OPEN,
-        text=fit_text(command.text, field="text", required=command.kind is DataWish.CORRECTION),
+        text=validate_text(command.text, field="text", required=command.kind is DataWish.CORRECTION),
         asked_by=uow.principal.subject,
         asked_at=uow.now,
     )
@@ -87,7 +88,7 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
         known, agreed=command.agreed, answer=command.answer, by=uow.principal.subject, now=uow.now
     )
     if command.agreed and request.kind is DataWish.DELETION:
-        needed = repository.still_needed(uow.connection, request.person_id)
+        needed = repository.find_reasons_to_keep(uow.connection, request.person_id)
         if command.open_cases:
             needed = (*needed, StillNeeded.CASE)
         if needed:
@@ -100,7 +101,7 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
 
 
 def delete_guest(database: Database, context: Context, query: DeleteGuest) -> None:
-    """Delete a guest at once: no community knows them, so no staff could check the request.
+    """Delete the caller, who is a guest. No approval is needed, since no community could check it.
 
     Raises: Forbidden, DataStillNeeded.
     """

@@ -17,7 +17,7 @@ BATCH_SIZE = 1_000
 
 
 def reseal(database: Database) -> int:
-    """Re-encrypt up to a thousand persons whose data uses an older key; return how many.
+    """Re-encrypt a batch of the rows that still use an older key; return how many.
 
     Once none is left, the keys that are no longer needed are destroyed.
     """
@@ -32,7 +32,8 @@ def reseal(database: Database) -> int:
     return number
 
 
-# Rows of earlier releases get empty facts, so that those with facts do not stand out.
+# Also selects rows of earlier releases that have no `facts`. They get empty, encrypted facts, so that the
+# database does not show who has care needs.
 _OLDER_PERSONS = (
     "WHERE substring(name FROM 1 FOR length(%(header)s)) <> %(header)s "
     "OR substring(facts FROM 1 FOR length(%(header)s)) IS DISTINCT FROM %(header)s "

@@ -1,7 +1,7 @@
-"""Removes what a restored backup holds under a destroyed key, so that its people stay nameless.
+"""Removes the data of a restored backup that was encrypted with a key that has been destroyed.
 
-Nobody knows any more who of them has asked to be deleted since, so all of them are treated as deleted. Their
-birthdays and homes go too: by those, the next import would give them their names back.
+It is no longer known which of its people were deleted after the backup, so all are treated as deleted. Their
+birthdays and homes are deleted too, because the next import would match them and restore the names.
 """
 
 from uuid import UUID
@@ -18,13 +18,13 @@ from services.registry.hooks import DELETE_UNREADABLE, ENCRYPTED_TABLES
 from services.registry.privacy.key_rotation import BATCH_SIZE, build_table
 from services.registry.residents.people.settings import person_settings
 
-# An encrypted value begins with its period, so those of destroyed keys sort before `:oldest`.
+# An encrypted value begins with its period, so values of destroyed keys sort before `:oldest`.
 _PERSONS = sa.text("SELECT person_id FROM person WHERE name < :oldest LIMIT :limit")
 _CALLERS = sa.text("SELECT caller_id FROM noted_caller WHERE least(phone, name) < :oldest LIMIT :limit")
 
 
 def remove_unreadable(database: Database) -> int:
-    """Remove all data whose key was destroyed; return how many persons and callers are nameless by it."""
+    """Remove all data whose key was destroyed; return how many persons and callers were deleted."""
     oldest = person_settings().vault.oldest_header
     context = Context.for_system()
     with database.writing(context) as uow:
@@ -36,7 +36,7 @@ def remove_unreadable(database: Database) -> int:
         while True:
             with database.writing(context) as uow:
                 ids = list(uow.connection.scalars(query, {"oldest": oldest, "limit": BATCH_SIZE}))
-                _make_nameless(ids, uow)
+                _delete_nameless(ids, uow)
             if not ids:
                 break
             total += len(ids)
@@ -55,7 +55,7 @@ def _replace_texts(uow: UnitOfWork, oldest: bytes) -> None:
                 uow.connection.execute(sa.update(table).where(key == row_id).values({column: sealed}))
 
 
-def _make_nameless(ids: list[UUID], uow: UnitOfWork) -> None:
+def _delete_nameless(ids: list[UUID], uow: UnitOfWork) -> None:
     uow.store(AccountStore).prefetch(ids)
     for each in ids:
         record_deletion(Deletion(person_id=each, deleted_at=uow.now, callers=(each,), nameless=True), uow)

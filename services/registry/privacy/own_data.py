@@ -23,7 +23,7 @@ from services.registry.care.party import repository as party
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds.queries import grids_in_care
 from services.registry.care.volunteers.repository import services_of
-from services.registry.privacy.queries import requests_of
+from services.registry.privacy.queries import list_own_requests
 from services.registry.residents.electors.queries import rulings_about
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import managed_community
@@ -35,9 +35,9 @@ from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 from services.registry.updates.repository import update_notes
 
-# What is recorded as seen when somebody gets a copy of all data of a person.
+# The field name that is logged as disclosed when somebody gets a copy of a person's whole record.
 EVERYTHING = "everything"
-_ALL = 10_000
+_MAX_ROWS = 10_000
 _HOMES = sa.text("""
 SELECT r.household, r.relation, r.valid_from AS since, r.valid_to AS until, p.name_zh, p.name_en
 FROM residence r JOIN place p ON p.code = r.household
@@ -50,7 +50,7 @@ WHERE o.person_id = :person_id ORDER BY o.valid_from DESC, u.code
 """)
 
 
-def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -> PersonRecord:
+def get_own_record(database: Database, principal: Principal, _query: GetOwnRecord) -> PersonRecord:
     """Return the caller's full record.
 
     Raises: Forbidden; ProofNeeded if they signed in with a shared phone.
@@ -64,7 +64,7 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         is_confirmed = principal.unconfirmed_since is None
         notes = rounds.notes_of(connection, principal.account, grids=None, with_canvasses=is_confirmed)
         notes += canvasses.notes_of(connection, principal.account, grids=None) if is_confirmed else ()
-        seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=is_confirmed)
+        seen_by = reads.reveals(connection, principal.account, limit=_MAX_ROWS, confidential=is_confirmed)
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)
     return msgspec.structs.replace(record, offers=offers, notes=record.notes + notes, seen_by=seen_by)
 
@@ -102,39 +102,42 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
 
 
 def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: bool) -> PersonRecord:
+    """Return the parts of a record that both the person and staff get; `with_facts` adds care needs."""
     row = reads.person(connection, person_id)
     if row is None:
         return PersonRecord(person=None)
-    given = {"person_id": person_id}
+    params = {"person_id": person_id}
     person = person_of(row, person_settings().vault)
     return PersonRecord(
         person=msgspec.convert(person, PersonDetails, from_attributes=True),
         facts=person.facts if with_facts else msgspec.UNSET,
         homes=tuple(
-            _view_with_address(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()
+            _build_view_with_address(each, HomeOfPerson)
+            for each in connection.execute(_HOMES, params).mappings()
         ),
         property=tuple(
-            _view_with_address(each, PropertyOfPerson)
-            for each in connection.execute(_PROPERTY, given).mappings()
+            _build_view_with_address(each, PropertyOfPerson)
+            for each in connection.execute(_PROPERTY, params).mappings()
         ),
         corrections=tuple(
             CorrectionView(
                 at=each.at,
                 corrected_by=each.corrected_by,
                 reason=each.reason,
-                earlier=_earlier_values(earlier, with_facts=with_facts),
+                earlier=_list_earlier_values(earlier, with_facts=with_facts),
             )
-            for each, earlier in repository.corrections_of(connection, person_id, limit=_ALL)
+            for each, earlier in repository.corrections_of(connection, person_id, limit=_MAX_ROWS)
         ),
-        seen_by=reads.reveals(connection, person_id, limit=_ALL, confidential=False),
+        seen_by=reads.reveals(connection, person_id, limit=_MAX_ROWS, confidential=False),
         notes=update_notes(connection, person_id) if with_facts and person.died_on is None else (),
         volunteered=services_of(connection, person_id),
-        requests=requests_of(connection, person_id),
+        requests=list_own_requests(connection, person_id),
         rulings=rulings_about(connection, person_id) or msgspec.UNSET,
     )
 
 
-def _earlier_values(earlier: Earlier, *, with_facts: bool) -> tuple[EarlierValue, ...]:
+def _list_earlier_values(earlier: Earlier, *, with_facts: bool) -> tuple[EarlierValue, ...]:
+    """Return the values that a correction replaced; facts are masked unless `with_facts`."""
     values = expand_facts(earlier) if with_facts else earlier
     return tuple(
         EarlierValue(field=field, value=mask_value(field, value) if field == FACTS else value)
@@ -142,8 +145,8 @@ def _earlier_values(earlier: Earlier, *, with_facts: bool) -> tuple[EarlierValue
     )
 
 
-def _view_with_address(row: sa.RowMapping, kind: Any) -> Any:
+def _build_view_with_address(row: sa.RowMapping, kind: Any) -> Any:
     return msgspec.convert({**row, "address": Name(zh=row["name_zh"], en=row["name_en"])}, kind)
 
 
-QUERIES = (answer(GetOwnRecord, own_record), answer_in_context(HandOutRecord, hand_out_record))
+QUERIES = (answer(GetOwnRecord, get_own_record), answer_in_context(HandOutRecord, hand_out_record))

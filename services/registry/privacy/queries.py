@@ -16,18 +16,18 @@ from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 
-MOST = 200
+MAX_REQUESTS = 200
 
 
 def list_data_requests(database: Database, principal: Principal, _query: ListDataRequests) -> DataRequestList:
     """Return the pending data requests of the caller's community. Raises: Forbidden."""
     community = managed_community(principal)
     with database.reading() as connection:
-        found = repository.waiting_in(connection, community, limit=MOST)
-        return DataRequestList(items=tuple(_pending_request_view(connection, each) for each in found))
+        found = repository.list_pending(connection, community, limit=MAX_REQUESTS)
+        return DataRequestList(items=tuple(_build_pending_item(connection, each) for each in found))
 
 
-def _pending_request_view(connection: Connection, request: DataRequest) -> DataRequestItem:
+def _build_pending_item(connection: Connection, request: DataRequest) -> DataRequestItem:
     row = reads.person(connection, request.person_id)
     is_deletion = request.kind is DataWish.DELETION
     return DataRequestItem(
@@ -39,11 +39,11 @@ def _pending_request_view(connection: Connection, request: DataRequest) -> DataR
         text=request.text or "",
         asked_at=request.asked_at,
         checked_by=request.checked_by,
-        still_needed=repository.still_needed(connection, request.person_id) if is_deletion else (),
+        still_needed=repository.find_reasons_to_keep(connection, request.person_id) if is_deletion else (),
     )
 
 
-def requests_of(connection: Connection, person_id: UUID) -> tuple[DataRequestView, ...]:
+def list_own_requests(connection: Connection, person_id: UUID) -> tuple[DataRequestView, ...]:
     """Return a person's data requests, newest first."""
     return tuple(
         DataRequestView(
@@ -55,7 +55,7 @@ def requests_of(connection: Connection, person_id: UUID) -> tuple[DataRequestVie
             answer=each.answer,
             answered_at=each.answered_at,
         )
-        for each in repository.of_person(connection, person_id)
+        for each in repository.list_by_person(connection, person_id)
     )
 
 

@@ -31,17 +31,17 @@ requests = sa.Table(
     sa.Column("answered_at", _TIME),
 )
 
-_SAME = sa.text(
+_COUNT_PENDING = sa.text(
     "SELECT count(*) FROM data_request "
     "WHERE person_id = :person_id AND kind = :kind AND state IN ('open', 'checked')"
 )
-_WAITING_THERE = (
+_PENDING_IN_COMMUNITY = (
     "WHERE community = %(community)s AND state IN ('open', 'checked') "
     "ORDER BY asked_at, request_id LIMIT %(limit)s"
 )
 _OF_PERSON = "WHERE person_id = %(person_id)s ORDER BY asked_at DESC, request_id"
-# A roll is needed as long as its vote can be contested, which is how long people on it can sign in.
-_NEEDED = sa.text("""
+# A roll is needed for as long as its vote can be contested. The people on it can sign in for just as long.
+_REASONS_TO_KEEP = sa.text("""
 SELECT 'property' WHERE EXISTS (SELECT FROM ownership WHERE person_id = :person_id AND valid_to IS NULL)
 UNION ALL SELECT 'roll' WHERE EXISTS (
     SELECT FROM roll_elector e JOIN roll USING (roll_id)
@@ -56,22 +56,22 @@ class DataRequests(SealedStore[UUID, DataRequest], table=requests, lock="UPDATE"
     sealed = ("text", "answer")
 
 
-def is_waiting(connection: Connection, person_id: UUID, kind: DataWish) -> bool:
+def has_pending(connection: Connection, person_id: UUID, kind: DataWish) -> bool:
     """Return whether a person has a pending request of this kind."""
-    return bool(connection.scalar(_SAME, {"person_id": person_id, "kind": kind.value}))
+    return bool(connection.scalar(_COUNT_PENDING, {"person_id": person_id, "kind": kind.value}))
 
 
-def waiting_in(connection: Connection, community: str, *, limit: int) -> list[DataRequest]:
+def list_pending(connection: Connection, community: str, *, limit: int) -> list[DataRequest]:
     """Return a community's pending requests, oldest first."""
-    return DataRequests.read(connection, _WAITING_THERE, {"community": community, "limit": limit})
+    return DataRequests.read(connection, _PENDING_IN_COMMUNITY, {"community": community, "limit": limit})
 
 
-def of_person(connection: Connection, person_id: UUID) -> list[DataRequest]:
+def list_by_person(connection: Connection, person_id: UUID) -> list[DataRequest]:
     """Return all requests of a person, the newest first."""
     return DataRequests.read(connection, _OF_PERSON, {"person_id": person_id})
 
 
-def still_needed(connection: Connection, person_id: UUID) -> tuple[StillNeeded, ...]:
+def find_reasons_to_keep(connection: Connection, person_id: UUID) -> tuple[StillNeeded, ...]:
     """Return the reasons why registry cannot delete a person's data yet."""
-    given = {"person_id": person_id, "contested": VOTE_LASTS}
-    return tuple(map(StillNeeded, connection.scalars(_NEEDED, given)))
+    params = {"person_id": person_id, "contested": VOTE_LASTS}
+    return tuple(map(StillNeeded, connection.scalars(_REASONS_TO_KEEP, params)))

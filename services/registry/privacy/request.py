@@ -10,9 +10,9 @@ from contracts.registry.views.privacy import DataRequestState as State
 from contracts.registry.views.privacy import DataWish
 from services.registry.privacy.errors import AnotherClerk
 
-WAITING = (State.OPEN, State.CHECKED)
-LONGEST_TEXT = 500
-_SHORTEST_TEXT = 2
+PENDING = (State.OPEN, State.CHECKED)
+MAX_TEXT_CHARS = 500
+_MIN_TEXT_CHARS = 2
 
 
 class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
@@ -36,10 +36,10 @@ class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
     answered_at: datetime | None = None
 
 
-def fit_text(text: str, *, field: str, required: bool) -> str:
+def validate_text(text: str, *, field: str, required: bool) -> str:
     """Return a text without surrounding spaces, after checking its length. Raises: Invalid."""
     found = text.strip()
-    if len(found) > LONGEST_TEXT or (required and len(found) < _SHORTEST_TEXT):
+    if len(found) > MAX_TEXT_CHARS or (required and len(found) < _MIN_TEXT_CHARS):
         raise Invalid(field=field, reason="length")
     return found
 
@@ -49,9 +49,9 @@ def apply_answer(request: DataRequest, *, agreed: bool, answer: str, by: str, no
 
     Raises: IllegalTransition, AnotherClerk, Invalid for a refusal without a reason.
     """
-    if request.state not in WAITING:
+    if request.state not in PENDING:
         raise IllegalTransition(request.state, "answer")
-    answer = fit_text(answer, field="answer", required=not agreed)
+    answer = validate_text(answer, field="answer", required=not agreed)
     if agreed and request.kind is DataWish.DELETION:
         if request.state is State.OPEN:
             return msgspec.structs.replace(request, state=State.CHECKED, checked_by=by)

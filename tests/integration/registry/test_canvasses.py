@@ -31,7 +31,7 @@ from services.registry.care.canvasses import queries
 from services.registry.care.canvasses.repository import Targets
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.test_imports import NEXT_DOOR
 from tests.integration.registry.test_people import CLERK, FOREIGNER, do, everything, flower, refused
@@ -257,7 +257,7 @@ class TestRunningCanvass:
 
 def test_a_person_sees_the_list_the_answer_and_who_looked(estate: Database, person: UUID) -> None:
     give(estate, Result.PASSED, note=NOTE)
-    record = own_record(
+    record = get_own_record(
         estate, Principal(subject=str(person), roles=frozenset({Role.RESIDENT})), GetOwnRecord()
     )
     assert [(TITLE in each.text, NOTE in each.text) for each in record.notes] == [(True, True), (True, False)]
@@ -269,7 +269,7 @@ def test_own_data_holds_no_confidential_finding(estate: Database, person: UUID) 
     give(estate, Result.FAILED, failed=(0,), note=NOTE, corrects=True)
     give(estate, Result.FAILED, failed=(1,), note=NOTE)
     resident = Principal(subject=str(person), roles=frozenset({Role.RESIDENT}))
-    assert NOTE not in str(own_record(estate, resident, GetOwnRecord()).notes)
+    assert NOTE not in str(get_own_record(estate, resident, GetOwnRecord()).notes)
 
 
 def test_an_unconfirmed_number_learns_of_no_canvass(
@@ -278,7 +278,7 @@ def test_an_unconfirmed_number_learns_of_no_canvass(
     give(estate, Result.NOT_HOME)
     resident = Principal(subject=str(person), roles=frozenset({Role.RESIDENT}))
     monkeypatch.setattr(Principal, "unconfirmed_since", today(estate))
-    assert own_record(estate, resident, GetOwnRecord()).notes == ()
+    assert get_own_record(estate, resident, GetOwnRecord()).notes == ()
 
 
 @pytest.mark.parametrize(("came_later", "note"), [(False, ""), (True, NOTE)])

@@ -21,7 +21,7 @@ from contracts.registry.views.facts import BuildingFacts, BusinessKind, PersonFa
 from contracts.registry.views.people import ImportKind
 from contracts.vocabulary import Role
 from services.registry.privacy.key_rotation import reseal
-from services.registry.privacy.own_data import hand_out_record, own_record
+from services.registry.privacy.own_data import get_own_record, hand_out_record
 from services.registry.residents.people.correction_handlers import list_corrections
 from services.registry.residents.people.fact_handlers import reveal_facts
 from services.registry.residents.people.settings import person_settings
@@ -80,7 +80,9 @@ def test_the_person_reads_facts_and_their_history_but_committee_and_district_do_
     change(estate, person, needs_power=True, emergency_name="李强")
     change(estate, person, needs_power=False)
     facts = facts_of(estate, person)
-    own = own_record(estate, Principal(subject=str(person), roles=frozenset({Role.RESIDENT})), GetOwnRecord())
+    own = get_own_record(
+        estate, Principal(subject=str(person), roles=frozenset({Role.RESIDENT})), GetOwnRecord()
+    )
     assert (own.facts, own.seen_by[0].fields) == (facts, ("facts",))
     assert ("needs_power", "true") in [(each.field, each.value) for each in own.corrections[0].earlier]
     copy = hand_out_record(

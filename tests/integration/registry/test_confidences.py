@@ -15,7 +15,7 @@ from contracts.registry.queries.rounds import GetGridLedger, ListEntries
 from contracts.registry.views.rounds import DiaryEntryView, Met
 from services.registry.care.rounds import queries
 from services.registry.privacy.deletion import delete_person
-from services.registry.privacy.own_data import hand_out_record, own_record
+from services.registry.privacy.own_data import get_own_record, hand_out_record
 from services.retention import delete_old
 from tests.integration.registry.test_people import CLERK, COMMITTEE, HOME, NEXT_DOOR, do, everything
 from tests.integration.registry.test_rounds import (
@@ -54,7 +54,7 @@ def diary(town: Database, by: Principal = WORKER) -> tuple[DiaryEntryView, ...]:
 
 
 def notes(town: Database, person_id: UUID) -> set[str]:
-    return {each.text for each in own_record(town, resident(person_id), GetOwnRecord()).notes}
+    return {each.text for each in get_own_record(town, resident(person_id), GetOwnRecord()).notes}
 
 
 def file(town: Database, person_id: UUID, by: Principal) -> set[str]:
@@ -127,7 +127,7 @@ def test_a_confidential_entry_and_its_promise_are_for_the_grids_workers_alone(to
         assert [(each.heard, each.confidential) for each in diary(town, worker)] == [(TOLD, True)]
         assert [each.about for each in the_round(town, worker).items] == [PROMISE]
     assert diary(town, CLERK) == the_round(town, CLERK).items == ()
-    assert own_record(town, resident(DAUGHTER), GetOwnRecord()).seen_by == ()
+    assert get_own_record(town, resident(DAUGHTER), GetOwnRecord()).seen_by == ()
     assert notes(town, ELDER) == file(town, ELDER, CLERK) == set()
     promise = the_round(town).items[0].commitment_id
     assert step(town, EndCommitment, CLERK, commitment_id=promise, reason="不用办了") == "not_found"
@@ -143,7 +143,9 @@ def test_a_clerk_reads_the_confidential_entries_that_they_wrote(town: Database) 
 def test_a_look_at_an_entry_is_recorded_only_for_who_spoke(town: Database) -> None:
     told(town)
     diary(town)
-    assert [len(own_record(town, resident(each), GetOwnRecord()).seen_by) for each in (ELDER, DAUGHTER)] == [
+    assert [
+        len(get_own_record(town, resident(each), GetOwnRecord()).seen_by) for each in (ELDER, DAUGHTER)
+    ] == [
         1,
         0,
     ]

@@ -67,7 +67,7 @@ def answer(
 
 
 def own(database: Database, by: Principal) -> PersonRecord:
-    return own_data.own_record(database, by, GetOwnRecord())
+    return own_data.get_own_record(database, by, GetOwnRecord())
 
 
 def test_a_clerk_corrects_what_somebody_says_is_wrong_and_they_see_the_answer(

@@ -36,7 +36,7 @@ def flower(estate: Database) -> Principal:
 
 
 def own(database: Database, by: Principal) -> PersonRecord:
-    return own_data.own_record(database, by, GetOwnRecord())
+    return own_data.get_own_record(database, by, GetOwnRecord())
 
 
 def test_somebody_sees_their_record_without_masks_and_who_was_given_it(

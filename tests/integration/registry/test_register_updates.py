@@ -29,7 +29,7 @@ from services.registry.care.rounds.directory import find_residents, reveal_phone
 from services.registry.lists.queries import reveal_list
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from services.registry.residents.people.phone_changes import unconfirmed_since
 from services.registry.residents.people.settings import person_settings
 from services.registry.updates.handlers import remind_of_overdue
@@ -89,7 +89,7 @@ def execute(database, statement):
 
 
 def own_data(database, person):
-    return own_record(
+    return get_own_record(
         database, Principal(subject=str(person), roles=frozenset({Role.RESIDENT})), GetOwnRecord()
     )
 

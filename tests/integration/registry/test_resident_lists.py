@@ -19,7 +19,7 @@ from contracts.vocabulary import Role
 from ops.admin import audit
 from services.registry.lists import queries, releases
 from services.registry.privacy.deletion import delete_person
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from tests.integration.registry.test_care_needs import AS_CLERK, BUILDING, change
 from tests.integration.registry.test_people import (
     CLERK,
@@ -58,7 +58,7 @@ def counted(database: Database, by: Principal = CLERK, **wanted: Any) -> Residen
 
 
 def seen_by(database: Database, person: UUID) -> list[tuple[str, tuple[str, ...]]]:
-    own = own_record(
+    own = get_own_record(
         database, Principal(subject=str(person), roles=frozenset({Role.RESIDENT})), GetOwnRecord()
     )
     return [(each.revealed_to, each.fields) for each in own.seen_by]

@@ -14,7 +14,7 @@ from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.views.electors import RulingList
 from contracts.vocabulary import RollKind
 from services.registry.privacy.deletion import delete_person
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from services.registry.residents.electors.queries import reveal_rulings
 from services.registry.residents.people import reads
 from services.registry.residents.people.phone_changes import unconfirmed_since
@@ -160,7 +160,7 @@ def test_grounds_are_encrypted_shown_to_their_person_and_not_kept_for_ever(elect
     for each in (kept, deleted):
         election.strike(each, ground="deprived_of_rights")
     assert not any(b"deprived" in bytes(row[0]) for row in rows(database, "SELECT grounds FROM roll_ruling"))
-    record = own_record(database, resident(kept), GetOwnRecord())
+    record = get_own_record(database, resident(kept), GetOwnRecord())
     assert [each.ground for each in record.rulings or ()] == ["deprived_of_rights"]
     with database.writing(by(get_system_principal())) as uow:
         delete_person(uow, deleted, at=uow.now)

@@ -18,7 +18,7 @@ from contracts.registry.commands.volunteers import (
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
 from services.registry.care.volunteers import queries
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from tests.integration.community_reports import reported_care
 from tests.integration.registry.test_people import (
     CLERK,
@@ -152,7 +152,7 @@ def test_whoever_organised_records_the_hours_and_the_certificate_follows_a_corre
     ]
     assert first.number != second.number
     assert reported_care(offered) == {"help": 1}
-    own = own_record(offered, resident(LEFT), GetOwnRecord())
+    own = get_own_record(offered, resident(LEFT), GetOwnRecord())
     assert (own.volunteered, [each.revealed_to for each in own.seen_by]) == (second.lines, [CLERK.subject])
     assert (
         refused(lambda: queries.certificate(offered, FOREIGNER, GetCertificate(person_id=LEFT)))
@@ -165,7 +165,9 @@ def test_whoever_organised_records_the_hours_and_the_certificate_follows_a_corre
 
 
 def test_nobody_else_at_home_reads_a_request(offered):
-    assert [len(own_record(offered, resident(each), GetOwnRecord()).notes) for each in (ELDER, DAUGHTER)] == [
+    assert [
+        len(get_own_record(offered, resident(each), GetOwnRecord()).notes) for each in (ELDER, DAUGHTER)
+    ] == [
         1,
         0,
     ]

@@ -16,7 +16,7 @@ from services.registry.care.rounds.handlers import forget_left_homes
 from services.registry.care.rounds.queries import ledger, list_entries
 from services.registry.care.watches import contacts, handlers, queries
 from services.registry.privacy.deletion import delete_person
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from services.retention import delete_old
 from tests.integration.registry.test_codes import NOBODY
 from tests.integration.registry.test_people import (
@@ -345,7 +345,7 @@ def test_a_person_sees_who_has_looked_on_which_day(town, look):
     wrote(town, household=HOME, promise="带药上门", promise_by=date(2030, 4, 1))
     look(town)
     look(town)
-    record = own_record(town, resident(ELDER), GetOwnRecord())
+    record = get_own_record(town, resident(ELDER), GetOwnRecord())
     assert [each.revealed_to for each in record.seen_by] == [WORKER.subject]
     assert SIGN in {each.text for each in record.notes}
 

@@ -12,7 +12,7 @@ from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.sessions import HandOutWindowCode, SignInByWindowCode
 from services.registry.accounts.codes import window
 from services.registry.accounts.codes.errors import WrongCode
-from services.registry.privacy.own_data import own_record
+from services.registry.privacy.own_data import get_own_record
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_codes import CLERK, HEAD, HOME, NOBODY
 from tests.support.messages import a_command, rows
@@ -40,7 +40,7 @@ def test_somebody_without_a_phone_signs_in_once_and_finds_the_code_in_their_data
     assert sign_in(district, code).account_id == HEAD
     with pytest.raises(WrongCode):
         sign_in(district, code)
-    (logged,) = own_record(district, Principal(subject=str(HEAD)), GetOwnRecord()).seen_by
+    (logged,) = get_own_record(district, Principal(subject=str(HEAD)), GetOwnRecord()).seen_by
     assert (logged.fields, logged.revealed_to) == (("window_code",), CLERK.subject)
 
 
