@@ -452,6 +452,13 @@ RETENTION = (
     ),
     Kept(
         database="gateway",
+        table="pending_commands",
+        holds="the words of a conclusion, a canvass's answer or a release, until its service has them",
+        why="a step that needs two services is finished after an outage",
+        period=7 * _DAY,
+    ),
+    Kept(
+        database="gateway",
         table="guest_counts",
         holds="how much a guest or a network address has sent, under a keyed hash",
         why="guests have daily limits",

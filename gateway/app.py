@@ -41,6 +41,7 @@ from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
 from gateway.caches.shared import SharedResult
 from gateway.clock import SystemClock
+from gateway.erasure_signal import ErasureSignal, SqlErasureSignal
 from gateway.filters import Filters
 from gateway.health import Health
 from gateway.holds import Holds, SqlHolds
@@ -61,6 +62,7 @@ from gateway.media.storage import Storage
 from gateway.media.transfer import TransferRepository, Transfers
 from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
+from gateway.pending_commands import PendingCommands, SqlPendingCommands
 from gateway.place_names import PlaceNames
 from gateway.policy import compile_policy
 from gateway.restores import Restores, SqlRestores
@@ -122,6 +124,8 @@ def install_services(
     videos: VideoRenderer | None = None,
     filters: Filters | None = None,
     holds: Holds | None = None,
+    pending_commands: PendingCommands | None = None,
+    erasure_signal: ErasureSignal | None = None,
     restores: Restores | None = None,
     names: Cached[Mapping[str, Name]] | None = None,
     clock: SystemClock | None = None,
@@ -185,6 +189,8 @@ def install_services(
             nearby=PageCache(age_s=_NEARBY_AGE_S),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
+            pending_commands=pending_commands or SqlPendingCommands(database),
+            erasure_signal=erasure_signal or SqlErasureSignal(database),
             restores=restores or SqlRestores(database),
             allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),
             health=Health({"database": lambda: _is_reachable(database), "broker": rpc.connected}),

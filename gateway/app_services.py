@@ -1,6 +1,5 @@
 """The per-process objects that routes share, and helpers for calling services from a route."""
 
-import threading
 import time
 from collections.abc import Mapping
 from datetime import UTC, datetime
@@ -24,6 +23,7 @@ from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
 from gateway.caches.shared import SharedResult
 from gateway.clock import SystemClock
+from gateway.erasure_signal import ErasureSignal
 from gateway.filters import Filters
 from gateway.health import Health
 from gateway.holds import Holds
@@ -35,6 +35,7 @@ from gateway.media.links import Links
 from gateway.media.storage import Storage
 from gateway.media.transfer import Transfers
 from gateway.media.upload import Uploads
+from gateway.pending_commands import PendingCommands
 from gateway.place_names import PlaceNames
 from gateway.restores import Restores
 from gateway.settings import GatewaySettings
@@ -93,13 +94,13 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     nearby: PageCache
     filters: Filters
     holds: Holds
+    pending_commands: PendingCommands
     restores: Restores
     allowances: Allowances
     health: Health
     thread_pool: ThreadPool
     log: RequestLog
-    # Wakes the thread that carries out erasures.
-    erasure_due: threading.Event = msgspec.field(default_factory=threading.Event)
+    erasure_signal: ErasureSignal
 
 
 def install(app: Flask, services: AppServices) -> None:

@@ -28,11 +28,9 @@ _FOLDER.mkdir(mode=0o700, parents=True)
 os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)
 
 from chassis.garbage import tune_garbage_collector  # noqa: E402
-from gateway.app_services import app_services_of, close  # noqa: E402
+from gateway.app_services import close  # noqa: E402
+from gateway.background.process import assign_role  # noqa: E402
 from gateway.master import Master  # noqa: E402
-from gateway.media.sweeping import Sweeper  # noqa: E402
-from gateway.own_data.eraser import Eraser  # noqa: E402
-from gateway.own_data.expiry import MediaExpiry  # noqa: E402
 from gateway.server.listeners import shared_listeners  # noqa: E402
 
 # Also before the application is loaded, during which collections would find nothing.
@@ -42,10 +40,13 @@ backlog = 1024
 bind, _workers_at = [_settings.http_bind], _settings.http_bind
 if _settings.processes > 1:
     bind, _workers_at = shared_listeners(_settings.http_bind, backlog=backlog)
-_master = Master(_settings, workers_at=_workers_at)
 
-worker_class = "gateway.server.worker.Worker"
-workers = _settings.workers
+worker_class = "gateway.background.process.GatewayChild"
+# One of them is the background process.
+workers = _settings.workers + 1
+pre_fork = assign_role
+_master = Master(_settings, workers_at=_workers_at, children=workers)
+
 threads = _settings.threads
 preload_app = True
 keepalive = 30
@@ -74,29 +75,8 @@ def post_fork(_arbiter: Any, _worker: Any) -> None:
     _master.stop()
 
 
-def post_worker_init(worker: Any) -> None:
-    """Start the worker's background cleanup of old uploads and sessions, and its eraser."""
-    services = app_services_of(worker.wsgi)
-    expiry = MediaExpiry(services.database, services.storage, services.rpc, days=services.settings.media_days)
-    worker.sweeper = Sweeper(
-        services.transfers,
-        services.uploads,
-        services.sessions,
-        services.sign_ins,
-        services.allowances,
-        expiry,
-    )
-    worker.sweeper.start()
-    worker.eraser = Eraser(services.rpc, services.uploads.erase, services.erasure_due)
-    worker.eraser.start()
-
-
 def worker_exit(_arbiter: Any, worker: Any) -> None:
     """Close the connections of a worker."""
-    if (sweeper := getattr(worker, "sweeper", None)) is not None:
-        sweeper.stop()
-    if (eraser := getattr(worker, "eraser", None)) is not None:
-        eraser.stop()
     close(worker.wsgi)
 
 

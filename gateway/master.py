@@ -23,11 +23,11 @@ _NAMES = ("http", "database", "broker")
 class Master:
     """The health server in gunicorn's master process. It checks its own workers at `workers_at`."""
 
-    def __init__(self, settings: GatewaySettings, *, workers_at: str) -> None:
+    def __init__(self, settings: GatewaySettings, *, workers_at: str, children: int) -> None:
         registry = CollectorRegistry()
         multiprocess.MultiProcessCollector(registry)  # type: ignore[no-untyped-call]
         self._pid = os.getpid()
-        self._forks_left = settings.workers
+        self._forks_left = children
         registry.register(GunicornCollector(self._pid))
         registry.register(HostCollector(settings.media_dir))
         self._url = f"http://{workers_at}/api/v1/healthz"

@@ -101,6 +101,16 @@ holds = sa.Table(
     sa.Column("until", _TIME, nullable=False),
 )
 
+pending_commands = sa.Table(
+    "pending_commands",
+    metadata,
+    sa.Column("id", UUID, primary_key=True),
+    # A `PendingCommand` as JSON.
+    sa.Column("body", BYTEA, nullable=False),
+    sa.Column("created_at", _TIME, nullable=False, server_default=sa.func.now()),
+    sa.Column("tried_at", _TIME, nullable=False, server_default=sa.func.now()),
+)
+
 guest_counts = sa.Table(
     "guest_counts",
     metadata,

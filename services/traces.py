@@ -1,15 +1,19 @@
-"""The queries, shared by all services, that trace the messages of a case."""
+"""The queries, shared by all services, that trace the messages of a case or a command."""
 
 from datetime import datetime
+from typing import Any
 
 import msgspec
+import sqlalchemy as sa
 
+from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from chassis.processing.queries import answer
+from chassis.processing.queries import answer, answer_system
 from chassis.refusal import Forbidden
 from contracts.envelope import decode
+from contracts.receipts import FindReceipt
 from contracts.traces import (
     ListReceived,
     ListSent,
@@ -37,6 +41,7 @@ SELECT *, 1 + (
     SELECT count(*) FROM message_settled WHERE message_key = received.id AND action = 'replayed'
 ) AS tries FROM received LIMIT 500
 """  # noqa: S608 - constants
+_RECEIPT = sa.text("SELECT reply FROM command_log WHERE command_id = :command_id")
 
 
 class _Row(msgspec.Struct, frozen=True, kw_only=True):
@@ -64,6 +69,13 @@ def list_received(database: Database, principal: Principal, query: ListReceived)
         return ReceivedMessages(items=tuple(direct.values(connection, ReceivedMessage, _RECEIVED, given)))
 
 
+def find_receipt(database: Database, _context: Context, query: FindReceipt) -> dict[str, Any] | None:
+    """Return a command's receipt from the command log, or None if the command is not there."""
+    with database.reading() as connection:
+        reply = connection.scalar(_RECEIPT, {"command_id": query.command_id})
+    return None if reply is None else msgspec.json.decode(reply, type=dict[str, Any])
+
+
 def _sent_message_view(row: _Row) -> SentMessage:
     event = decode(row.body)
     return SentMessage(
@@ -82,4 +94,8 @@ def _require_operator(principal: Principal) -> None:
         raise Forbidden
 
 
-QUERIES = (answer(ListSent, list_sent), answer(ListReceived, list_received))
+QUERIES = (
+    answer(ListSent, list_sent),
+    answer(ListReceived, list_received),
+    answer_system(FindReceipt, find_receipt),
+)

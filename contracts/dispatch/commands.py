@@ -9,6 +9,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
+from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import Code, DoneAt, Version, described, limited, words
 from contracts.rpc import A, Command
 from contracts.vocabulary import Evidence, SuspensionReason
@@ -149,6 +150,19 @@ class CompleteOrder(OrderCommand):
     done_at: DoneAt | UnsetType | None = UNSET
     # Intake has recorded a conclusion, which takes the place of a document.
     concluded: bool | UnsetType = UNSET
+
+
+class ConcludeOrder(OrderCommand):
+    """Sign for an order if necessary, store a conclusion as its result, and complete it.
+
+    `case` is the receipt with which intake has recorded the conclusion. Nothing changes if the order has
+    ended, or belongs to another cycle of the case.
+    """
+
+    method: ClassVar[str] = "conclude_order"
+    text: Annotated[str, words(1, 5_000)]
+    evidence: tuple[Evidence, ...] = ()
+    case: CaseReceipt | None = None
 
 
 # The decisions of the guidance centre.

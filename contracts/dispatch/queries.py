@@ -73,6 +73,16 @@ class ListOrdersOfCase(DispatchQuery[OrderPage]):
     case_id: UUID
 
 
+class FindOrderToConclude(DispatchQuery[UUID | None]):
+    """The id of the order that the caller's conclusion of a case would complete, if there is one.
+
+    It is refused if that order cannot be completed yet.
+    """
+
+    method: ClassVar[str] = "order_to_conclude"
+    case_id: UUID
+
+
 class ResultTexts(msgspec.Struct, frozen=True, kw_only=True):
     """The lead departments' results, by order."""
 

@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.desks import DeskCounts
+from contracts.governance.commands.tasks import ReleaseTaskNames
 from contracts.governance.views.assemblies import (
     AssemblyPage,
     AssemblyRecord,
@@ -279,6 +280,13 @@ class GetOwnTask(GovernanceQuery[OwnTask]):
 
     method: ClassVar[str] = "own_task"
     task_id: UUID
+
+
+class CheckTaskRelease(GovernanceQuery[None]):
+    """Refuse a release of names as the command would, without changing anything."""
+
+    method: ClassVar[str] = "check_task_release"
+    release: ReleaseTaskNames
 
 
 class ListDisputedTasks(GovernanceQuery[OwnTasks]):

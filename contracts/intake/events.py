@@ -144,10 +144,15 @@ class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
-    """办理进展: an application, a mediation or a petition has news, named by a code, for its reporter."""
+    """办理进展: an application, a mediation or a petition has news, named by a code, for its reporter.
+
+    Opening a mediation signs for the order. Then `department` is the lead, and `signed_by` the account.
+    """
 
     type: ClassVar[str] = "intake.case.proceeded.v1"
     news: str = ""
+    department: str | UnsetType = UNSET
+    signed_by: UUID | UnsetType = UNSET
 
 
 class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):

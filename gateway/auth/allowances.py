@@ -51,7 +51,7 @@ _COUNT = sa.text(
     "INSERT INTO guest_counts AS counted (key, number) SELECT unnest(CAST(:keys AS bytea[])), :amount "
     "ON CONFLICT (key) DO UPDATE SET number = counted.number + excluded.number RETURNING key, number"
 )
-_SWEEP = sa.text("DELETE FROM guest_counts WHERE begun_at < now() - :kept")
+_DELETE_EXPIRED = sa.text("DELETE FROM guest_counts WHERE begun_at < now() - :kept")
 
 
 def network_of(address: str) -> str:
@@ -119,10 +119,12 @@ class Allowances:
             with self._lock:
                 self._running -= Counter([address])
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete the counts of past days; return their number."""
         with self._database.autocommitting() as connection:
-            return connection.execute(_SWEEP, {"kept": period_of("gateway", "guest_counts")}).rowcount
+            return connection.execute(
+                _DELETE_EXPIRED, {"kept": period_of("gateway", "guest_counts")}
+            ).rowcount
 
     @contextmanager
     def _reserving(self, limit: Limit, guest: str, address: str, *, amount: int) -> Iterator[None]:

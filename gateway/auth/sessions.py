@@ -316,7 +316,7 @@ class Sessions:
         self._repository.appoint(account_id, display_name=display_name, appointments=appointments)
         self._evict_from_cache(account_id)
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete the sessions that ended long ago; return their number."""
         return self._repository.forget_ended(after=ENDED_KEPT)
 

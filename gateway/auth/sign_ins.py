@@ -69,7 +69,7 @@ class SignIns(Protocol):
     def search(self, wanted: SignInFilter) -> SignInPage:
         """Return a page of records. Raises: MalformedCursor."""
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete the records that are past retention; return their number."""
 
 
@@ -92,7 +92,7 @@ WHERE (CAST(:before AS numeric) IS NULL OR sign_in_id < CAST(:before AS numeric)
     AND strpos(lower(concat_ws(' ', login, display_name, address)), lower(:q)) > 0
 ORDER BY sign_in_id DESC LIMIT :limit + 1
 """)
-_SWEEP = sa.text("DELETE FROM sign_ins WHERE at < now() - CAST(:kept AS interval)")
+_DELETE_EXPIRED = sa.text("DELETE FROM sign_ins WHERE at < now() - CAST(:kept AS interval)")
 
 
 class SqlSignIns:
@@ -118,7 +118,7 @@ class SqlSignIns:
         items = tuple(msgspec.convert(row, SignInRecord, from_attributes=True) for row in rows)
         return SignInPage(items=items, next_cursor=cursor)
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete the records that are past retention; return their number."""
         with self._database.engine.begin() as connection:
-            return connection.execute(_SWEEP, {"kept": KEPT}).rowcount
+            return connection.execute(_DELETE_EXPIRED, {"kept": KEPT}).rowcount

@@ -67,7 +67,7 @@ class Storage:
                 left = left[file.write(left) :]
             os.fsync(descriptor)
 
-    def sweep(self, *, older_than: timedelta) -> int:
+    def delete_expired(self, *, older_than: timedelta) -> int:
         """Remove old incomplete files; return their number."""
         before = time.time() - older_than.total_seconds()
         swept = [path for path in files_below(self._root / INCOMING) if _is_stale(path, before)]

@@ -173,12 +173,12 @@ class Transfers:
         self._repository.drop(transfer_id)
         self._storage.remove(found.path)
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Remove expired transfers and old files; return the number of files."""
         paths = self._repository.drop_expired()
         for path in paths:
             self._storage.remove(path)
-        return len(paths) + self._storage.sweep(older_than=_STALE)
+        return len(paths) + self._storage.delete_expired(older_than=_STALE)
 
     def _find_owned(self, transfer_id: UUID, owner: str) -> Transfer:
         found = self._repository.find(transfer_id)

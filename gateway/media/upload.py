@@ -184,7 +184,7 @@ class Uploads:
         """Return when the retention rule deleted an upload, if it did."""
         return self._repository.expired_at(media_id)
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete old uploads that nobody has used; return the number of files."""
         paths = self._repository.drop_unused(older_than=UNUSED_KEPT)
         for path in paths:

@@ -91,7 +91,7 @@ def delete_guest(body: dict[str, Any]) -> Response:
     # Anybody can open such sessions without limit, and nothing is stored of one that has not reported.
     if guest.scope.get(GUEST) != _BY or send_query(ListCases(mine=True, limit=1)).items:
         send_query(DeleteGuest(**body, open_cases=open_cases_of(own_account(guest), confidential=True)))
-        app_services().erasure_due.set()
+        app_services().erasure_signal.send()
     app_services().sessions.close_account(guest.subject)
     return Response(status=204)
 

@@ -19,6 +19,7 @@ from contracts.governance.commands.tasks import (
     RuleOnTask,
 )
 from contracts.governance.queries import (
+    CheckTaskRelease,
     GetEntryList,
     GetOwnTask,
     GetTaskBurden,
@@ -32,9 +33,9 @@ from contracts.registry.commands.lists import ReleaseList
 from contracts.registry.queries.canvasses import GetCanvass
 from contracts.registry.queries.lists import CountResidents, RevealReleasedList
 from contracts.registry.views.canvasses import CanvassReceipt
-from contracts.registry.views.lists import PeopleFilter, ResidentListing
+from contracts.registry.views.lists import PeopleFilter, ReleasedList, ResidentListing
 from contracts.vocabulary import Role
-from gateway.app_services import app_services, principal, send_command, send_query
+from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.access import CENTRE, CLERK, COMMITTEE, DEPARTMENT, DISTRICT, HANDLERS, PUBLIC, only
 from gateway.http.errors import wants_chinese
 from gateway.http.headers import command_id, derived_id
@@ -42,6 +43,7 @@ from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import evidence as files
 from gateway.routes.common import WORDS
+from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Flag, Strict, evidence
@@ -171,8 +173,9 @@ def start_task_canvass(body: dict[str, Any], task_id: UUID) -> Response:
         people=request.people,
         **body,
     )
-    receipt = send_command(start)
-    send_command(LinkTaskCanvass(command_id=key, task_id=task_id, canvass_id=receipt.canvass_id))
+    receipt, _ = send_pair(
+        start, LinkTaskCanvass(command_id=key, task_id=task_id, canvass_id=start.canvass_id)
+    )
     return answer(receipt, status=201)
 
 
@@ -201,9 +204,13 @@ def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
         filter=request.people or PeopleFilter(),
         columns=body["columns"],
     )
+    # Registry's receipt replaces this placeholder.
+    released = ReleasedList(release_id=release.release_id, people=0, until=system_time())
+    opening = ReleaseTaskNames(command_id=key, task_id=task_id, released=released, **body)
+    send_query(CheckTaskRelease(release=opening))
     # The department reaches the list only through the task, so never before the release is on record there.
-    released = send_command(release)
-    return answer(send_command(ReleaseTaskNames(command_id=key, task_id=task_id, released=released, **body)))
+    _, receipt = send_pair(release, opening, receipt_field="released")
+    return answer(receipt)
 
 
 @routes.view(

@@ -24,7 +24,7 @@ _STAFF = only(*_CENTRE, Role.CLERK, Role.COMMITTEE, Role.HOTLINE, Role.ARCHIVIST
 def wake_eraser(response: Response) -> Response:
     """Start the eraser after a request that may have queued work for it."""
     if request.method == "POST" and response.status_code == HTTPStatus.OK:
-        app_services().erasure_due.set()
+        app_services().erasure_signal.send()
     return response
 
 

@@ -11,12 +11,13 @@ from contracts.intake.commands import recurring as commands
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
 from contracts.intake.views.recurring import ProblemReceipt, RecurringProblem
 from contracts.vocabulary import Role
-from gateway.app_services import principal, send_command, send_query
+from gateway.app_services import principal, send_query
 from gateway.auth.access import COMMITTEE, only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routes.intake.notes import names_of
+from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -68,6 +69,6 @@ def raise_problem_topic(body: dict[str, Any], problem_id: UUID) -> Response:
     topic_id = derived_id(key, "topic")
     # No topic is raised for a problem that the caller cannot see.
     send_query(GetRecurringProblem(problem_id=problem_id))
-    send_command(RaiseTopic(command_id=key, topic_id=topic_id, **body))
     link = commands.LinkProblemTopic(command_id=key, problem_id=problem_id, topic_id=topic_id)
-    return answer(send_command(link), status=201)
+    _, receipt = send_pair(RaiseTopic(command_id=key, topic_id=topic_id, **body), link)
+    return answer(receipt, status=201)

@@ -6,13 +6,10 @@ from uuid import UUID
 from flask import Response
 from msgspec.structs import replace
 
-from contracts.dispatch.commands import CompleteOrder, ContactRecord, HandInResult, SignOrder
-from contracts.dispatch.queries import ListOrdersOfCase
-from contracts.dispatch.views import OrderView
-from contracts.envelope import uuid7
+from contracts.dispatch.commands import ConcludeOrder
+from contracts.dispatch.queries import FindOrderToConclude
 from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
 from contracts.intake.proceeding_queries import GetProceeding
-from contracts.intake.queries import GetTimeline
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.proceedings import ProceedingView
 from contracts.vocabulary import Role
@@ -23,6 +20,7 @@ from gateway.http.responses import answer
 from gateway.routes import evidence
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routes.intake.notes import names_of
+from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -76,41 +74,11 @@ def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
         expected_version=expected_version(),
         **body | {"evidence": evidence.from_own_uploads(body["evidence"])},
     )
-    receipt = send_command(command)
-    if receipt.state != "answered" and (order := signed_order(receipt)):
-        _complete(order, command, receipt)
+    order_id = send_query(FindOrderToConclude(case_id=case_id))
+    if order_id is None:
+        return answer(send_command(command))
+    completion = ConcludeOrder(
+        command_id=command.command_id, order_id=order_id, text=command.text, evidence=command.evidence
+    )
+    receipt, _ = send_pair(command, completion, receipt_field="case")
     return answer(receipt)
-
-
-def signed_order(case: CaseReceipt) -> OrderView | None:
-    """Return the open order of a case's cycle, signing it if necessary; a retry finds what is left to do."""
-    for order in send_query(ListOrdersOfCase(case_id=case.case_id)).items:
-        if order.cycle == case.cycle and order.state in {"offered", "signed"}:
-            if order.state == "offered":
-                send_command(SignOrder(command_id=uuid7(), order_id=order.order_id))
-            return order
-    return None
-
-
-def _complete(order: OrderView, conclusion: ConcludeCase, receipt: CaseReceipt) -> None:
-    """Complete a signed order with a conclusion as its result."""
-    concluded_at = send_query(GetTimeline(case_id=order.case_id)).entries[receipt.version - 1].at
-    result = send_command(
-        HandInResult(
-            command_id=uuid7(),
-            result_id=uuid7(),
-            order_id=order.order_id,
-            text=conclusion.text,
-            contact=ContactRecord(at=concluded_at, channel="app"),
-            evidence=conclusion.evidence,
-        )
-    )
-    send_command(
-        CompleteOrder(
-            command_id=uuid7(),
-            order_id=order.order_id,
-            result_id=result.result_id,
-            result_sha256=result.sha256,
-            concluded=True,
-        )
-    )

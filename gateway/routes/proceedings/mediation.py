@@ -20,7 +20,6 @@ from gateway.http.responses import answer
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routes.intake.notes import list_colleagues
 from gateway.routes.locating import place_of_report
-from gateway.routes.proceedings.conclusions import signed_order
 from gateway.routes.proceedings.persons import check_persons
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -102,9 +101,7 @@ def open_mediation(body: dict[str, Any], case_id: UUID) -> Response:
     known = {each.person_id for each in send_query(GetProceeding(case_id=case_id)).proceeding.persons}
     named = {*(each.person_id for each in command.parties), *filter(None, [command.lay_mediator_id])}
     check_persons(named - known)
-    receipt = send_command(command)
-    signed_order(receipt)
-    return answer(receipt)
+    return answer(send_command(command))
 
 
 def _mediator_roles(case_id: UUID, mediator_id: UUID | None) -> tuple[Role, ...]:

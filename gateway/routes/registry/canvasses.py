@@ -26,6 +26,7 @@ from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routes.locating import place_of_report
+from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Strict, evidence
@@ -94,8 +95,8 @@ def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
         # The case comes first, so that no failure is ever on record without one.
         draft = send_query(DraftCanvassCase(given=message))
         if draft.case_id is not None:
-            report_once(_build_report(draft, uploads))
             message = replace(message, case_id=draft.case_id)
+            return answer(_report_and_answer(_build_report(draft, uploads), message))
     return answer(send_command(message))
 
 
@@ -107,13 +108,17 @@ def _build_report(draft: CanvassCaseDraft, uploads: list[UUID]) -> ReportCase:
     )
 
 
-def report_once(report: ReportCase) -> None:
-    """Report a case unless its id exists. If its category is refused, a dispatcher chooses one."""
+def _report_and_answer(report: ReportCase, message: AnswerCanvass) -> CanvassReceipt:
+    """Report a case unless its id exists, and record the answer.
+
+    If the category is refused, the case is reported without one, and a dispatcher chooses.
+    """
     try:
-        send_command(report)
+        _, receipt = send_pair(report, message)
     except RemoteRefusal as refusal:
         if refusal.code == Conflict.code:
-            return
+            return send_command(message)
         if report.category is None:
             raise
-        report_once(replace(report, command_id=uuid7(), category=None))
+        return _report_and_answer(replace(report, command_id=uuid7(), category=None), message)
+    return receipt

@@ -111,5 +111,5 @@ def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID)
     )
     if (receipt.kind, receipt.state) == (DataWish.DELETION, DataRequestState.DONE):
         app_services().sessions.close_account(str(person_id))
-        app_services().erasure_due.set()
+        app_services().erasure_signal.send()
     return answer(receipt)

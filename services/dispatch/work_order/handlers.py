@@ -19,6 +19,7 @@ from contracts.intake.events import (
     CaseMerged,
     CaseMoved,
     CasePlaceCorrected,
+    CaseProceeded,
     CaseReopened,
     CaseReworked,
     CaseTextAdded,
@@ -27,7 +28,7 @@ from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import limit_on, responsible_on
 from services.dispatch.responsibility.repository import Responsibilities
-from services.dispatch.work_order import offering
+from services.dispatch.work_order import offering, proceedings
 from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.corrections.taking_back import pass_on_if_delicate
@@ -190,6 +191,7 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseDangerStated, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
     on(CaseTextAdded, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
     on(CaseConfidentialityChanged, corrections.restrict, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseProceeded, proceedings.sign_for_mediation),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
 )

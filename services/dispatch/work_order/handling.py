@@ -152,7 +152,7 @@ def complete(
         Step.COMPLETE,
         by=by,
         now=now,
-        other_parts_open=any(party.is_open for party in order.parties[1:]),
+        other_parts_open=order.has_open_co_handlers,
         result=result,
         concluded=concluded,
         result_sha256=result_sha256,

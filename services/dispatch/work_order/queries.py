@@ -14,7 +14,14 @@ from chassis.data.engine import Database
 from chassis.principal import COMMUNITY_WORK, Principal, own_account
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase, ListResultTexts, ResultTexts
+from contracts.dispatch.queries import (
+    FindOrderToConclude,
+    GetOrder,
+    ListOrders,
+    ListOrdersOfCase,
+    ListResultTexts,
+    ResultTexts,
+)
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
@@ -22,7 +29,7 @@ from services.danger_order import DangerRank, rank_at_cursor, rank_of
 from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
-from services.dispatch.work_order import reads
+from services.dispatch.work_order import proceedings, reads
 from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
@@ -247,5 +254,6 @@ QUERIES = (
     answer(GetOrder, get_order),
     answer(ListOrders, list_orders),
     answer(ListOrdersOfCase, orders_of_case),
+    answer(FindOrderToConclude, proceedings.find_order_to_conclude),
     answer(ListResultTexts, result_texts),
 )

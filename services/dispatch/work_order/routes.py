@@ -9,7 +9,7 @@ from chassis.processing.loading import Load
 from contracts.dispatch import commands
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch.responsibility.repository import Departments, Responsibilities
-from services.dispatch.work_order import department_handlers, dispatcher_handlers, sandbox
+from services.dispatch.work_order import department_handlers, dispatcher_handlers, proceedings, sandbox
 from services.dispatch.work_order.repository import Orders, Results, Statements
 
 Handler = Callable[[Any, UnitOfWork], OrderReceipt]
@@ -57,6 +57,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.HandInResult, department_handlers.hand_in_result, loads=(_ORDER, _RESULT)),
     command(commands.HandInStatement, department_handlers.hand_in_statement, loads=(_ORDER, _STATEMENT)),
     *_officer_routes(),
+    command(commands.ConcludeOrder, proceedings.conclude_order, loads=(_ORDER,)),
     command(
         commands.RedirectOrder,
         dispatcher_handlers.redirect_order,

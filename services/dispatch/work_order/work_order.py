@@ -106,6 +106,11 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         return self.state in {State.OFFERED, State.SIGNED}
 
     @property
+    def has_open_co_handlers(self) -> bool:
+        """Whether a co-handler has neither done its part nor been excused."""
+        return any(party.is_open for party in self.parties[1:])
+
+    @property
     def waits(self) -> Waiting | None:
         """The action that the order needs from the dispatcher, or None."""
         if self.sandbox:

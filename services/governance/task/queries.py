@@ -11,11 +11,12 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import fetch_values, json_at, text_at
 from chassis.local_time import local_day
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
 from contracts.desks import Desk, DeskCount, DeskCounts
 from contracts.governance.queries import (
+    CheckTaskRelease,
     CountDesks,
     GetEntryList,
     GetOwnTask,
@@ -37,10 +38,10 @@ from contracts.governance.views.tasks import (
 from contracts.procedures import GUIDANCE_CENTRE
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.authority import community_of
+from services.governance.authority import authorize, community_of
 from services.governance.paging import CURSORS, Cursor
-from services.governance.task.repository import committee_task
-from services.governance.task.task import ENTRY_LIST
+from services.governance.task.repository import Tasks, committee_task
+from services.governance.task.task import ENTRY_LIST, release_names
 
 # As long as released names, since a file can hold names too.
 _FILES_OPEN_FOR = timedelta(days=30)
@@ -182,7 +183,19 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     return DeskCounts(items=(count,) if waiting else ())
 
 
+def check_release(database: Database, principal: Principal, query: CheckTaskRelease) -> None:
+    """Refuse a release as the command would. Raises: NotFound, Forbidden, Conflict, a text's length."""
+    with database.reading() as connection:
+        task = Tasks.find(connection, [query.release.task_id]).get(query.release.task_id)
+        now = cell_now(connection)
+    if task is None:
+        raise NotFound
+    authorize(principal, task.community, Role.CLERK)
+    release_names(task, query.release, by=own_account(principal), now=now)
+
+
 QUERIES = (
+    answer(CheckTaskRelease, check_release),
     answer(CountDesks, desk_counts),
     answer(ListOwnTasks, own_tasks),
     answer(GetOwnTask, own_task),

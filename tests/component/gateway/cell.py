@@ -31,10 +31,12 @@ from tests.component.gateway.fakes import (
     FakeVideos,
     MemoryFilters,
     MemoryHolds,
+    MemoryPendingCommands,
     MemorySessions,
     MemorySignIns,
     MemoryTransfers,
     MemoryUploads,
+    NoErasureSignal,
     NoRestores,
 )
 
@@ -93,6 +95,8 @@ class Cell:
             videos=self.videos,
             filters=MemoryFilters(),
             holds=self.holds,
+            pending_commands=MemoryPendingCommands(),
+            erasure_signal=NoErasureSignal(),
             restores=NoRestores(),
             names=Cached(lambda: NAMES),
             clock=SystemClock(lambda: THEN),

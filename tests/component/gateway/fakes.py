@@ -25,6 +25,7 @@ from gateway.media.inspection import FileType
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
 from gateway.media.video import RenderedVideo
+from gateway.pending_commands import PendingCommand
 from gateway.restores import RecentRestores
 
 T = TypeVar("T")
@@ -92,6 +93,26 @@ class FakeRpc:
         return msgspec.json.decode(msgspec.json.encode(answer), type=result)
 
 
+class MemoryPendingCommands:
+    """Pending commands in a dictionary."""
+
+    def __init__(self) -> None:
+        self.kept: dict[UUID, PendingCommand] = {}
+
+    def add(self, pending: PendingCommand) -> None:
+        self.kept[pending.id] = pending
+
+    def delete(self, pending_id: UUID) -> None:
+        del self.kept[pending_id]
+
+
+class NoErasureSignal:
+    """There is no background process to wake."""
+
+    def send(self) -> None:
+        pass
+
+
 class MemorySessions:
     """Sessions in a dictionary."""
 
@@ -153,7 +174,7 @@ class MemorySignIns:
     def search(self, wanted: SignInFilter) -> SignInPage:
         return SignInPage(items=tuple(self.kept[::-1][: wanted.limit]), next_cursor=None)
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         return 0
 
 

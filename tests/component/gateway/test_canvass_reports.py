@@ -14,20 +14,23 @@ from gateway.routes.registry import canvasses
 def categories_sent(monkeypatch: pytest.MonkeyPatch, *refusals: str) -> list[str | None]:
     sent: list[str | None] = []
 
-    def send(report: ReportCase) -> None:
+    def send(report: ReportCase, _answer: object) -> tuple[None, None]:
         sent.append(report.category)
         if len(sent) <= len(refusals):
             raise RemoteRefusal(refusals[len(sent) - 1])
+        return None, None
 
-    monkeypatch.setattr(canvasses, "send_command", send)
-    canvasses.report_once(
+    monkeypatch.setattr(canvasses, "send_pair", send)
+    monkeypatch.setattr(canvasses, "send_command", lambda _answer: None)
+    canvasses._report_and_answer(
         ReportCase(
             command_id=uuid4(),
             case_id=uuid4(),
             occurred_at=datetime.now(UTC),
             channel=Channel.APP,
             category="0401",
-        )
+        ),
+        None,
     )
     return sent
 

@@ -52,10 +52,10 @@ def test_a_photo_that_no_report_names_is_deleted_after_a_week_and_can_be_sent_ag
     cell.rpc.tell("intake", "report_case", a_receipt())
     assert cell.post("/cases", a_report(evidence=[str(named)]), token=token).status_code == 201
     uploads, kept = app_services_of(cell.app).uploads, cell.upload_rows.kept
-    assert uploads.sweep() == 0
+    assert uploads.delete_expired() == 0
     for media_id, each in list(kept.items()):
         kept[media_id] = msgspec.structs.replace(each, created_at=each.created_at - UNUSED_KEPT)
-    assert uploads.sweep() > 0
+    assert uploads.delete_expired() > 0
     assert set(kept) == {named}
     late = cell.post("/cases", a_report(evidence=[str(unnamed)]), token=token)
     assert code_of(late) == "unknown_media"

@@ -15,10 +15,10 @@ import pytest
 from chassis.refusal import NotFound
 from gateway.app import create_app
 from gateway.app_services import app_services_of
+from gateway.background.cleanup import clean_up
 from gateway.http import tus
 from gateway.http.refusals import MediaTypeRefused, VideoUnavailable
 from gateway.media.storage import Storage
-from gateway.media.sweeping import Sweeper
 from gateway.server.paced_socket import SHORT_BODY_BYTES
 from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
@@ -439,7 +439,7 @@ def test_an_unfinished_upload_is_forgotten_after_a_day_and_its_bytes_are_swept(c
     expire(client.cell)
     for answer in (client.ask("GET", path), client.send(path, 4000, FILE[4000:])):
         assert (answer.status_code, code_of(answer)) == (404, "not_found")
-    assert app_services_of(client.cell.app).transfers.sweep() == 1
+    assert app_services_of(client.cell.app).transfers.delete_expired() == 1
     assert files_of(client.cell) == []
     assert client.cell.transfer_rows.kept == {}
     # The same key begins anew.
@@ -457,33 +457,20 @@ def test_what_a_killed_process_left_in_work_is_swept_once_it_is_old(cell: Cell) 
     for path in files_of(cell):
         if path.parts[-3] in ("original", "shown"):
             os.utime(path, (past, past))
-    assert app_services_of(cell.app).transfers.sweep() == 1
+    assert app_services_of(cell.app).transfers.delete_expired() == 1
     assert not (old / "file").exists()
     assert (young / "file").exists()
     assert cell.get(f"/media/{upload['media_id']}", token=cell.worker()).status_code == 200
 
 
-def test_a_sweeper_sweeps_by_and_by_and_survives_a_database_that_is_away(
-    client: Client, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    transfers = app_services_of(client.cell.app).transfers
+def test_a_store_that_fails_does_not_stop_the_cleanup(client: Client) -> None:
+    class Away:
+        def delete_expired(self) -> int:
+            raise RuntimeError("away")
+
     client.began(len(FILE), data=FILE[:4000], **PIECE)
     expire(client.cell)
-    away = [RuntimeError("away"), RuntimeError("away")]
-    sweep = transfers.sweep
-
-    def unreliable() -> int:
-        if away:
-            raise away.pop()
-        return sweep()
-
-    monkeypatch.setattr(transfers, "sweep", unreliable)
-    sweeper = Sweeper(transfers, every_s=0.01)
-    sweeper.start()
-    until = time.monotonic() + 10
-    while files_of(client.cell) and time.monotonic() < until:
-        time.sleep(0.01)
-    sweeper.stop()
+    clean_up(Away(), app_services_of(client.cell.app).transfers)
     assert files_of(client.cell) == []
 
 

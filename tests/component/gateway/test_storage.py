@@ -78,7 +78,7 @@ def test_a_sweep_goes_on_where_an_upload_ends_meanwhile(tmp_path: Path, vanishin
     stale.touch()
     os.utime(stale, (0, 0))
     vanishing(incoming / "tmpwork")
-    assert Storage(tmp_path).sweep(older_than=timedelta(days=1)) == 1
+    assert Storage(tmp_path).delete_expired(older_than=timedelta(days=1)) == 1
     assert not stale.exists()
 
 

@@ -243,6 +243,7 @@ COMMANDS = {
         dispatch.AskSuspension(**_ORDER, reason=SuspensionReason.SEASON, review_on=DAY),
         dispatch.CompletePart(**_ORDER, **_RESULT),
         dispatch.CompleteOrder(**_ORDER, **_RESULT),
+        dispatch.ConcludeOrder(**_ORDER, text="符合条件。"),
         dispatch.RedirectOrder(**_ORDER, department="ZJJ"),
         dispatch.RecallOrder(**_ORDER, reason=_REASON),
         dispatch.GrantExtension(**_ORDER),

@@ -13,6 +13,7 @@ from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PageOrder
 from contracts.notify import queries as notify
 from contracts.parked import ListParked, to
+from contracts.receipts import FindReceipt
 from contracts.registry.events import Tier
 from contracts.registry.queries import accounts as contacts
 from contracts.registry.queries import imports, sessions
@@ -186,6 +187,7 @@ QUERIES = (
     intake.CountReferences(),
     intake.CountOpenCases(),
     to("intake", ListParked)(),
+    to("intake", FindReceipt)(command_id=CASE),
     to("intake", ListSent)(case_id=CASE),
     to("intake", ListReceived)(source="dispatch", subjects=(str(CASE),)),
     dispatch.GetOrder(order_id=ORDER),
@@ -210,6 +212,7 @@ QUERIES = (
     ),
     dispatch.CountDesks(),
     dispatch.ListOrdersOfCase(case_id=CASE),
+    dispatch.FindOrderToConclude(case_id=CASE),
     dispatch.ListResultTexts(order_ids=(CASE,)),
     dispatch.GetAnswer(message_id=CASE),
     dispatch.GetLedger(case_id=CASE),

@@ -55,6 +55,7 @@ RELEASE = ReleaseList(
 )
 QUERIES = (
     queries.GetOwnTask(task_id=MASTER),
+    queries.CheckTaskRelease(release=commands.ReleaseTaskNames(**_IDS, released=RELEASED, **_RELEASE)),
     queries.ListDisputedTasks(),
     queries.GetTaskBurden(since=DAY, until=DAY),
     RevealReleasedList(release_id=ORDER, filter=PeopleFilter(min_age=80), in_chinese=False),

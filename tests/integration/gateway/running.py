@@ -82,6 +82,7 @@ class Gateway:
         return sum(float(count) for count in re.findall(pattern, self.observe("/metrics")[1]))
 
     def workers(self) -> list[int]:
+        """The master's children, of which the background process is forked first."""
         children = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text()
         return [int(pid) for pid in children.split()]
 

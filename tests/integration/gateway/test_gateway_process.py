@@ -15,6 +15,7 @@ from gateway import tokens
 from gateway.auth.repository import SqlSessions
 from ops.servers.databases import Databases
 from ops.servers.rabbitmq import RabbitNode
+from ops.waiting import wait_until
 from tests.integration.gateway.running import Gateway
 
 pytestmark = pytest.mark.extended
@@ -54,7 +55,7 @@ def test_metrics_of_both_workers_are_one(gateway: Gateway) -> None:
     for _ in range(40):
         assert gateway.ask("GET", "/api/v1/openapi.json")[0] == 200
     assert gateway.answered("/api/v1/openapi.json") == before + 40
-    assert len(gateway.workers()) == 2
+    assert len(gateway.workers()) == 2 + 1
 
 
 def test_the_master_monitors_nothing_until_its_workers_are_forked(
@@ -73,7 +74,7 @@ def test_the_master_monitors_nothing_until_its_workers_are_forked(
         )
         try:
             observed.accept()[0].close()
-            assert len(started.workers()) == 4
+            assert len(started.workers()) == 4 + 1
         finally:
             started.kill()
 
@@ -130,14 +131,23 @@ def test_a_killed_worker_is_replaced_and_its_counts_stay(gateway: Gateway) -> No
     for _ in range(20):
         gateway.ask("GET", "/api/v1/openapi.json")
     before = gateway.answered("/api/v1/openapi.json")
-    victim = gateway.workers()[0]
+    victim = gateway.workers()[1]
     os.kill(victim, signal.SIGKILL)
     until = time.monotonic() + 60
-    while time.monotonic() < until and (victim in gateway.workers() or len(gateway.workers()) < 2):
+    while time.monotonic() < until and (victim in gateway.workers() or len(gateway.workers()) < 3):
         time.sleep(0.05)
     gateway.wait()
     assert gateway.answered("/api/v1/openapi.json") == before
     assert gateway.observe("/health")[0] == 200
+
+
+def test_one_background_process_works_and_a_killed_one_is_replaced(gateway: Gateway) -> None:
+    def count_takeovers() -> int:
+        return gateway.log.read_text().count("leases.acquired")
+
+    assert wait_until(lambda: count_takeovers() == 1, seconds=60)
+    os.kill(gateway.workers()[0], signal.SIGKILL)
+    assert wait_until(lambda: count_takeovers() == 2, seconds=60)
 
 
 def test_it_logs_json_lines_without_tokens_and_ends_on_sigterm(

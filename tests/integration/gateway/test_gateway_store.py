@@ -207,7 +207,7 @@ def test_an_upload_that_does_not_say_so_counts_as_used(database: Database) -> No
     earlier = msgspec.structs.replace(an_upload(uuid4()), created_at=datetime.now(UTC) - 2 * UNUSED_KEPT)
     row = {name: value for name, value in msgspec.structs.asdict(earlier).items() if name != "is_used"}
     with database.engine.begin() as connection:
-        connection.execute(sa.insert(metadata.tables["uploads"]).values(row))  # noqa: TID251
+        connection.execute(sa.insert(metadata.tables["uploads"]).values(row))
     uploads.drop_unused(older_than=UNUSED_KEPT)
     assert uploads.find([earlier.media_id])[earlier.media_id].is_used
 
@@ -222,7 +222,7 @@ def test_sessions_that_ended_long_ago_are_deleted(database: Database) -> None:
     for token_hash, expires_at in ends.items():
         _, session = Sessions(repository, lifetime=timedelta(1)).open(account=CLERK, kind=STAFF)
         repository.add(msgspec.structs.replace(session, token_hash=token_hash, expires_at=expires_at))
-    Sessions(repository, lifetime=timedelta(1)).sweep()
+    Sessions(repository, lifetime=timedelta(1)).delete_expired()
     with database.reading() as connection:
         left = {
             bytes(each) for each in connection.execute(sa.text("SELECT token_hash FROM sessions")).scalars()

@@ -48,5 +48,5 @@ def test_records_are_found_by_name_address_outcome_and_day(database: Database) -
 def test_records_are_kept_for_a_year(database: Database) -> None:
     old, young = (replace(SUCCESS, at=datetime.now(UTC) - timedelta(days)) for days in (367, 364))
     sign_ins = stored(database, old, young)
-    assert sign_ins.sweep() == 1
+    assert sign_ins.delete_expired() == 1
     assert sign_ins.search(SignInFilter()).items == (young,)

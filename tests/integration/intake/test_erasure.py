@@ -1,6 +1,5 @@
 """Erasures through the gateway's eraser, over the real databases of registry, intake and dispatch."""
 
-import threading
 from contextlib import closing
 from hashlib import sha256
 from uuid import uuid4
@@ -23,7 +22,7 @@ from contracts.intake.erasure_queries import ListErasures, ListProposedErasures
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetSeal, ListCases
 from contracts.registry.queries.privacy import ListDueErasures
-from gateway.own_data.eraser import Eraser
+from gateway.background.eraser import Eraser
 from services.dispatch import service as dispatch_service
 from services.intake import service as intake_service
 from services.intake.case import seal
@@ -75,7 +74,7 @@ class Services:
         return self.query(query, context=replace(SYSTEM, principal=by))
 
     def erase(self):
-        Eraser(self, self.files.add, threading.Event()).erase_all()
+        Eraser(self, self.files.add).erase_all()
 
     def delete_resident(self, name=NAME, community="c01"):
         with self.databases["registry"].writing(SYSTEM) as uow:

@@ -13,9 +13,9 @@ from contracts.intake.erasure_queries import FindExpiredFiles
 from contracts.intake.queries import GetSeal
 from contracts.vocabulary import Evidence
 from gateway.app_services import app_services_of
+from gateway.background.expiry import MediaExpiry
 from gateway.media.repository import SqlUploads
 from gateway.media.storage import files_below
-from gateway.own_data.expiry import MediaExpiry
 from services.intake.erasure.expiry import expired_files
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.pictures import PDF, a_photo
@@ -98,14 +98,14 @@ def test_an_expired_photo_leaves_the_disk_and_its_case_says_so(intake, database,
         rows.use([used_again])
         move_clock(intake, LATER)
 
-        assert MediaExpiry(gateway, app.storage, services, days=0).sweep() == 0
+        assert MediaExpiry(gateway, app.storage, services, days=0).delete_expired() == 0
         expiry = MediaExpiry(gateway, app.storage, services, days=365)
         services.fails_at = FindExpiredFiles
         with pytest.raises(TimeoutError):
-            expiry.sweep()
+            expiry.delete_expired()
         services.fails_at = ()
         execute(gateway, "UPDATE uploads SET review_at = review_at - interval '1 hour'")
-        assert [expiry.sweep(), expiry.sweep()] == [1, 0]
+        assert [expiry.delete_expired(), expiry.delete_expired()] == [1, 0]
 
         kept = {app.storage.locate(path) for each in rows.find(ids).values() for path in each.paths()}
         assert set(files_below(cell.media_dir)) == kept

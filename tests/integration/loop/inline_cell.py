@@ -23,7 +23,7 @@ class InlineCell(RpcClient):
     def __init__(self, databases):
         super().__init__("")
         self.statements, self.messages = Counter(), Counter()
-        self._databases = databases
+        self.databases = databases
         self._services = {name: import_module(f"services.{name}.service") for name in SERVICES}
         self._last = dict.fromkeys(SERVICES, 0)
 
@@ -42,18 +42,18 @@ class InlineCell(RpcClient):
                 if batch := [each for each in events if follows(name, each.routing_key)]:
                     self.messages["deliveries of events"] += len(batch)
                     with self.running(name):
-                        service.EVENTS.process(self._databases[name], batch)
+                        service.EVENTS.process(self.databases[name], batch)
 
     def reply(self, message):
         """Hand a department's message to dispatch."""
         self.messages["from the department"] += 1
         with self.running("dispatch"):
-            REPLIES.process(self._databases["dispatch"], [message])
+            REPLIES.process(self.databases["dispatch"], [message])
         self.deliver()
 
     def _new_events(self, source):
         for position, exchange, kind, body in rows(
-            self._databases[source], _NEW_ROWS, last=self._last[source]
+            self.databases[source], _NEW_ROWS, last=self._last[source]
         ):
             self._last[source] = position
             self.messages["events" if exchange == EVENTS_EXCHANGE else "to the department"] += 1
@@ -62,7 +62,7 @@ class InlineCell(RpcClient):
 
     def _send_through_breaker(self, service, key, body, context, _timeout_s):
         headers = context.to_headers()
-        message, database = Inbound(body, "", key, headers), self._databases[service]
+        message, database = Inbound(body, "", key, headers), self.databases[service]
         self.messages["requests"] += 1
         with self.running(service):
             if ".commands." in key:

@@ -8,18 +8,15 @@ import pytest
 from bench import steps
 from bench.participants import DEPARTMENT, GRIDS, sign_in_with
 from contracts.department import SignOrder
-from demo.district.seed import seed
 from gateway import tokens
 from gateway.app import create_app
 from gateway.app_services import app_services_of, close
 from gateway.auth.repository import SqlSessions
 from gateway.settings import GatewaySettings
 from services.dispatch.work_order.work_order import order_id_of
-from services.registry.demo import FEW_PEOPLE, PASSWORD
+from services.registry.demo import PASSWORD
 from tests.integration.dispatch.district import completing
-from tests.integration.loop.inline_cell import SERVICES, InlineCell, InlineClient
-from tests.integration.registry.conftest import _cheap_passwords, _keys  # noqa: F401 - found by their names
-from tests.support.patience import patient_database
+from tests.integration.loop.inline_cell import InlineClient
 from tests.unit.dispatch.builders import said
 
 # A change that raises a count has to be worth it for every case: see `./qiaotou bench --against`.
@@ -32,28 +29,6 @@ MESSAGES = {
     "from the department": 2,
 }
 GRID = GRIDS[0]
-
-
-@pytest.fixture(scope="module")
-def urls(databases):
-    made = {}
-    for name in (*SERVICES, "gateway"):
-        databases.migrate(name)
-        made[name] = databases.copy(databases.name(name), f"test_cost_{name}", owner=name)
-    yield made
-    for name in made:
-        databases.drop(f"test_cost_{name}")
-
-
-@pytest.fixture(scope="module")
-def cell(urls):
-    databases = {name: patient_database(urls[name], source=name, pool_size=2) for name in SERVICES}
-    seed(databases["registry"], mode=FEW_PEOPLE)
-    made = InlineCell(databases)
-    made.deliver()
-    yield made
-    for each in databases.values():
-        each.close()
 
 
 @pytest.fixture

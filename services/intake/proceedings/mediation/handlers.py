@@ -2,6 +2,9 @@
 
 from operator import attrgetter
 
+from msgspec import UNSET
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.refusal import Invalid
@@ -41,7 +44,9 @@ def record_dispute(command: RecordDispute, uow: UnitOfWork) -> CaseReceipt:
 def open_mediation(command: OpenMediation, uow: UnitOfWork) -> CaseReceipt:
     """受理调解: record the parties and the mediator; a correction does not call the police again."""
     case = load_for_caller(uow, command.case_id)
-    receipt = save(steps.open_mediation(case, command, uow.principal, now=uow.now), uow)
+    outcome = steps.open_mediation(case, command, uow.principal, now=uow.now)
+    signature = {"department": case.lead, "signed_by": uow.principal.account or UNSET}
+    receipt = save(outcome._replace(events=tuple(replace(each, **signature) for each in outcome.events)), uow)
     if command.violence and not mediation_of(case).violence:
         _report_apart(case, uow)
     return receipt

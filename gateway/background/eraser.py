@@ -1,10 +1,9 @@
-"""Takes each erasure through registry, intake, dispatch and the disk, in a thread of each worker process.
+"""Takes each erasure through registry, intake, dispatch and the disk.
 
 The services keep what is unfinished and every request can be repeated, so an eraser may die at any point,
 and several may run at once.
 """
 
-import threading
 import time
 from collections.abc import Callable, Iterable
 from typing import TypeVar
@@ -32,27 +31,15 @@ from gateway.app_services import Rpc
 log = structlog.get_logger()
 T = TypeVar("T")
 
-EVERY_S = 30.0
 _TIMEOUT_S = 60.0
 
 
 class Eraser:
-    """Carries out erasures when `due` is set, and twice a minute for those that were left over."""
+    """Carries out the erasures that registry and intake have queued."""
 
-    def __init__(self, rpc: Rpc, erase_file: Callable[[UUID], None], due: threading.Event) -> None:
+    def __init__(self, rpc: Rpc, erase_file: Callable[[UUID], None]) -> None:
         self._rpc = rpc
         self._erase_file = erase_file
-        self._due = due
-        self._is_stopped = False
-
-    def start(self) -> None:
-        """Start the thread."""
-        threading.Thread(target=self._run, name="eraser", daemon=True).start()
-
-    def stop(self) -> None:
-        """Let the thread end, without waiting for it."""
-        self._is_stopped = True
-        self._due.set()
 
     def erase_all(self) -> None:
         """Carry out what is due. Raises: the errors of RPC if a service does not answer."""
@@ -62,17 +49,6 @@ class Eraser:
             done = _try_each(self._repeat, due.undone) + _try_each(self._erase_person, due.persons)
             queued = self._ask(ListQueuedErasures())
             done += _try_each(self._erase, queued)
-
-    def _run(self) -> None:
-        while True:
-            self._due.wait(EVERY_S)
-            self._due.clear()
-            if self._is_stopped:
-                return
-            try:
-                self.erase_all()
-            except Exception as error:  # noqa: BLE001 - the next run tries again
-                log.warning("erasure.postponed", error=type(error).__name__)
 
     def _erase_person(self, person: erasure.DeletedPerson) -> None:
         waits = self._ask(ErasePerson(person=person))

@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from contracts.dispatch.queries import FindFilesInOrders
 from contracts.intake.erasure_queries import FindExpiredFiles
 from gateway.app_services import Rpc
+from gateway.background.eraser import ask_as_system
 from gateway.media.storage import Storage
-from gateway.own_data.eraser import ask_as_system
 
 # Files fall due at midnight, so the services scan their tables at night.
 _MIDNIGHT = "date_trunc('day', now(), 'Asia/Shanghai')"
@@ -49,7 +49,7 @@ class MediaExpiry:
         self._rpc = rpc
         self._days = days
 
-    def sweep(self) -> int:
+    def delete_expired(self) -> int:
         """Delete the expired uploads of one batch; return their number. Raises: the errors of RPC."""
         if not self._days or not (media_ids := self._claim()):
             return 0

@@ -1,0 +1,61 @@
+"""The background process: one more child of gunicorn's master, which starts, watches and replaces it."""
+
+from functools import partial
+from typing import Any
+
+from chassis.data.leases import Leases
+from gateway.app_services import AppServices, app_services_of
+from gateway.background.cleanup import clean_up
+from gateway.background.eraser import Eraser
+from gateway.background.expiry import MediaExpiry
+from gateway.background.pairs import finish_pairs
+from gateway.background.timers import Timers
+from gateway.erasure_signal import SqlErasureSignal
+from gateway.pending_commands import SqlPendingCommands
+from gateway.server.worker import Worker
+
+_CLEANUP_EVERY_S, _ERASURE_EVERY_S, _PAIRS_EVERY_S = 600.0, 30.0, 5.0
+_STOP_CHECK_S = 0.5
+
+
+class GatewayChild(Worker):
+    """A child of the master. It serves HTTP, unless `assign_role` has made it the background process."""
+
+    is_background = False
+
+    def run(self) -> None:
+        """Do the work of this child until it has to stop."""
+        if not self.is_background:
+            super().run()
+            return
+        for listener in self.sockets:
+            listener.close()
+        self._work_in_background(app_services_of(self.wsgi))
+
+    def _work_in_background(self, services: AppServices) -> None:
+        database, rpc = services.database, services.rpc
+        pending, signal = SqlPendingCommands(database), SqlErasureSignal(database)
+        expiry = MediaExpiry(database, services.storage, rpc, days=services.settings.media_days)
+        stores = (
+            services.transfers,
+            services.uploads,
+            services.sessions,
+            services.sign_ins,
+            services.allowances,
+        )
+        timers = Timers(Leases(services.settings.database_url))
+        timers.start("cleanup", partial(clean_up, *stores, pending, expiry), every_s=_CLEANUP_EVERY_S).set()
+        timers.start("pair", partial(finish_pairs, pending, rpc), every_s=_PAIRS_EVERY_S)
+        eraser = Eraser(rpc, services.uploads.erase)
+        erasure_due = timers.start("erasure", eraser.erase_all, every_s=_ERASURE_EVERY_S)
+        while self.is_parent_alive():
+            self.notify()
+            if signal.wait(_STOP_CHECK_S):
+                erasure_due.set()
+        signal.close()
+        timers.stop()
+
+
+def assign_role(arbiter: Any, child: GatewayChild) -> None:
+    """Make a new child the background process if the master has none."""
+    child.is_background = not any(each.is_background for each in arbiter.WORKERS.values())

@@ -1,0 +1,25 @@
+"""The second commands of pairs, until they are answered."""
+
+from alembic import op
+
+revision = "0023"
+down_revision = "0022"
+branch_labels = None
+depends_on = None
+
+PENDING_COMMANDS = """
+CREATE TABLE IF NOT EXISTS pending_commands (
+    id uuid PRIMARY KEY,
+    body bytea NOT NULL,
+    created_at timestamptz NOT NULL DEFAULT now(),
+    tried_at timestamptz NOT NULL DEFAULT now()
+)
+"""
+
+
+def upgrade() -> None:
+    op.execute(PENDING_COMMANDS)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE pending_commands")
