@@ -28,11 +28,11 @@ from bench.participants import DEPARTMENT, sign_in_participants
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display
 from ops.runtime.mode import refuse_production
 from ops.runtime.startup import delete_data
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 
@@ -176,7 +176,7 @@ def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
 def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
     cell, display = Cell(VOTE_FOLDER), Display(quiet=quiet)
     with running_cell(cell, display):
-        pids = {each.name: each.pid for each in components(cell) if each.pid}
+        pids = {each.name: each.pid for each in list_components(cell) if each.pid}
         with display.stage(f"{vote_bench.CONNECTIONS} connections have cast the ballots of an estate"):
             return vote_bench.measure(cell, pids)
 
@@ -227,8 +227,8 @@ def _print_results(figures: Shown, show: Callable[[Shown], None], *, as_json: bo
 
 def _measure(cell: Cell, *, loops: int, in_flight: int) -> Figures:
     port = cell.ports["gateway"]
-    participants = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
-    pids = {each.name: each.pid for each in components(cell) if each.pid}
+    participants = sign_in_participants(LOOPBACK, port, PASSWORD, read_settings(cell, DEPARTMENT))
+    pids = {each.name: each.pid for each in list_components(cell) if each.pid}
     return measure(LOOPBACK, port, participants, pids, loops=loops, in_flight=in_flight, warm_up=WARM_UP)
 
 

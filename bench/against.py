@@ -23,8 +23,8 @@ from bench.participants import DEPARTMENT, Participants, sign_in_participants
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
-from ops.runtime.status import components
+from ops.runtime.department_settings import read_settings
+from ops.runtime.status import list_components
 from services.registry.demo import PASSWORD
 
 FOLDER = REPOSITORY / "var" / "bench-against"
@@ -103,10 +103,10 @@ class _Runner:
 
     def __init__(self, cell: Cell) -> None:
         self.cell = cell
-        self.pids = {each.name: each.pid for each in components(cell) if each.pid}
+        self.pids = {each.name: each.pid for each in list_components(cell) if each.pid}
         self.loops = 0
         self._participants: Participants = sign_in_participants(
-            LOOPBACK, cell.ports["gateway"], PASSWORD, settings(cell, DEPARTMENT)
+            LOOPBACK, cell.ports["gateway"], PASSWORD, read_settings(cell, DEPARTMENT)
         )
 
     def run(self, loops: int, in_flight: int, *, warm_up: int = 0) -> Figures:

@@ -17,7 +17,7 @@ from bench.participants import make_photo
 from demo.http_client import Client
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.ports import LOOPBACK
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from services.registry.demo import PASSWORD
 
 SECONDS, SETTLING_S = 10, 3.0
@@ -90,7 +90,7 @@ def open_cockpits(port: int, number: int) -> Iterator[Pages]:
 def main(folder: Path, number: int) -> None:
     """Measure a running demo cell, alternating between no open cockpits and many."""
     cell = Cell(folder)
-    pids = {each.name: each.pid for each in components(cell) if each.pid}
+    pids = {each.name: each.pid for each in list_components(cell) if each.pid}
     port = cell.ports["gateway"]
     spent: dict[bool, list[float]] = {False: [], True: []}
     overviews = 0

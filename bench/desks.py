@@ -32,7 +32,7 @@ from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from ops.servers.servers import Servers
 from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
@@ -100,7 +100,9 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         )
     with display.stage("half of the cases were exported"):
         pids = {
-            each.name: each.pid for each in components(cell) if each.pid and each.name.startswith(_EXPORTING)
+            each.name: each.pid
+            for each in list_components(cell)
+            if each.pid and each.name.startswith(_EXPORTING)
         }
         export = measure_export(chromium, base, since=middle["items"][0]["reported_at"][:10], pids=pids)
     return DeskFigures(

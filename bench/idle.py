@@ -10,7 +10,7 @@ from rich.table import Table
 
 from bench import cpu
 from ops.cell import DEFAULT_FOLDER, Cell
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 
 _MIB = 2**20
 _AT_REST_AFTER_S = 20.0
@@ -21,7 +21,7 @@ _AT_REST_AFTER_S = 20.0
 @click.option("--seconds", default=30.0, help="How long to measure.")
 def main(folder: Path, seconds: float) -> None:
     """Measure every process of a cell that is running."""
-    pids = {each.name: each.pid for each in components(Cell(folder)) if each.pid}
+    pids = {each.name: each.pid for each in list_components(Cell(folder)) if each.pid}
     # Timers slow down some time after the last change.
     time.sleep(_AT_REST_AFTER_S)
     before = cpu.seconds(pids)

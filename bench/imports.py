@@ -18,7 +18,7 @@ from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from services.registry.demo import OPERATOR, PASSWORD
 from services.registry.residents.imports.job import MAX_ROWS
 
@@ -113,7 +113,9 @@ def _slowest_sign_in_s(cell: Cell, done: Event) -> float:
 
 
 def _import(cell: Cell, persons: int, *, first: int) -> Import:
-    pids = {each.name: each.pid for each in components(cell) if each.pid and each.name.startswith(_WORKING)}
+    pids = {
+        each.name: each.pid for each in list_components(cell) if each.pid and each.name.startswith(_WORKING)
+    }
     with _client(cell) as client:
         client.token = _sign_in(client, OPERATOR)
         sizes = {at: min(MAX_ROWS, persons - at) for at in range(0, persons, MAX_ROWS)}

@@ -16,11 +16,11 @@ from bench.sms_sink import SmsSink
 from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display
 from ops.runtime.processes import STOP_STAGES
 from ops.runtime.startup import Startup, delete_data
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers
 from ops.waiting import wait_until
@@ -85,8 +85,8 @@ def _measure_storing(cell: Cell, messages: int) -> list[tuple[str, str]]:
 
 def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
     """Return the CPU time per case while messages are sent, relative to turns without messages."""
-    port, pids = cell.ports["gateway"], {each.name: each.pid for each in components(cell) if each.pid}
-    people = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
+    port, pids = cell.ports["gateway"], {each.name: each.pid for each in list_components(cell) if each.pid}
+    people = sign_in_participants(LOOPBACK, port, PASSWORD, read_settings(cell, DEPARTMENT))
     spent: dict[bool, list[dict[str, float]]] = {True: [], False: []}
     was_sending, busy = True, []
     for is_sending in _TURNS:

@@ -23,7 +23,7 @@ from contracts.streams import STREAMS
 from demo.http_client import Client
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.mode import refuse_production
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
@@ -76,7 +76,7 @@ def main(folder: Path, marks: Sequence[int]) -> None:
     refuse_production(cell, "benchmarks, which fill it with invented cases")
     urls = {service: Servers(cell).databases.url(service) for service in STREAMS}
     port = cell.ports["gateway"]
-    participants = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
+    participants = sign_in_participants(LOOPBACK, port, PASSWORD, read_settings(cell, DEPARTMENT))
     readings: list[Reading] = []
     for mark in sorted(set(marks)):
         while (missing := mark - _count_closed(urls["intake"])) > 0:

@@ -14,14 +14,14 @@ from demo.runs import run_half_year, run_one_day
 from ops.cell import Cell
 from ops.commands.common import ignore_interrupts, interrupt_on_sigterm
 from ops.errors import OperatorError
-from ops.installation import COMMAND, as_typed, data_folder, shown
-from ops.runtime.department_settings import api_url
+from ops.installation import COMMAND, adapt_commands, get_data_folder, shorten_for_help
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.display import Display
 from ops.runtime.mode import refuse_production
 from ops.runtime.processes import STOP_STAGES
 from ops.runtime.supervision import Supervisor
 
-FOLDER = data_folder() / "demo"
+FOLDER = get_data_folder() / "demo"
 DEFAULT_SEED = 2012
 
 
@@ -49,7 +49,7 @@ DEFAULT_SEED = 2012
     "folder",
     type=click.Path(file_okay=False, path_type=Path),
     default=FOLDER,
-    help=f"Folder of the cell, {shown(FOLDER)} by default. Its data are deleted first.",
+    help=f"Folder of the cell, {shorten_for_help(FOLDER)} by default. Its data are deleted first.",
 )
 def main(
     seed: int,
@@ -70,7 +70,7 @@ def main(
     try:
         refuse_production(Cell(folder), "the demo, which deletes all data first")
     except OperatorError as error:
-        sys.exit(as_typed(str(error)))
+        sys.exit(adapt_commands(str(error)))
     report: DemoReport | None = None
     leave_running = False
     try:
@@ -81,7 +81,7 @@ def main(
                 report = run_half_year(folder, display, seed=seed, scale=scale, reform=reform)
         leave_running = keep
     except (OperatorError, RefusedError) as error:
-        sys.exit(as_typed(str(error)))
+        sys.exit(adapt_commands(str(error)))
     finally:
         if not leave_running:
             ignore_interrupts()
@@ -97,8 +97,8 @@ def main(
 
 def _print_logins_and_commands(cell: Cell, display: Display) -> None:
     display.print()
-    display.logins()
-    display.print(f"\nAPI   {api_url(cell)}/api/v1")
+    display.print_logins()
+    display.print(f"\nAPI   {get_api_url(cell)}/api/v1")
     folder = shlex.quote(str(cell.folder))
     display.print(f"      ./qiaotou status --cell {folder}    ./qiaotou clock --cell {folder} show")
     display.print(f"      ./qiaotou down --cell {folder}")

@@ -23,8 +23,8 @@ from demo.plans.matters import Matters
 from demo.users import API
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.runtime.auto_replies import marker
-from ops.runtime.department_settings import settings
+from ops.runtime.auto_replies import get_marker
+from ops.runtime.department_settings import read_settings
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
 from services.registry.places import reference_data
@@ -119,7 +119,7 @@ class AutoReplies:
         departments = [order.lead, *order.co_handlers]
         if self._ask(_HAS_VISITOR, departments=departments, tour=f"tour {order.number}"):
             return True
-        queues = DepartmentQueues(self._servers.broker.url("operator")).states(departments)
+        queues = DepartmentQueues(self._servers.broker.url("operator")).fetch_states(departments)
         return any(queue and queue.consumers for queue in queues.values())
 
     def _ask(self, question: str, **values: object) -> bool:
@@ -149,7 +149,7 @@ class AutoReplies:
                 client.post(f"{path}/{step}", _result(client, order, key) | {"contact": contact}, key=key)
 
     def _token(self, code: str) -> str:
-        return settings(self._cell, code).get("QIAOTOU_TOKEN", "")
+        return read_settings(self._cell, code).get("QIAOTOU_TOKEN", "")
 
 
 def _is_incident(client: Client, order: OpenOrder) -> bool:
@@ -169,7 +169,7 @@ def _result(client: Client, order: OpenOrder, key: str) -> dict[str, Any]:
 
 def _poll(cell: Cell, since: datetime) -> None:
     with closing(AutoReplies(cell, since)) as replies:
-        while marker(cell).exists():
+        while get_marker(cell).exists():
             for order in replies.open_orders():
                 replies.advance(order, time.monotonic())
             time.sleep(_POLL_S)
@@ -177,13 +177,13 @@ def _poll(cell: Cell, since: datetime) -> None:
 
 def main(cell: Cell) -> None:
     """Answer orders as long as the marker exists, unless another process does so already."""
-    with marker(cell).open() as file:
+    with get_marker(cell).open() as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             return
         since = datetime.fromisoformat(file.read())
-        while marker(cell).exists():
+        while get_marker(cell).exists():
             try:
                 _poll(cell, since)
             except (OSError, OperatorError, psycopg.OperationalError) as error:

@@ -73,14 +73,14 @@ def _can_continue(journal: Path) -> bool:
 
 
 def _open(cell: Cell) -> None:
-    cell_clock.of(cell).reset(backwards=True, within_s=PATIENCE_S)
+    cell_clock.open_clock(cell).reset(backwards=True, within_s=PATIENCE_S)
     auto_replies.enable(cell)
     cell.samples_journal.unlink()
 
 
 def _load(cell: Cell, journal: Journal) -> None:
     now = datetime.fromisoformat(journal.once("began", datetime.now(UTC).isoformat))
-    clock, between_cases = cell_clock.of(cell), cell_clock.of(cell)
+    clock, between_cases = cell_clock.open_clock(cell), cell_clock.open_clock(cell)
     with (
         demo_users(cell) as users,
         # Few of the drawn cases are ever opened, and small photos cost a quarter.

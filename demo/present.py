@@ -43,7 +43,7 @@ def main(folder: Path) -> None:
 
 
 def _load(cell: Cell, journal: Journal) -> None:
-    opened_at = datetime.fromisoformat(auto_replies.marker(cell).read_text())
+    opened_at = datetime.fromisoformat(auto_replies.get_marker(cell).read_text())
     with demo_users(cell) as users, ThreadPoolExecutor(_THREADS) as pool:
         work = [partial(_take_part, name, Actors(users), journal) for name in TODAY]
         work += [partial(messages.read_older, users, login, before=opened_at) for login in OFFERED]

@@ -30,7 +30,7 @@ from demo.users import API, Users
 from ops.admin import clock as cell_clock
 from ops.cell import Cell
 from ops.department_list import DepartmentList
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display
 from ops.runtime.startup import Startup, delete_data
 from ops.servers.servers import Servers
@@ -81,7 +81,7 @@ def run_half_year(
 
 def _run_reform(cell: Cell, display: Display) -> None:
     """Carry out the reform in the six weeks before the half-year, and print its result."""
-    clock = cell_clock.of(cell)
+    clock = cell_clock.open_clock(cell)
 
     def on(days_before: int) -> date:
         day = BEGIN - timedelta(days=days_before)
@@ -178,7 +178,7 @@ def running_plan(
     on_message: OnMessage = lambda *_: None,
 ) -> Iterator[PlanRunner]:
     """Connect the users and departments of a cell, and yield the runner of a plan."""
-    access = {code: settings(cell, code) for code in DepartmentList(cell).codes()}
+    access = {code: read_settings(cell, code) for code in DepartmentList(cell).codes()}
     users = Users(
         *cell.gateway,
         departments={code: each["QIAOTOU_TOKEN"] for code, each in access.items()},
@@ -190,7 +190,7 @@ def running_plan(
     run = f"demo-{plan.seed}-{plan.scale:g}"
     runner = PlanRunner(
         plan,
-        cell_clock.of(cell),
+        cell_clock.open_clock(cell),
         ActionExecutor(users, departments, run=run, timeout_s=_RETRY_FOR_S),
         departments,
         timers_s=timers_s,

@@ -107,7 +107,7 @@ def _totals(results: Sequence[Result]) -> str:
 
 def _install_packages(display: Display) -> None:
     """Install the servers and programs that the tests start. Raises: OperatorError."""
-    if debian.missing(broker=True, database=True) or debian.missing_for_tests():
+    if debian.find_missing(broker=True, database=True) or debian.find_missing_for_tests():
         with display.stage("Installing Debian packages for the tests"):
             debian.install_missing(broker=True, database=True)
             debian.install_for_tests()

@@ -20,7 +20,7 @@ from fault.proxy import Proxy
 from ops.cell import PROCESSES, REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.program import base_environment
+from ops.program import get_base_environment
 
 SERVERS = {"broker": "amqp", "postgres": "postgres"}
 _ANSWER_S = 20.0
@@ -107,7 +107,7 @@ class Proxies:
             stdout=subprocess.PIPE,
             text=True,
             cwd=REPOSITORY,
-            env=base_environment(),
+            env=get_base_environment(),
         )
         self._ports = self._request({"targets": targets, "taken": taken})
 

@@ -21,8 +21,8 @@ from fault.traffic import Traffic, percentile
 from ops.cell import PROCESSES
 from ops.errors import OperatorError
 from ops.parked.repository import ParkedMessages
-from ops.runtime.draining import monitored_traffic
-from ops.runtime.status import OK, components, is_healthy
+from ops.runtime.draining import monitor_traffic
+from ops.runtime.status import OK, is_healthy, list_components
 from ops.waiting import wait_until
 
 _HEALTHY_S, _DELIVERED_S, _BACKLOG_S, _DRAINED_S = 90.0, 60.0, 300.0, 180.0
@@ -219,7 +219,7 @@ class Run:
         servers, until = self.target.servers, time.monotonic() + _DRAINED_S
         while True:
             try:
-                with monitored_traffic(servers.databases, servers.broker) as traffic:
+                with monitor_traffic(servers.databases, servers.broker) as traffic:
                     traffic.drain(within_s=_DRAIN_TRY_S)
             except OperatorError as error:
                 if time.monotonic() > until:
@@ -270,7 +270,7 @@ class Run:
             # Our own processes first: asking the servers takes much more CPU.
             cell = self.target.cell
             return all(is_healthy(cell, name) for name in PROCESSES) and all(
-                each.state == OK for each in components(cell)
+                each.state == OK for each in list_components(cell)
             )
 
         self._wait(healthy, _HEALTHY_S, f"every component is healthy after {after}")

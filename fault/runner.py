@@ -28,7 +28,7 @@ from fault.startup import running_cluster, running_target, running_target_on
 from fault.target import Target
 from fault.watchdog import Watchdog
 from ops.cell import REPOSITORY, Cell
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.display import Display
 from ops.runtime.startup import delete_data
 
@@ -73,7 +73,7 @@ def run_faults(options: Options, display: Display) -> Figures:
             run.check_databases(participants.departments)
             line.phase("judging 判定")
             verdict = read_and_check(
-                folder, api_url(target.cell), participants.dispatcher, on_progress=line.cases_read
+                folder, get_api_url(target.cell), participants.dispatcher, on_progress=line.cases_read
             )
     run.results.troubles.extend(unexpected_notes(verdict))
     longest = max((each.longest for each in (loops, watchdog)), key=lambda each: each.seconds)

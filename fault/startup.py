@@ -15,7 +15,7 @@ from ops.runtime.display import Display
 from ops.runtime.processes import STOP_STAGES, Wiring
 from ops.runtime.startup import Startup, install_packages
 from ops.runtime.supervision import Supervisor
-from ops.servers.servers import Servers, servers_from_environment
+from ops.servers.servers import Servers, read_servers_from_environment
 
 _OWN_SERVERS = "Fault runs need the cell's own servers: unset DATABASE_URL and AMQP_URI."
 
@@ -35,7 +35,7 @@ def running_target(cell: Cell, display: Display, *, random: Random, mode: str = 
 @contextmanager
 def running_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
     """Run three broker nodes, and name them in this process's environment. Raises: OperatorError."""
-    if servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
+    if read_servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
         raise OperatorError(_OWN_SERVERS)
     install_packages(Cell(folder / "cell"), display, {})
     with ExitStack() as stack:

@@ -18,10 +18,10 @@ from gateway.server.hosts import Host, read_hosts
 from ops import cell_file, installation, ports
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.process_counts import names_of
+from ops.process_counts import list_names
 
 REPOSITORY = installation.ROOT
-DEFAULT_FOLDER = installation.data_folder() / "cell"
+DEFAULT_FOLDER = installation.get_data_folder() / "cell"
 TEST_FOLDER = REPOSITORY / "var" / "test"
 
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
@@ -45,8 +45,8 @@ MOVED_TO = "moved-to"
 SECRET_SETTING = "setting:"  # noqa: S105
 # With several hosts, each has a link to their shared folder and a file with its address; they share a list.
 SHARED, HOST_ADDRESS, HOSTS = "shared", "host-address", "hosts.json"
-_LONGEST_SOCKET_PATH = 100
-_LONGEST_NAME_BYTES = 50
+_MAX_SOCKET_PATH = 100
+_MAX_NAME_BYTES = 50
 _COPY = (
     "It holds the passwords and keys of the cell, without which its data cannot be read. Put it back from "
     "its copy: ./qiaotou restore --keys FILE."
@@ -69,7 +69,7 @@ class Cell:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder.resolve()
-        self.shared = _shared_folder(self.folder)
+        self.shared = _find_shared_folder(self.folder)
         for each in (self.folder, self.run, self._locks, self.logs, self.media, self.departments):
             each.mkdir(parents=True, exist_ok=True)
         for each in (self.run, self.logs, self.media, self.departments):
@@ -86,7 +86,7 @@ class Cell:
     def file(self) -> cell_file.CellFile:
         """The cell's identity and settings. Raises: OperatorError."""
         return cell_file.read(self.shared) or cell_file.reconstruct(
-            self.folder, name=self._initial_name(), node=f"qiaotou-{self.digest}@localhost"
+            self.folder, name=self._choose_initial_name(), node=f"qiaotou-{self.digest}@localhost"
         )
 
     def check_owner(self) -> None:
@@ -164,27 +164,27 @@ class Cell:
         """The cell's name, which prefixes its databases and names its virtual host."""
         return self.file.name
 
-    def _initial_name(self) -> str:
+    def _choose_initial_name(self) -> str:
         """Name a new cell after its folder; the one in the default folder is `qiaotou`."""
         own = re.sub(r"\W+", "_", self.folder.name.lower())
         name = "qiaotou" if own == DEFAULT_FOLDER.name else f"qiaotou_{own}"[:40]
         # A Chinese character has three bytes, and PostgreSQL cuts the names of databases.
-        return name if len(name.encode()) <= _LONGEST_NAME_BYTES else f"qiaotou_{self.digest}"
+        return name if len(name.encode()) <= _MAX_NAME_BYTES else f"qiaotou_{self.digest}"
 
     @cached_property
     def socket(self) -> Path:
         """The supervisor's socket."""
-        return self._socket("supervisor.sock")
+        return self._get_socket_path("supervisor.sock")
 
     @cached_property
     def live_socket(self) -> Path:
         """The socket on which the gateway hands over clients that wait for changes."""
-        return self._socket("live.sock")
+        return self._get_socket_path("live.sock")
 
-    def _socket(self, name: str) -> Path:
+    def _get_socket_path(self, name: str) -> Path:
         """Return a socket's path, in the temporary folder if the path in the cell is too long for one."""
         here = self.run / name
-        if len(os.fsencode(here)) <= _LONGEST_SOCKET_PATH:
+        if len(os.fsencode(here)) <= _MAX_SOCKET_PATH:
             return here
         folder = Path(tempfile.gettempdir()) / f"qiaotou-{os.geteuid()}-{self.digest}"
         folder.mkdir(mode=0o700, exist_ok=True)
@@ -208,13 +208,13 @@ class Cell:
                 _write_json(self.folder / "ports.json", chosen)
             return chosen
 
-    def taken_ports(self) -> list[str]:
+    def list_taken_ports(self) -> list[str]:
         """Return the names of the listeners whose ports other programs use now."""
         return [name for name, port in self.ports.items() if not _is_available(port)]
 
     def replace_taken_ports(self) -> list[str]:
         """Replace ports that other programs use now; return the names of their listeners."""
-        taken = self.taken_ports()
+        taken = self.list_taken_ports()
         with self.locked("ports"):
             for name in taken:
                 self.ports[name] = self._choose_port(name, self.ports.values())
@@ -236,12 +236,12 @@ class Cell:
     @property
     def processes(self) -> tuple[str, ...]:
         """The names of all application processes, grouped by kind."""
-        return self.named(PROCESSES)
+        return self.list_process_names(PROCESSES)
 
-    def named(self, kinds: Iterable[str]) -> tuple[str, ...]:
+    def list_process_names(self, kinds: Iterable[str]) -> tuple[str, ...]:
         """Return the names of all processes of these kinds."""
         counts = self.process_counts
-        return tuple(name for kind in kinds for name in names_of(kind, counts.get(kind, 1)))
+        return tuple(name for kind in kinds for name in list_names(kind, counts.get(kind, 1)))
 
     @property
     def known_mode(self) -> str | None:
@@ -300,23 +300,24 @@ class Cell:
         except msgspec.MsgspecError as error:
             raise LostSecretsError(f"{self._secrets_path} is damaged. {_COPY}") from error
 
-    def secret_settings(self) -> dict[str, str]:
-        """Return the secrets that are settings. Raises: OperatorError."""
+    def read_secret_settings(self) -> dict[str, str]:
+        """Return the secrets that the operator has set, such as a mail password. Raises: OperatorError."""
         return {name: value for name, value in self.secrets().items() if name.startswith(SECRET_SETTING)}
 
     def replace_secret_settings(self, values: dict[str, str]) -> None:
-        """Replace the secrets that are settings. Raises: OperatorError."""
+        """Replace the operator's secrets; keep the generated ones. Raises: OperatorError."""
         with self.locked("secrets"):
-            if values != self.secret_settings():
-                _write_json(self._secrets_path, self.generated_secrets() | values)
+            if values != self.read_secret_settings():
+                _write_json(self._secrets_path, self.read_generated_secrets() | values)
 
-    def generated_secrets(self) -> dict[str, str]:
+    def read_generated_secrets(self) -> dict[str, str]:
         """Return the passwords and keys that the cell has made. Raises: OperatorError."""
         return {name: value for name, value in self.secrets().items() if not name.startswith(SECRET_SETTING)}
 
-    def _surviving_settings(self) -> dict[str, str]:
+    def _try_read_secret_settings(self) -> dict[str, str]:
+        """Return the operator's secrets, or none if the file is lost."""
         try:
-            return self.secret_settings()
+            return self.read_secret_settings()
         except LostSecretsError:
             return {}
 
@@ -328,7 +329,7 @@ class Cell:
     def restore_secrets(self, secrets: dict[str, str], *, sealing_version: int) -> None:
         """Restore the secrets from a backup; settings that the cell already has are kept."""
         with self.locked("secrets"):
-            _write_json(self._secrets_path, secrets | self._surviving_settings())
+            _write_json(self._secrets_path, secrets | self._try_read_secret_settings())
         (self.shared / "sealing-version").write_text(str(sealing_version), encoding="utf-8")
 
     def restore_ports(self, ports: dict[str, int]) -> None:
@@ -339,7 +340,7 @@ class Cell:
 
     def reset_identity(self) -> None:
         """Delete generated secrets and ports, after the data have been deleted. Settings are kept."""
-        settings = self._surviving_settings()
+        settings = self._try_read_secret_settings()
         for name in (
             "secrets.json",
             "sealing-version",
@@ -385,7 +386,7 @@ class Cell:
         )
 
 
-def _shared_folder(folder: Path) -> Path:
+def _find_shared_folder(folder: Path) -> Path:
     """Return the folder of a cell's common files. Raises: OperatorError if it is not mounted."""
     link = folder / SHARED
     if not link.is_symlink():

@@ -49,8 +49,8 @@ def write(folder: Path, content: CellFile) -> None:
 
 
 def reconstruct(folder: Path, *, name: str, node: str) -> CellFile:
-    """Describe a cell without the file by what its last start left; `name` and `node` are for a new cell."""
-    started = last_environment(folder)
+    """Rebuild a missing `cell.json` from the files of the last start. A new cell gets `name` and `node`."""
+    started = read_last_environment(folder)
     mode, processes = folder / "run" / "mode", folder / "processes.json"
     return CellFile(
         name=started.get("QIAOTOU_AMQP_URI", "").partition("?")[0].rpartition("/")[2] or name,
@@ -60,7 +60,7 @@ def reconstruct(folder: Path, *, name: str, node: str) -> CellFile:
     )
 
 
-def last_environment(folder: Path) -> dict[str, str]:
+def read_last_environment(folder: Path) -> dict[str, str]:
     """Return the variables with which the cell and its processes were last started."""
     found: dict[str, str] = {}
     with suppress(FileNotFoundError):

@@ -19,7 +19,7 @@ from ops.commands.account import commands as account
 from ops.commands.audit import check as audit
 from ops.commands.calendar import commands as calendar
 from ops.commands.clock import commands as clock
-from ops.commands.common import HELP, cell_option, existing_cell, is_help, remember_settings
+from ops.commands.common import HELP, cell_option, is_help, require_cell, save_shell_settings
 from ops.commands.department import commands as department
 from ops.commands.district import district
 from ops.commands.hosts import commands as hosts
@@ -37,12 +37,12 @@ from ops.commands.up import down, up
 from ops.errors import OperatorError
 from ops.failures import UNAVAILABLE, describe
 from ops.installation import COMMAND, IS_CHECKOUT
-from ops.parked.unhandled import unhandled_messages_of
+from ops.parked.unhandled import open_unhandled_messages
 from ops.parked.view import show_open
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.display import Display
 from ops.runtime.hosts import check_all_stopped
-from ops.runtime.status import OK, components
+from ops.runtime.status import OK, list_components
 from ops.settings import SERVERS
 from ops.upgrade.dry_run import dry_run_migrations
 from ops.upgrade.postgresql import upgrade_postgresql
@@ -129,7 +129,7 @@ def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, rabbitmq: bool, p
     """Bring a running cell to the current code: databases, broker, settings and processes."""
     if dry_run + postgresql + rabbitmq > 1:
         raise click.UsageError("Give only one of --dry-run, --postgresql and --rabbitmq.")
-    cell = existing_cell(folder)
+    cell = require_cell(folder)
     with cell.locked("cell"):
         if postgresql:
             upgrade_postgresql(cell, Display(), programs=programs)
@@ -140,7 +140,7 @@ def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, rabbitmq: bool, p
         else:
             upgrade(cell, Display())
             # A running cell stays with its servers, whatever this shell names.
-            remember_settings(cell, without=SERVERS)
+            save_shell_settings(cell, without=SERVERS)
 
 
 @main.command()
@@ -148,16 +148,16 @@ def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, rabbitmq: bool, p
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def status(folder: Path, *, as_json: bool) -> None:
     """Show the state of each component; exit with 1 unless all are healthy."""
-    cell = existing_cell(folder)
-    found = components(cell)
+    cell = require_cell(folder)
+    found = list_components(cell)
     healthy = all(each.state == OK for each in found)
     if as_json:
-        facts = {"ok": healthy, "api": api_url(cell), "components": msgspec.to_builtins(found)}
+        facts = {"ok": healthy, "api": get_api_url(cell), "components": msgspec.to_builtins(found)}
         click.echo(json.dumps(facts, ensure_ascii=False))
     else:
         display = Display()
-        display.components(found)
-        show_open(display, unhandled_messages_of(cell))
+        display.print_components(found)
+        show_open(display, open_unhandled_messages(cell))
     sys.exit(0 if healthy else 1)
 
 
@@ -168,7 +168,7 @@ def doctor_(folder: Path) -> None:
     findings = doctor.examine(Cell(folder)) if folder.exists() else doctor.examine_machine(folder)
     display = Display()
     for finding in findings:
-        display.finding(finding.verdict, finding.about, finding.text)
+        display.print_finding(finding.verdict, finding.about, finding.text)
     sys.exit(1 if any(finding.verdict == doctor.BAD for finding in findings) else 0)
 
 
@@ -232,7 +232,7 @@ def container(arguments: tuple[str, ...]) -> None:
 def people(context: click.Context, folder: Path) -> None:
     """Import persons and their property 居民信息, and manage the encryption of their data."""
     if not is_help(context):
-        context.obj = existing_cell(folder)
+        context.obj = require_cell(folder)
 
 
 @people.command("rotate-key")
@@ -261,7 +261,7 @@ people.add_command(sample_)
 )
 def publish_(folder: Path, since: datetime, until: datetime, out: Path) -> None:
     """Write the events, figures, seals and signed log of a period, which anyone can verify."""
-    written = publish(existing_cell(folder), since=since.date(), until=until.date(), folder=out)
+    written = publish(require_cell(folder), since=since.date(), until=until.date(), folder=out)
     key = written.pop("key")
     rows = [(name, str(each["lines"]), str(each["sha256"])) for name, each in written.items()]
     display = Display()

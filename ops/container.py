@@ -18,17 +18,17 @@ from ops.commands import nightly, volumes
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.process_counts import kind_of, read_counts
+from ops.process_counts import get_kind, read_counts
 from ops.program import Program
 from ops.runtime import department_settings, first_cases
 from ops.runtime.display import Display
-from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
-from ops.runtime.processes import Wiring, applications, format_scrape_targets
+from ops.runtime.mode import DEMO, PRODUCTION, read_requested_mode, resolve_mode
+from ops.runtime.processes import Wiring, build_applications, format_scrape_targets
 from ops.runtime.production import check_administrator, check_passwords
 from ops.runtime.reference_events import wait_for_reference_data
 from ops.runtime.startup import REFERENCE_S, check_restore_complete, migrate, seed
 from ops.servers import composed
-from ops.servers.servers import Servers, save_servers, servers_from_environment
+from ops.servers.servers import Servers, read_servers_from_environment, save_servers
 from ops.waiting import wait_until
 
 _METRICS_PORT, _HTTP_PORT = "9100", "8480"
@@ -44,7 +44,7 @@ def main(arguments: list[str]) -> int:
     try:
         if name == "prepare":
             cell = Cell(folder)
-            prepare(cell, mode=resolve_mode(cell, requested_mode()))
+            prepare(cell, mode=resolve_mode(cell, read_requested_mode()))
             return 0
         if name == "first-cases":
             add_first_cases(Cell(folder))
@@ -54,7 +54,7 @@ def main(arguments: list[str]) -> int:
             return 0
         if name == "restore":
             return volumes.restore(folder, options)
-        if kind_of(name) in PROCESSES:
+        if get_kind(name) in PROCESSES:
             # The variable names the process in compose files that extend a service without a command.
             exec_program(load_program(os.environ.get("QIAOTOU_SERVICE") or name))
     except OperatorError as error:
@@ -71,7 +71,7 @@ def prepare(cell: Cell, *, mode: str) -> None:
     """
     check_restore_complete(cell)
     if mode == PRODUCTION:
-        check_passwords(servers_from_environment())
+        check_passwords(read_servers_from_environment())
     cell.save_mode(mode)
     told = filter(None, os.environ.get("QIAOTOU_PROCESS_COUNTS", "").split(","))
     cell.save_process_counts(dict.fromkeys(PROCESSES, 1) | read_counts(told, services=SERVICES))
@@ -86,11 +86,11 @@ def prepare(cell: Cell, *, mode: str) -> None:
     if mode == PRODUCTION:
         check_administrator(servers)
     department_settings.write_settings(cell, servers)
-    for program in applications(cell, servers, mode=mode, wiring=Wiring(processes=None)):
-        path = _program_file(program.name)
+    for program in build_applications(cell, servers, mode=mode, wiring=Wiring(processes=None)):
+        path = _get_program_path(program.name)
         path.parent.mkdir(parents=True, exist_ok=True)
         replace_private(path, msgspec.json.encode(program, enc_hook=str).decode())
-    content = definitions.of_cell(cell, DepartmentList(cell).codes())
+    content = definitions.build_for_cell(cell, DepartmentList(cell).codes())
     definitions.write_shared(content, administrator=os.environ["AMQP_URI"])
 
 
@@ -109,13 +109,13 @@ def load_program(name: str) -> Program:
 
     Raises: OperatorError, also if the program was prepared for another mode.
     """
-    path = _program_file(name)
+    path = _get_program_path(name)
     if not path.exists():
         raise OperatorError(f"{path} is missing: the container prepare has to run first.")
     program = msgspec.json.decode(path.read_bytes(), type=Program, dec_hook=lambda kind, value: kind(value))
     mode = program.environment["QIAOTOU_MODE"]
-    if requested_mode() not in {None, mode}:
-        raise OperatorError(f"QIAOTOU_MODE is {requested_mode()}, but {name} is prepared for {mode}.")
+    if read_requested_mode() not in {None, mode}:
+        raise OperatorError(f"QIAOTOU_MODE is {read_requested_mode()}, but {name} is prepared for {mode}.")
     return program
 
 
@@ -135,12 +135,12 @@ def exec_program(program: Program) -> None:
     os.execve(program.command[0], program.command, os.environ | program.environment | reachable)  # noqa: S606
 
 
-def _program_file(name: str) -> Path:
+def _get_program_path(name: str) -> Path:
     """Return the path of a process's program file.
 
     Processes of one kind share a folder, since they have the same secrets.
     """
-    kind = kind_of(name)
+    kind = get_kind(name)
     file = "program.json" if name == kind else f"{name}.json"
     return Path(os.environ.get("QIAOTOU_SETTINGS", "/settings")) / kind / file
 

@@ -26,7 +26,7 @@ _HASHING = "rabbit_password_hashing_sha256"
 Entry = dict[str, object]
 
 
-def department_codes(path: Path = _DEPARTMENTS) -> tuple[str, ...]:
+def read_department_codes(path: Path = _DEPARTMENTS) -> tuple[str, ...]:
     """Return the code of every department in the reference data."""
     if not path.exists():
         return ("COM", "CGJ", "ZJJ", "GAF", "SFJ")
@@ -34,12 +34,12 @@ def department_codes(path: Path = _DEPARTMENTS) -> tuple[str, ...]:
         return tuple(row["code"] for row in csv.DictReader(file))
 
 
-def users(departments: tuple[str, ...]) -> list[topology.User]:
+def list_users(departments: tuple[str, ...]) -> list[topology.User]:
     """Return every broker user of a cell."""
     return [*topology.process_users(), *map(topology.department_user_rights, departments)]
 
 
-def document(
+def build_document(
     departments: tuple[str, ...],
     *,
     vhost: str = VHOST,
@@ -47,29 +47,31 @@ def document(
     hosts: tuple[int, ...] = topology.ONE_HOST,
 ) -> Entry:
     """Return the definitions; without `passwords` no user can log in."""
-    everyone = users(departments)
+    everyone = list_users(departments)
     return {
         "vhosts": [{"name": vhost}],
-        "users": [_user_entry(user, passwords) for user in everyone],
-        "permissions": [_permission_entry(user, vhost) for user in everyone],
-        "topic_permissions": [row for user in everyone for row in _topic_permission_entries(user, vhost)],
-        "exchanges": [_exchange_entry(each, vhost) for each in topology.exchanges()],
-        "queues": [_queue_entry(each, vhost) for each in topology.queues(departments, hosts)],
-        "bindings": [_binding_entry(each, vhost) for each in topology.bindings(departments, hosts)],
-        "policies": [_policy_entry(each, vhost) for each in topology.policies()],
+        "users": [_build_user_entry(user, passwords) for user in everyone],
+        "permissions": [_build_permission_entry(user, vhost) for user in everyone],
+        "topic_permissions": [
+            row for user in everyone for row in _build_topic_permission_entries(user, vhost)
+        ],
+        "exchanges": [_build_exchange_entry(each, vhost) for each in topology.exchanges()],
+        "queues": [_build_queue_entry(each, vhost) for each in topology.queues(departments, hosts)],
+        "bindings": [_build_binding_entry(each, vhost) for each in topology.bindings(departments, hosts)],
+        "policies": [_build_policy_entry(each, vhost) for each in topology.policies()],
         "parameters": [],
         "global_parameters": [],
     }
 
 
-def of_cell(cell: Cell, departments: tuple[str, ...]) -> Entry:
+def build_for_cell(cell: Cell, departments: tuple[str, ...]) -> Entry:
     """Return the definitions of a cell with its password hashes."""
-    passwords = {user.name: cell.secret(f"broker:{user.name}") for user in users(departments)}
+    passwords = {user.name: cell.secret(f"broker:{user.name}") for user in list_users(departments)}
     hosts = tuple(each.number for each in cell.hosts) or topology.ONE_HOST
-    return document(departments, vhost=cell.name, passwords=passwords, hosts=hosts)
+    return build_document(departments, vhost=cell.name, passwords=passwords, hosts=hosts)
 
 
-def replicated(content: Entry) -> Entry:
+def replicate_queues(content: Entry) -> Entry:
     """Return the definitions with every queue replicated across the nodes of a cluster.
 
     RPC requests need no replicas, but an unreplicated queue is unavailable while its node is down.
@@ -81,56 +83,58 @@ def replicated(content: Entry) -> Entry:
     return content | {"queues": queues}
 
 
-def without_topic_permissions(content: Entry) -> Entry:
+def remove_topic_permissions(content: Entry) -> Entry:
     """Return the definitions for a broker that cannot import topic permissions.
 
     A user without them may write anything, so those who need them get no access to the virtual host.
     """
-    restricted = {row["user"] for row in rows(content, "topic_permissions")}
-    permissions = [row for row in rows(content, "permissions") if row["user"] not in restricted]
+    restricted = {row["user"] for row in list_permissions(content, "topic_permissions")}
+    permissions = [row for row in list_permissions(content, "permissions") if row["user"] not in restricted]
     return content | {"topic_permissions": [], "permissions": permissions}
 
 
-def rows(content: Entry, section: Literal["permissions", "topic_permissions"]) -> list[dict[str, str]]:
+def list_permissions(
+    content: Entry, section: Literal["permissions", "topic_permissions"]
+) -> list[dict[str, str]]:
     """Return the permissions of one kind."""
     return cast("list[dict[str, str]]", content[section])
 
 
-def shared_path() -> Path:
+def get_shared_path() -> Path:
     """Return the file that the broker of docker-compose.yml reads at its start."""
     return Path(os.environ.get("QIAOTOU_DEFINITIONS", "/definitions/definitions.json"))
 
 
 def replace_shared(content: Entry, *, administrator: str) -> None:
     """Update the docker-compose definitions file if it exists, or a restart would undo the change."""
-    if shared_path().exists():
+    if get_shared_path().exists():
         write_shared(content, administrator=administrator)
 
 
 def write_shared(content: Entry, *, administrator: str) -> None:
     """Write the docker-compose definitions file, with the broker's only administrator from a URL."""
     parts = urlsplit(split_node_urls(administrator)[0])
-    user = administrator_entry(unquote(parts.username or ""), unquote(parts.password or ""))
+    user = build_administrator_entry(unquote(parts.username or ""), unquote(parts.password or ""))
     users = [*cast("list[Entry]", content["users"]), user]
-    shared_path().write_text(text(content | {"users": users}), encoding="utf-8")
+    get_shared_path().write_text(to_text(content | {"users": users}), encoding="utf-8")
 
 
-def administrator_entry(name: str, password: str) -> Entry:
+def build_administrator_entry(name: str, password: str) -> Entry:
     """Return the definition of a broker's administrator."""
     return {
         "name": name,
         "tags": ["administrator"],
-        "password_hash": password_hash(password),
+        "password_hash": hash_password(password),
         "hashing_algorithm": _HASHING,
     }
 
 
-def text(content: Entry) -> str:
+def to_text(content: Entry) -> str:
     """Return the definitions as the content of a file."""
     return json.dumps(content, indent=1, ensure_ascii=False) + "\n"
 
 
-def password_hash(password: str) -> str:
+def hash_password(password: str) -> str:
     """Return RabbitMQ's salted SHA-256 of a random password.
 
     The salt is derived from the password, so that the file does not change without a reason. That is safe
@@ -140,17 +144,17 @@ def password_hash(password: str) -> str:
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
 
 
-def _user_entry(user: topology.User, passwords: Mapping[str, str] | None) -> Entry:
+def _build_user_entry(user: topology.User, passwords: Mapping[str, str] | None) -> Entry:
     row: Entry = {"name": user.name, "tags": ["monitoring"] if user.name == "operator" else []}
     if user.limits:
         row["limits"] = user.limits
     if passwords is not None:
-        row["password_hash"] = password_hash(passwords[user.name])
+        row["password_hash"] = hash_password(passwords[user.name])
         row["hashing_algorithm"] = _HASHING
     return row
 
 
-def _permission_entry(user: topology.User, vhost: str) -> Entry:
+def _build_permission_entry(user: topology.User, vhost: str) -> Entry:
     return {
         "user": user.name,
         "vhost": vhost,
@@ -160,29 +164,29 @@ def _permission_entry(user: topology.User, vhost: str) -> Entry:
     }
 
 
-def _topic_permission_entries(user: topology.User, vhost: str) -> list[Entry]:
+def _build_topic_permission_entries(user: topology.User, vhost: str) -> list[Entry]:
     return [
         {"user": user.name, "vhost": vhost, "exchange": exchange, "write": pattern, "read": ".*"}
         for exchange, pattern in user.topics
     ]
 
 
-def _exchange_entry(exchange: topology.Exchange, vhost: str) -> Entry:
+def _build_exchange_entry(exchange: topology.Exchange, vhost: str) -> Entry:
     defaults: Entry = {"vhost": vhost, "durable": True, "auto_delete": False, "internal": False}
     return defaults | dict(msgspec.to_builtins(exchange))
 
 
-def _queue_entry(queue: topology.Queue, vhost: str) -> Entry:
+def _build_queue_entry(queue: topology.Queue, vhost: str) -> Entry:
     defaults: Entry = {"vhost": vhost, "durable": True, "auto_delete": False}
     return defaults | dict(msgspec.to_builtins(queue))
 
 
-def _policy_entry(policy: topology.Policy, vhost: str) -> Entry:
+def _build_policy_entry(policy: topology.Policy, vhost: str) -> Entry:
     defaults: Entry = {"vhost": vhost, "apply-to": "queues", "priority": 0}
     return defaults | dict(msgspec.to_builtins(policy))
 
 
-def _binding_entry(binding: topology.Binding, vhost: str) -> Entry:
+def _build_binding_entry(binding: topology.Binding, vhost: str) -> Entry:
     return {
         "source": binding.source,
         "vhost": vhost,
@@ -195,7 +199,7 @@ def _binding_entry(binding: topology.Binding, vhost: str) -> Entry:
 
 def main(arguments: list[str]) -> int:
     """Write the committed file, or check with `--check` that it is current."""
-    current = text(document(department_codes()))
+    current = to_text(build_document(read_department_codes()))
     if "--check" not in arguments:
         COMMITTED.parent.mkdir(parents=True, exist_ok=True)
         COMMITTED.write_text(current, encoding="utf-8")

@@ -4,7 +4,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ops.cell import Cell
-from ops.definitions import department_codes
+from ops.definitions import read_department_codes
 from ops.errors import OperatorError
 from ops.files import replace_private
 from services.registry import amendments
@@ -19,26 +19,26 @@ class DepartmentList:
     def __init__(self, cell: Cell) -> None:
         self.path = cell.shared / "departments.json"
 
-    def amendments(self) -> Amendments:
+    def read_amendments(self) -> Amendments:
         """Return the operator's changes to the list."""
         return amendments.read(self.path)
 
     def codes(self) -> tuple[str, ...]:
         """Return the code of every active department."""
-        amended = self.amendments()
-        known = (*department_codes(), *(each.code for each in amended.added))
+        amended = self.read_amendments()
+        known = (*read_department_codes(), *(each.code for each in amended.added))
         return tuple(code for code in known if code not in amended.removed)
 
     def check(self, code: str) -> None:
         """Check that the cell has, or once had, this department. Raises: OperatorError."""
-        if code not in self.codes() and code not in self.amendments().removed:
+        if code not in self.codes() and code not in self.read_amendments().removed:
             raise OperatorError(f"There is no department {code}; ./qiaotou department list shows them all.")
 
     def add(self, code: str, *, zh: str | None = None, en: str | None = None) -> None:
         """Add a department, restore a removed one, or change its names. Raises: OperatorError."""
-        amended = self.amendments()
+        amended = self.read_amendments()
         removed = tuple(each for each in amended.removed if each != code)
-        if code not in department_codes():
+        if code not in read_department_codes():
             others = [each for each in amended.added if each.code != code]
             before = next((each for each in amended.added if each.code == code), None)
             added = (*others, _build_department(code, zh, en, before))
@@ -54,14 +54,14 @@ class DepartmentList:
     def remove(self, code: str) -> None:
         """Mark a department as removed. Raises: OperatorError if the cell has never had it."""
         self.check(code)
-        amended = self.amendments()
+        amended = self.read_amendments()
         removed = (*(each for each in amended.removed if each != code), code)
         self._write(replace(amended, removed=removed))
 
     def begin_before_reform(self) -> None:
         """Make a demo cell start before the reform, with a street office and seven communities."""
         self.path.parent.mkdir(parents=True, exist_ok=True)
-        self._write(replace(self.amendments(), before_reform=True))
+        self._write(replace(self.read_amendments(), before_reform=True))
 
     def _write(self, amended: Amendments) -> None:
         replace_private(self.path, msgspec.json.format(msgspec.json.encode(amended)).decode())

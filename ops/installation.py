@@ -11,7 +11,7 @@ COMMAND = "./qiaotou" if IS_CHECKOUT else "qiaotou"
 _IN_A_CHECKOUT = re.compile(r"(?<![\w./])(\./(?=qiaotou )|\.venv/bin/(?=qiaotou-))")
 
 
-def data_folder() -> Path:
+def get_data_folder() -> Path:
     """Return the folder that holds the cells unless `--cell` names another."""
     if IS_CHECKOUT:
         return ROOT / "var"
@@ -21,11 +21,11 @@ def data_folder() -> Path:
     return (named if named.is_absolute() else home / ".local" / "share").resolve() / "qiaotou"
 
 
-def as_typed(text: str) -> str:
-    """Return a text that names commands of a checkout with the names that they have here."""
+def adapt_commands(text: str) -> str:
+    """Rewrite the commands in a text, such as `./qiaotou`, as they are typed in this installation."""
     return text if IS_CHECKOUT else _IN_A_CHECKOUT.sub("", text)
 
 
-def shown(folder: Path) -> Path:
-    """Return a folder of `data_folder` as help texts name it."""
+def shorten_for_help(folder: Path) -> Path:
+    """Return a path below `get_data_folder` in the form that help texts show."""
     return folder.relative_to(ROOT) if IS_CHECKOUT else folder

@@ -63,16 +63,16 @@ def pick_free(taken: Iterable[int] = ()) -> int:
     get the port for ten minutes, in which its server starts.
     """
     avoid = set(taken)
-    with _reservations() as reserved:
+    with _open_reservations() as reserved:
         while True:
-            port = random.SystemRandom().randrange(_LOWEST, _first_ephemeral())
+            port = random.SystemRandom().randrange(_LOWEST, _read_first_ephemeral())
             if port not in avoid and port not in reserved and is_free(port):
                 reserved[port] = time.time() + _RESERVED_S
                 return port
 
 
 @contextmanager
-def _reservations() -> Iterator[dict[int, float]]:
+def _open_reservations() -> Iterator[dict[int, float]]:
     """Yield the ports that cells of this user have picked, with the time until which they are reserved."""
     with open(_open_private("ports"), "r+", encoding="ascii") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
@@ -91,7 +91,7 @@ def _open_private(name: str) -> int:
     return os.open(path, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
 
 
-def _first_ephemeral() -> int:
+def _read_first_ephemeral() -> int:
     if not _RANGE.exists():
         return _USUAL_FIRST_EPHEMERAL
     first = int(_RANGE.read_text().split()[0])

@@ -7,21 +7,21 @@ from contracts.naming import PARTITIONS
 from ops.errors import OperatorError
 
 GATEWAY = "gateway"
-_MOST_GATEWAYS = 4
+_MAX_GATEWAYS = 4
 _COUNT = re.compile(r"(\w+)=(\d{1,3})")
 
 
-def max_processes(process: str, services: Iterable[str]) -> int:
+def get_max_processes(process: str, services: Iterable[str]) -> int:
     """Return the maximum number of processes of a kind. The relay and live run only one."""
-    return PARTITIONS if process in services else _MOST_GATEWAYS if process == GATEWAY else 1
+    return PARTITIONS if process in services else _MAX_GATEWAYS if process == GATEWAY else 1
 
 
-def names_of(process: str, count: int) -> tuple[str, ...]:
+def list_names(process: str, count: int) -> tuple[str, ...]:
     """Return the names of the processes of one kind. The first has the name of the kind."""
     return (process, *(f"{process}-{number}" for number in range(2, count + 1)))
 
 
-def kind_of(name: str) -> str:
+def get_kind(name: str) -> str:
     """Return which kind of process has this name: `intake` for `intake-2`."""
     return name.partition("-")[0]
 
@@ -34,7 +34,7 @@ def read_counts(texts: Iterable[str], *, services: Iterable[str]) -> dict[str, i
         if found is None:
             raise OperatorError(f"{text!r} is not a process and a number, such as intake=2.")
         process, count = found[1], int(found[2])
-        most = max_processes(process, services)
+        most = get_max_processes(process, services)
         if process not in {*services, GATEWAY}:
             raise OperatorError(f"Only {', '.join(services)} and {GATEWAY} can have several processes.")
         if not 1 <= count <= most:

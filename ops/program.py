@@ -35,7 +35,7 @@ class Program(msgspec.Struct, frozen=True, kw_only=True):
     stop_wait_s: int = 30
 
 
-def base_environment() -> dict[str, str]:
+def get_base_environment() -> dict[str, str]:
     """Return the variables of this process that programs of a cell inherit."""
     return {"PATH": os.defpath, "LANG": "C.UTF-8"} | {
         name: os.environ[name] for name in _KEPT if name in os.environ
@@ -53,7 +53,7 @@ def run_module(module: Sequence[str], environment: dict[str, str], *, log: Path 
         capture_output=True,
         text=True,
         cwd=REPOSITORY,
-        env=base_environment() | environment,
+        env=get_base_environment() | environment,
         stdin=subprocess.DEVNULL,
     )
     if log is not None:
@@ -74,13 +74,13 @@ class RunningProgram:
         with log.open("ab") as output:
             self.process = subprocess.Popen(
                 program.command,
-                env=base_environment() | program.environment,
+                env=get_base_environment() | program.environment,
                 cwd=program.directory,
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=subprocess.STDOUT,
                 start_new_session=True,
-                **as_user(program.user),  # type: ignore[call-overload]
+                **build_user_arguments(program.user),  # type: ignore[call-overload]
             )
 
     def check(self) -> None:
@@ -100,20 +100,20 @@ class RunningProgram:
             self.process.wait()
 
 
-def as_user(name: str | None) -> dict[str, object]:
+def build_user_arguments(name: str | None) -> dict[str, object]:
     """Return the arguments with which `subprocess` runs a command as another user."""
     if name is None:
         return {}
-    return {"user": name, "group": _primary_group_id(name), "extra_groups": []}
+    return {"user": name, "group": _get_primary_group_id(name), "extra_groups": []}
 
 
-def _primary_group_id(user: str) -> int:
+def _get_primary_group_id(user: str) -> int:
     import pwd  # noqa: PLC0415 - there is none on systems where nobody changes user
 
     return pwd.getpwnam(user).pw_gid
 
 
-def processes_of(folder: Path) -> dict[int, int]:
+def find_processes(folder: Path) -> dict[int, int]:
     """Return the processes of the cell in `folder`, as pid -> parent's pid."""
     wanted = f"{CELL_VARIABLE}={folder}".encode()
     found = {}
@@ -168,12 +168,12 @@ def _read_state_and_parent(entry: Path) -> tuple[str, int]:
 
 def end_processes(folder: Path, *, within_s: float = 20) -> list[int]:
     """Terminate a cell's remaining processes, parents first, and kill those that do not exit."""
-    left = processes_of(folder)
+    left = find_processes(folder)
     for pid in (pid for pid, parent in left.items() if parent not in left):
         # On SIGTERM PostgreSQL waits for its clients; on SIGINT it does not.
         _send_signal([pid], signal.SIGINT if is_postgres(pid) else signal.SIGTERM)
     until = time.monotonic() + within_s
-    while (alive := processes_of(folder)) and time.monotonic() < until:
+    while (alive := find_processes(folder)) and time.monotonic() < until:
         time.sleep(0.1)
     _send_signal(list(alive), signal.SIGKILL)
     return sorted(left)

@@ -67,18 +67,20 @@ def is_secret(name: str) -> bool:
     return name.endswith(_SECRET_ENDINGS) or name in _URLS_WITH_LOGIN
 
 
-def saved(cell: Cell) -> dict[str, str]:
+def load_saved(cell: Cell) -> dict[str, str]:
     """Return the cell's settings; one that has never saved any has those of its last start."""
     plain = cell.file.settings
-    found = _of_last_start(cell) if plain is None else dict(plain)
+    found = _read_from_last_start(cell) if plain is None else dict(plain)
     # The commands that report and repair lost secrets must still run.
     with suppress(LostSecretsError):
-        found |= {name.removeprefix(SECRET_SETTING): value for name, value in cell.secret_settings().items()}
+        found |= {
+            name.removeprefix(SECRET_SETTING): value for name, value in cell.read_secret_settings().items()
+        }
     return {name: value for name, value in sorted(found.items()) if name in NAMES}
 
 
-def _of_last_start(cell: Cell) -> dict[str, str]:
-    found = cell_file.last_environment(cell.folder)
+def _read_from_last_start(cell: Cell) -> dict[str, str]:
+    found = cell_file.read_last_environment(cell.folder)
     if found.get("QIAOTOU_MODE") != "production":
         # The simulation hashes passwords cheaply, which a district that replaces the demo must not inherit.
         found.pop("QIAOTOU_ARGON2", None)
@@ -88,16 +90,16 @@ def _of_last_start(cell: Cell) -> dict[str, str]:
 def save(cell: Cell, changes: Mapping[str, str]) -> None:
     """Change some settings; an empty value removes one. Raises: OperatorError."""
     with cell.locked("settings"):
-        values = {name: value for name, value in (saved(cell) | dict(changes)).items() if value}
+        values = {name: value for name, value in (load_saved(cell) | dict(changes)).items() if value}
         cell.replace_secret_settings(
             {SECRET_SETTING + name: value for name, value in values.items() if is_secret(name)}
         )
         cell.update_file(settings={name: value for name, value in values.items() if not is_secret(name)})
 
 
-def overridden(cell: Cell) -> dict[str, str]:
+def find_overridden(cell: Cell) -> dict[str, str]:
     """Return the settings to which the environment gives another value than the saved one."""
-    known = saved(cell)
+    known = load_saved(cell)
     return {
         name: os.environ[name]
         for name in sorted(NAMES)
@@ -105,19 +107,19 @@ def overridden(cell: Cell) -> dict[str, str]:
     }
 
 
-def remember_environment(cell: Cell, *, without: Collection[str] = ()) -> list[str]:
+def save_environment(cell: Cell, *, without: Collection[str] = ()) -> list[str]:
     """Save the settings in the environment for later starts; return the names of those that changed."""
-    if _in_container():
+    if _is_in_container():
         return []
-    changes = {name: value for name, value in overridden(cell).items() if name not in without}
+    changes = {name: value for name, value in find_overridden(cell).items() if name not in without}
     save(cell, changes)
     return list(changes)
 
 
 @contextmanager
-def applied(folder: Path) -> Iterator[None]:
+def apply_saved(folder: Path) -> Iterator[None]:
     """Add the saved settings of the cell in `folder`, if there is one, to the environment for the block."""
-    known = saved(Cell(folder)) if Cell.exists(folder) and not _in_container() else {}
+    known = load_saved(Cell(folder)) if Cell.exists(folder) and not _is_in_container() else {}
     added = {name: value for name, value in known.items() if name not in os.environ}
     os.environ.update(added)
     try:
@@ -137,23 +139,23 @@ def restore(cell: Cell, content: bytes | None) -> list[str]:
         file = msgspec.json.decode(content, type=cell_file.CellFile)
         restored = file.settings or {}
         cell.save_process_counts(file.processes | cell.process_counts)
-    servers = {name: "" if _in_container() else os.environ.get(name, "") for name in SERVERS}
-    merged = restored | saved(cell)
+    servers = {name: "" if _is_in_container() else os.environ.get(name, "") for name in SERVERS}
+    merged = restored | load_saved(cell)
     save(cell, merged | servers)
     return [name for name in SERVERS if name in merged and not servers[name]]
 
 
 def keep_only(cell: Cell, names: Collection[str]) -> None:
     """Remove every setting but these."""
-    save(cell, {name: "" for name in saved(cell) if name not in names})
+    save(cell, {name: "" for name in load_saved(cell) if name not in names})
 
 
-def for_backup(cell: Cell) -> bytes:
+def encode_for_backup(cell: Cell) -> bytes:
     """Return the content of `cell.json` for a backup, which has no secret."""
-    plain = {name: value for name, value in saved(cell).items() if not is_secret(name)}
+    plain = {name: value for name, value in load_saved(cell).items() if not is_secret(name)}
     return msgspec.json.encode(msgspec.structs.replace(cell.file, settings=plain))
 
 
-def _in_container() -> bool:
+def _is_in_container() -> bool:
     """Return whether Compose runs this command; its own files hold the settings then."""
     return bool(os.environ.get(composed.VARIABLE))

@@ -24,7 +24,7 @@ from ops.offsite.setup import set_up
 from ops.offsite.target import Target
 from ops.offsite.upload import back_up
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display
 from ops.runtime.startup import delete_data
 from ops.servers import debian
@@ -85,7 +85,7 @@ def _fill(media: Path, *, files: int) -> None:
 
 def _report(cell: Cell) -> None:
     port = cell.ports["gateway"]
-    people = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
+    people = sign_in_participants(LOOPBACK, port, PASSWORD, read_settings(cell, DEPARTMENT))
     with closing(Client(LOOPBACK, port, retry_for_s=60)) as client:
         for number in range(CASES):
             grid, photo = people.grids[number % len(people.grids)], io.BytesIO()

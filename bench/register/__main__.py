@@ -19,7 +19,7 @@ from ops.cell import REPOSITORY, Cell
 from ops.ports import LOOPBACK
 from ops.program import run_module
 from ops.runtime.display import Display
-from ops.runtime.processes import environment
+from ops.runtime.processes import build_environment
 from ops.runtime.startup import delete_data
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
@@ -49,7 +49,7 @@ def main(persons: int, in_community: int, rounds: int) -> None:
     try:
         with running_cell(cell, display):
             with display.stage(f"Adding {persons:,} residents"):
-                settings = environment(cell, Servers(cell), "registry", mode=cell.mode)
+                settings = build_environment(cell, Servers(cell), "registry", mode=cell.mode)
                 run_module(("bench.register.seed", str(persons), str(in_community)), settings)
             with display.stage("Filtering"), closing(Client(LOOPBACK, cell.ports["gateway"])) as client:
                 client.token = client.post("/api/v1/sessions", _CLERK)["token"]

@@ -41,7 +41,7 @@ def record_interfaces(baseline: Baseline) -> None:
 def record_cell(baseline: Baseline, cell: Cell) -> None:
     """Record a cell's stored data and its API responses."""
     with People(cell) as people:
-        now = clock.of(cell).read().now
+        now = clock.open_clock(cell).read().now
         add_small_records(people, now)
         announce_vote(people, now)
         baseline.write("answers", list(answers(people)))

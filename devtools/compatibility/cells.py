@@ -55,10 +55,10 @@ def save_snapshot(cell: Cell, path: Path) -> None:
             options = ("--no-owner", "--no-privileges", f"--file={_dump_path(folder, service)}")
             _run_postgres_tool(cell, "pg_dump", service, *options)
         archive.pack(cell.media, folder / _MEDIA)
-        keys.write(keys.of_cell(cell), folder / _KEYS)
+        keys.write(keys.collect_from_cell(cell), folder / _KEYS)
         with psycopg.connect(registry) as connection:
             ((transaction,),) = connection.execute(_TRANSACTION).fetchall()
-        state = _State(cell.mode, clock.of(cell).read().now, int(transaction))
+        state = _State(cell.mode, clock.open_clock(cell).read().now, int(transaction))
         (folder / _STATE).write_bytes(msgspec.json.encode(state))
         with tarfile.open(path, "w:xz", preset=9) as tar:
             tar.add(folder, "")

@@ -93,7 +93,7 @@ class ClusterNode(RabbitNode):
     def _accepts_clients(self) -> bool:
         return self.is_serving() and is_listening(self._api_port, host=self._address)
 
-    def _configuration(self) -> str:
+    def _format_configuration(self) -> str:
         members = "".join(
             f"cluster_formation.classic_config.nodes.{number} = {name}\n"
             for number, name in enumerate(self._members, start=1)
@@ -101,14 +101,16 @@ class ClusterNode(RabbitNode):
         own = _CONFIGURATION.format(host=self._address, port=self._api_port)
         if self._address != LOOPBACK:
             own += f"listeners.tcp.2 = {self._address}:{self.ports['amqp']}\n"
-        return super()._configuration() + own + members
+        return super()._format_configuration() + own + members
 
     def _write_definitions(self) -> None:
-        users = [definitions.administrator_entry(ADMINISTRATOR, self._password)]
-        self._write("definitions.json", definitions.text({"users": users}))
+        users = [definitions.build_administrator_entry(ADMINISTRATOR, self._password)]
+        self._write("definitions.json", definitions.to_text({"users": users}))
 
     def _admit_restricted_users(self) -> None:
         """Do nothing: the cell adds its users through the management API."""
 
-    def _environment(self) -> dict[str, str]:
-        return super()._environment() | {"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.options(alone=False)}
+    def _build_environment(self) -> dict[str, str]:
+        return super()._build_environment() | {
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.build_options(alone=False)
+        }

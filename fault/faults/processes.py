@@ -11,8 +11,8 @@ from fault.target import Target
 from fault.traffic import read_metric
 from ops.cell import SERVICES
 from ops.ports import pick_free
-from ops.program import RunningProgram, is_alive, processes_of
-from ops.runtime.processes import applications
+from ops.program import RunningProgram, find_processes, is_alive
+from ops.runtime.processes import build_applications
 
 RELAY, GATEWAY = "relay", "gateway"
 _LEADS = "qiaotou_relay_leader"
@@ -125,7 +125,7 @@ class TwoRelays:
 
     def inject(self, target: Target) -> None:
         """Start the second relay, then kill the first, and wait until the second leads."""
-        programs = applications(target.cell, target.servers, mode=target.cell.mode)
+        programs = build_applications(target.cell, target.servers, mode=target.cell.mode)
         program = next(each for each in programs if each.name == RELAY)
         self._port = pick_free()
         program.environment["QIAOTOU_METRICS_PORT"] = str(self._port)
@@ -169,4 +169,4 @@ def service_kinds() -> list[Fault]:
 
 def _gateway_worker_pids(target: Target) -> list[int]:
     master = target.running_pid(GATEWAY)
-    return sorted(pid for pid, parent in processes_of(target.cell.folder).items() if parent == master)
+    return sorted(pid for pid, parent in find_processes(target.cell.folder).items() if parent == master)

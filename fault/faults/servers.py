@@ -13,8 +13,8 @@ from fault.faults.fault import Fault, Measurements
 from fault.target import Target
 from ops.cell import PROCESSES, SERVICES
 from ops.errors import OperatorError
-from ops.program import is_alive, processes_of
-from ops.runtime.status import alarms
+from ops.program import find_processes, is_alive
+from ops.runtime.status import check_alarms
 from ops.servers.rabbitmq import MEMORY_BYTES, RabbitNode
 
 BROKER, POSTGRES = "broker", "postgres"
@@ -119,7 +119,7 @@ class MemoryAlarm:
         """Set the broker's memory limit below its current usage."""
         _rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
         port = target.cell.ports["rabbitmq-metrics"]
-        target.wait(lambda: not alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
+        target.wait(lambda: not check_alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
 
     def heal(self, target: Target) -> Measurements:
         """Restore the memory limit."""
@@ -209,7 +209,7 @@ def _rabbit_node(target: Target) -> RabbitNode:
 
 def _process_group_pids(target: Target, pid: int) -> list[int]:
     """Return every process in the process group of a program."""
-    return [each for each in processes_of(target.cell.folder) if _process_group_id(each) == pid]
+    return [each for each in find_processes(target.cell.folder) if _process_group_id(each) == pid]
 
 
 def _process_group_id(pid: int) -> int:

@@ -8,7 +8,7 @@ from contracts.topology import department_user
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.servers.servers import Broker
 from services.registry.demo import PASSWORD
 
@@ -70,7 +70,7 @@ def with_every_node(participants: Participants, broker: Broker) -> Participants:
 
 
 def _department_access(client: Client, cell: Cell, code: str) -> DepartmentAccess:
-    found = settings(cell, code)
+    found = read_settings(cell, code)
     token = found["QIAOTOU_TOKEN"]
     return DepartmentAccess(code, found["QIAOTOU_AMQP_URI"], token, _upload_photo(client, token))
 

@@ -18,7 +18,12 @@ from contracts.registry.views.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import CACHED_S
-from ops.admin.service_database import AT_THE_MACHINE, DatabaseUrls, context_of_operator, service_database
+from ops.admin.service_database import (
+    AT_THE_MACHINE,
+    DatabaseUrls,
+    make_operator_context,
+    open_service_database,
+)
 from ops.errors import OperatorError
 from services.registry.accounts import invitations, repository, staff_handlers, staff_queries
 
@@ -85,7 +90,7 @@ class AccountAdmin:
         query = IssueInvitation(
             account_id=account_id, site=self.site, remove_second_factor=remove_second_factor
         )
-        return invitations.issue(database, context_of_operator(), query)
+        return invitations.issue(database, make_operator_context(), query)
 
     def _update_sessions(self, account: StaffAccount) -> None:
         with self._open_session_repository() as sessions:
@@ -102,16 +107,16 @@ class AccountAdmin:
 
     @contextmanager
     def _open_registry_database(self) -> Iterator[Database]:
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             yield database
 
     @contextmanager
     def _open_session_repository(self) -> Iterator[SqlSessions]:
-        with service_database(self._databases, "gateway") as database:
+        with open_service_database(self._databases, "gateway") as database:
             yield SqlSessions(database)
 
 
-def appointment(
+def build_appointment(
     roles: tuple[Role, ...],
     *,
     community: str | None,
@@ -140,5 +145,5 @@ def _find_account_id(database: Database, login: str) -> UUID:
 
 
 def _run_in_transaction(database: Database, step: Callable[[UnitOfWork], StaffAccount]) -> StaffAccount:
-    with database.writing(context_of_operator()) as uow:
+    with database.writing(make_operator_context()) as uow:
         return step(uow)

@@ -78,7 +78,7 @@ def _describe_fault(entry: AuditEntry, last: bytes, position: int) -> str:
     return "" if entry.hash == hash_entry(last, entry.text) else "was changed, or is not in its place"
 
 
-def logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:
+def read_logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:
     """Return the chain-head hashes (hex) that registry has logged since the last restore."""
     row = connection.execute(_EPOCH).fetchone()
     epoch = row[0] if row else 1
@@ -86,12 +86,12 @@ def logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:
     found = (
         msgspec.json.decode(line, type=_HeadLogLine)
         for path in sorted(files)
-        for line in _head_log_lines(path)
+        for line in _iter_head_log_lines(path)
     )
     return list(dict.fromkeys(each.hash for each in found if each.epoch == epoch))
 
 
-def _head_log_lines(path: Path) -> Iterator[bytes]:
+def _iter_head_log_lines(path: Path) -> Iterator[bytes]:
     with gzip.open(path) if path.suffix == ".gz" else path.open("rb") as lines:
         for line in lines:
             if _HEAD in line and line.endswith(b"}\n"):

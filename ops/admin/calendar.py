@@ -26,32 +26,32 @@ class CellCalendar:
 
     def load(self, years: Iterable[Year]) -> list[Year]:
         """Publish calendar years; return those that have changed. Raises: OperatorError."""
-        with self._database(OWNER) as database:
+        with self._open_database(OWNER) as database:
             return load_years(database, years)
 
     def years(self) -> list[Year]:
         """Return every year in order. Raises: OperatorError."""
-        with self._database(OWNER) as database, database.reading() as connection:
+        with self._open_database(OWNER) as database, database.reading() as connection:
             return all_years(connection)
 
-    def missing(self) -> list[int]:
+    def list_missing_years(self) -> list[int]:
         """Return the unpublished years among the current year and, from December on, the next year."""
-        with self._database(OWNER) as database, database.reading() as connection:
+        with self._open_database(OWNER) as database, database.reading() as connection:
             return unpublished_years(connection)
 
-    def behind(self) -> dict[str, list[int]]:
+    def find_outdated_years(self) -> dict[str, list[int]]:
         """Return, for each service whose calendar differs from the registry's, the years that differ."""
         published = {each.year: each.version for each in self.years()}
         found = {}
         for service in FOLLOWERS:
-            with self._database(service) as database, database.reading() as connection:
+            with self._open_database(service) as database, database.reading() as connection:
                 held = _read_year_versions(connection)
             if late := sorted(year for year in published if held.get(year) != published[year]):
                 found[service] = late
         return found
 
     @contextmanager
-    def _database(self, service: str) -> Iterator[Database]:
+    def _open_database(self, service: str) -> Iterator[Database]:
         database = Database(self._databases.url(service), source=service, pool_size=1)
         try:
             yield database

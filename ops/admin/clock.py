@@ -12,7 +12,7 @@ from chassis.data import clock
 from chassis.data.engine import Database
 from ops.cell import SERVICES, Cell
 from ops.errors import OperatorError
-from ops.runtime.draining import PAUSE_S, TIMEOUT_S, TrafficMonitor, UrlSource, monitored_traffic
+from ops.runtime.draining import PAUSE_S, TIMEOUT_S, TrafficMonitor, UrlSource, monitor_traffic
 from ops.servers.servers import Servers
 
 REAL_TIME = timedelta(0)
@@ -41,7 +41,7 @@ class CellClock:
     ) -> Iterator[TrafficMonitor]:
         """Hold connections open across several moves; yield a traffic monitor. Raises: OperatorError."""
         with (
-            monitored_traffic(
+            monitor_traffic(
                 self._databases, self._broker, pause_s=pause_s, ignored=ignored, events_only=events_only
             ) as traffic,
             self._open_databases() as databases,
@@ -54,7 +54,7 @@ class CellClock:
 
     def read(self) -> Reading:
         """Return the cell's time. Raises: OperatorError if the services' clocks differ."""
-        with self._open_databases() as databases, _transactions(databases) as connections:
+        with self._open_databases() as databases, _begin_transactions(databases) as connections:
             return _read_clock(connections)
 
     def advance(self, by: timedelta, *, within_s: float = TIMEOUT_S) -> Reading:
@@ -68,7 +68,7 @@ class CellClock:
     def set(self, at: datetime, *, backwards: bool = False, within_s: float = TIMEOUT_S) -> Reading:
         """Set the clock once the cell is idle; going back needs `backwards`. Raises: OperatorError."""
         return self._move(
-            lambda connections: at - _real_now(connections), backwards=backwards, within_s=within_s
+            lambda connections: at - _read_real_time(connections), backwards=backwards, within_s=within_s
         )
 
     def reset(self, *, backwards: bool = False, within_s: float = TIMEOUT_S) -> Reading:
@@ -84,14 +84,14 @@ class CellClock:
                 f"The clock of a {self._mode} cell cannot be moved: it always shows real time. Only demo "
                 "and test cells have a movable clock."
             )
-        with self._when_idle(within_s) as databases:
-            with _transactions(databases) as connections:
+        with self._open_when_idle(within_s) as databases:
+            with _begin_transactions(databases) as connections:
                 ahead = new_offset(connections)
                 if not backwards and ahead < max(_read_offsets(connections).values()):
                     raise OperatorError("That would turn the clock back. Add --backwards if you mean it.")
                 for each in connections.values():
                     clock.set_offset(each, ahead, mode=self._mode)
-            with _transactions(databases) as connections:
+            with _begin_transactions(databases) as connections:
                 reading = _read_clock(connections)
         if reading.ahead != ahead:
             raise OperatorError(
@@ -100,14 +100,14 @@ class CellClock:
         return reading
 
     @contextmanager
-    def _when_idle(self, within_s: float) -> Iterator[dict[str, Database]]:
+    def _open_when_idle(self, within_s: float) -> Iterator[dict[str, Database]]:
         """Wait until the cell is idle, then yield its databases by service."""
         if self._kept is not None:
             traffic, databases = self._kept
             traffic.drain(within_s=within_s)
             yield databases
             return
-        with monitored_traffic(self._databases, self._broker) as traffic:
+        with monitor_traffic(self._databases, self._broker) as traffic:
             traffic.drain(within_s=within_s)
         with self._open_databases() as databases:
             yield databases
@@ -122,7 +122,7 @@ class CellClock:
 
 
 @contextmanager
-def _transactions(databases: dict[str, Database]) -> Iterator[Connections]:
+def _begin_transactions(databases: dict[str, Database]) -> Iterator[Connections]:
     """Yield a transaction in every database; they commit one after the other. Raises: OperatorError."""
     with ExitStack() as stack:
         try:
@@ -152,13 +152,13 @@ def _read_offsets(connections: Connections) -> dict[str, timedelta]:
     return {service: clock.read_offset(each) for service, each in connections.items()}
 
 
-def _real_now(connections: Connections) -> datetime:
+def _read_real_time(connections: Connections) -> datetime:
     """Return the database's own time, to which the cell clock is relative."""
     first = next(iter(connections.values()))
     return clock.cell_now(first) - clock.read_offset(first)
 
 
-def of(cell: Cell) -> CellClock:
+def open_clock(cell: Cell) -> CellClock:
     """Return the clock of a cell."""
     servers = Servers(cell)
     return CellClock(databases=servers.databases, broker=servers.broker, mode=cell.mode)

@@ -12,12 +12,17 @@ from contracts.dispatch.queries import CountDepartmentOrders
 from contracts.envelope import uuid7
 from contracts.registry.commands.reference import DefineDepartment
 from gateway.auth.sessions import CACHED_S
-from ops.admin.service_database import AT_THE_MACHINE, context_of_operator, service_database
+from ops.admin.service_database import AT_THE_MACHINE, make_operator_context, open_service_database
 from ops.cell import Cell
-from ops.definitions import department_codes
+from ops.definitions import read_department_codes
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
-from ops.runtime.department_settings import revoke_all_sessions, revoke_tokens, settings_path, write_settings
+from ops.runtime.department_settings import (
+    get_settings_path,
+    revoke_all_sessions,
+    revoke_tokens,
+    write_settings,
+)
 from ops.runtime.display import Display
 from ops.runtime.reference_events import wait_for_reference_data
 from ops.runtime.startup import seed
@@ -62,15 +67,15 @@ class DepartmentAdmin:
     def all(self) -> list[DepartmentStatus]:
         """Return every department, including removed ones. Raises: OperatorError."""
         servers = Servers(self._cell)
-        departments = _departments_of(servers).values()
+        departments = _load_departments(servers).values()
         queues = DepartmentQueues(servers.broker.url("operator"))
-        states = queues.states([each.code for each in departments])
+        states = queues.fetch_states([each.code for each in departments])
         return [
             DepartmentStatus(
                 code=each.code,
                 name_zh=each.name_zh,
                 name_en=each.name_en,
-                state=_state_label(each),
+                state=_describe_state(each),
                 waiting=None if (queue := states[each.code]) is None else queue.messages,
                 consumers=0 if queue is None else queue.consumers,
             )
@@ -78,13 +83,13 @@ class DepartmentAdmin:
         ]
 
     def add(self, code: str, *, zh: str | None, en: str | None) -> None:
-        """Give a department's software access; the department is added or brought back if need be.
+        """Give a department's software access, after adding or restoring the department if necessary.
 
         Raises: OperatorError.
         """
         stage = self._display.stage
         with self._cell.locked("departments"):
-            known = None if is_built_in(code) else _departments_of(Servers(self._cell)).get(code)
+            known = None if is_built_in(code) else _load_departments(Servers(self._cell)).get(code)
             if known is None:
                 self._list.add(code, zh=zh, en=en)
             else:
@@ -94,10 +99,10 @@ class DepartmentAdmin:
                 BrokerAccess(self._cell, servers.broker).grant(code)
             with stage("Informing services"):
                 seed(self._cell, servers, mode=self._cell.mode)
-                with _changing_registry(servers) as uow:
+                with _write_to_registry(servers) as uow:
                     set_standing(code, uow, removed=False, browser_only=False)
                 if known is not None and (zh or en):
-                    with _changing_registry(servers) as uow:
+                    with _write_to_registry(servers) as uow:
                         renaming = DefineDepartment(
                             command_id=uuid7(), code=code, on=local_day(uow.now), name_zh=zh, name_en=en
                         )
@@ -130,13 +135,13 @@ class DepartmentAdmin:
         stage = self._display.stage
         with self._cell.locked("departments"):
             servers = Servers(self._cell)
-            if code not in _departments_of(servers):
+            if code not in _load_departments(servers):
                 raise OperatorError(
                     f"There is no department {code}; ./qiaotou department list shows them all."
                 )
-            with service_database(servers.databases, "dispatch") as database:
+            with open_service_database(servers.databases, "dispatch") as database:
                 orders = department_orders(database, AT_THE_MACHINE, CountDepartmentOrders()).departments
-            with _changing_registry(servers) as uow:
+            with _write_to_registry(servers) as uow:
                 check_removable(code, uow, open_orders=orders.get(code, 0))
                 withdraw_department(code, uow)
             if code in self._list.codes():
@@ -148,23 +153,23 @@ class DepartmentAdmin:
             with stage("Revoking tokens and sessions"):
                 wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
                 revoke_all_sessions(servers, code)
-                settings_path(self._cell, code).unlink(missing_ok=True)
+                get_settings_path(self._cell, code).unlink(missing_ok=True)
                 time.sleep(CACHED_S)
             with stage("Checking queue"):
                 return DepartmentQueues(servers.broker.url("operator")).remove(code, drop=drop_queue)
 
 
-def _departments_of(servers: Servers) -> dict[str, Department]:
+def _load_departments(servers: Servers) -> dict[str, Department]:
     """Return the departments as registry has them, with those that were added or renamed in the browser."""
-    with service_database(servers.databases, "registry") as database, database.reading() as connection:
+    with open_service_database(servers.databases, "registry") as database, database.reading() as connection:
         return {each.code: each for each in all_departments(connection)}
 
 
 @contextmanager
-def _changing_registry(servers: Servers) -> Iterator[UnitOfWork]:
+def _write_to_registry(servers: Servers) -> Iterator[UnitOfWork]:
     with (
-        service_database(servers.databases, "registry") as database,
-        database.writing(context_of_operator()) as uow,
+        open_service_database(servers.databases, "registry") as database,
+        database.writing(make_operator_context()) as uow,
     ):
         lock_definitions(uow.connection)
         yield uow
@@ -172,10 +177,10 @@ def _changing_registry(servers: Servers) -> Iterator[UnitOfWork]:
 
 def is_built_in(code: str) -> bool:
     """Return whether this department is in the reference data that ships with the software."""
-    return code in department_codes()
+    return code in read_department_codes()
 
 
-def _state_label(department: Department) -> str:
+def _describe_state(department: Department) -> str:
     if department.removed:
         return "removed"
     if department.browser_only:

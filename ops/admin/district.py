@@ -8,7 +8,7 @@ from psycopg import sql
 
 from contracts.registry.commands.district import NameDistrict
 from contracts.registry.views.district import DistrictView
-from ops.admin.service_database import DatabaseUrls, context_of_operator, service_database
+from ops.admin.service_database import DatabaseUrls, make_operator_context, open_service_database
 from ops.cell import SERVICES
 from services.registry.places import reference_data
 from services.registry.places.district import handlers, invented
@@ -34,14 +34,14 @@ _MENTIONS = sql.SQL(
 
 
 class InventedPlaces(NamedTuple):
-    """The invented places that go, and those that stay because they are in use."""
+    """The invented places to remove, and those that are kept because they are in use."""
 
     removed: list[Place]
     kept: list[Place]
 
 
 class DistrictAdmin:
-    """Changes who the district is. Raises: OperatorError."""
+    """Changes the district's code and name, and removes invented places. Raises: OperatorError."""
 
     def __init__(self, databases: DatabaseUrls) -> None:
         self._databases = databases
@@ -49,18 +49,18 @@ class DistrictAdmin:
     def name(self, command: NameDistrict) -> DistrictView:
         """Give the district its code and name."""
         with (
-            service_database(self._databases, "registry") as database,
-            database.writing(context_of_operator()) as uow,
+            open_service_database(self._databases, "registry") as database,
+            database.writing(make_operator_context()) as uow,
         ):
             return handlers.name_district(command, uow)
 
     def remove_invented(self, code: str, *, dry_run: bool) -> InventedPlaces:
         """Remove the bundled places that are foreign to the district `code` and unused."""
         foreign = invented.invented(reference_data.read().places, code)
-        mentioned = {each for service in SERVICES for each in self._mentions(service)}
+        mentioned = {each for service in SERVICES for each in self._find_mentioned_places(service)}
         with (
-            service_database(self._databases, "registry") as database,
-            database.writing(context_of_operator()) as uow,
+            open_service_database(self._databases, "registry") as database,
+            database.writing(make_operator_context()) as uow,
         ):
             lock_definitions(uow.connection)
             places = uow.store(PlaceStore).all()
@@ -70,7 +70,7 @@ class DistrictAdmin:
         kept = (foreign & places.keys()) - {each.code for each in unused}
         return InventedPlaces(removed=unused, kept=[places[each] for each in sorted(kept)])
 
-    def _mentions(self, service: str) -> Iterator[str]:
+    def _find_mentioned_places(self, service: str) -> Iterator[str]:
         """Yield the codes of bundled places in a service's data.
 
         Whole rows of every table are read as text, so that no use is missed in a table or column added later.

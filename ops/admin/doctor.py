@@ -17,17 +17,17 @@ from ops import interpreter
 from ops.admin import public_address
 from ops.admin.calendar import CellCalendar
 from ops.cell import SERVICES, Cell
-from ops.cell_file import last_environment
+from ops.cell_file import read_last_environment
 from ops.errors import OperatorError
 from ops.failures import describe
 from ops.parked.message import format_duration
-from ops.parked.unhandled import unhandled_messages_of
+from ops.parked.unhandled import open_unhandled_messages
 from ops.ports import is_free
-from ops.program import CELL_VARIABLE, processes_of
-from ops.runtime.delivery import environment_of, problems, settings_of
-from ops.runtime.identity import provider_of
+from ops.program import CELL_VARIABLE, find_processes
+from ops.runtime.delivery import find_problems, read_environment, read_settings
+from ops.runtime.identity import read_provider
 from ops.runtime.mode import PRODUCTION
-from ops.runtime.status import OK, components
+from ops.runtime.status import OK, list_components
 from ops.runtime.supervision import Supervisor
 from ops.servers import broker_tls, debian
 from ops.servers.servers import Servers
@@ -35,7 +35,7 @@ from services.dispatch.responsibility.matrix import SANDBOX
 
 GOOD, WARN, BAD = "good", "warn", "bad"
 _GIB = 2**30
-_LEAST_DISK_GIB, _LEAST_MEMORY_GIB = 2, 1.5
+_MIN_DISK_GIB, _MIN_MEMORY_GIB = 2, 1.5
 _OUTBOX = (
     "SELECT count(*), coalesce(extract(epoch FROM clock_timestamp() - min(created_at)), 0) "
     "FROM outbox WHERE sent_at IS NULL"
@@ -99,7 +99,7 @@ def _check_free_space(folders: Iterable[Path]) -> Finding:
     bytes_free, folder = min((shutil.disk_usage(each).free, each) for each in folders)
     free = bytes_free / _GIB
     text = f"{free:.1f} GiB free at {folder}"
-    if free < _LEAST_DISK_GIB:
+    if free < _MIN_DISK_GIB:
         return Finding(BAD, "disk", f"{text}; below 0.2 GiB the broker accepts no messages: free some space")
     return Finding(GOOD, "disk", text)
 
@@ -108,24 +108,24 @@ def _check_memory() -> Finding:
     with open("/proc/meminfo", encoding="ascii") as file:  # noqa: PTH123
         facts = dict(line.split(":") for line in file)
     free = int(facts["MemAvailable"].split()[0]) * 1024 / _GIB
-    verdict = GOOD if free > _LEAST_MEMORY_GIB else WARN
+    verdict = GOOD if free > _MIN_MEMORY_GIB else WARN
     return Finding(verdict, "memory", f"{free:.1f} GiB available; a cell needs about 1 GiB")
 
 
 def _check_packages() -> Finding:
-    if absent := debian.missing(broker=True, database=True):
+    if absent := debian.find_missing(broker=True, database=True):
         text = f"not installed: {', '.join(absent)}; ./qiaotou up installs them where it may"
         return Finding(WARN, "packages", text)
-    if without := debian.missing_optional():
+    if without := debian.find_missing_optional():
         return Finding(WARN, "packages", "; ".join(without.values()))
-    unneeded = "".join(f". {advice}" for advice in debian.missing_prometheus().values())
+    unneeded = "".join(f". {advice}" for advice in debian.find_missing_prometheus().values())
     return Finding(GOOD, "packages", f"RabbitMQ, libmagic and ffmpeg are installed{unneeded}")
 
 
 def _check_stopped_cell(cell: Cell) -> Iterator[Finding]:
     yield _check_secrets(cell)
     yield Finding(GOOD, "cell", f"{cell.folder} is not running; ./qiaotou up starts it")
-    if left := processes_of(cell.folder):
+    if left := find_processes(cell.folder):
         pids = ", ".join(map(str, sorted(left)))
         yield Finding(WARN, "processes", f"{pids} survived a crash; ./qiaotou down ends them")
     if taken := [f"{name} {port}" for name, port in cell.ports.items() if not is_free(port)]:
@@ -144,22 +144,24 @@ def _check_secrets(cell: Cell) -> Finding:
 
 
 def _check_running_cell(cell: Cell) -> Iterator[Finding]:
-    servers, found = Servers(cell), components(cell)
+    servers, found = Servers(cell), list_components(cell)
     for each in found:
         if each.state == OK:
             yield Finding(GOOD, each.name, each.address)
         else:
             advice = f"{each.state} {each.detail}; see {cell.logs / each.name}.log"
             yield Finding(BAD, each.name, advice)
-    if (started_in := last_environment(cell.folder).get(CELL_VARIABLE)) not in {None, str(cell.folder)}:
+    if (started_in := read_last_environment(cell.folder).get(CELL_VARIABLE)) not in {None, str(cell.folder)}:
         yield Finding(BAD, "cell", f"was moved from {started_in} while running; ./qiaotou down, then up")
     yield _run_check("public address", lambda: check_public_address(cell, os.environ))
     yield _run_check("broker users", lambda: _check_broker_users(servers))
     if servers.rabbitmq is not None:
         yield _run_check("broker TLS", lambda: check_broker_listener(cell))
-    yield _run_check("dead letters", lambda: check_dead_letters(unhandled_messages_of(cell).dead()))
     yield _run_check(
-        "identity provider", lambda: check_identity_provider(_process_environment(cell, "gateway"))
+        "dead letters", lambda: check_dead_letters(open_unhandled_messages(cell).count_dead_letters())
+    )
+    yield _run_check(
+        "identity provider", lambda: check_identity_provider(_read_process_environment(cell, "gateway"))
     )
     if any(each.name == "postgres" and each.state != OK for each in found):
         yield Finding(WARN, "other checks", "need the database; run ./qiaotou doctor again once it responds")
@@ -196,7 +198,7 @@ def _check_broker_users(servers: Servers) -> Finding:
 
 def check_broker_listener(cell: Cell) -> Finding:
     """Check the certificate that departments on other machines are shown."""
-    about, listener = "broker TLS", broker_tls.listener_of(os.environ)
+    about, listener = "broker TLS", broker_tls.read_listener(os.environ)
     if listener is None:
         return Finding(GOOD, about, "off; ./qiaotou department open admits departments on other machines")
     advice = "run ./qiaotou department open" + (" --certificate FILE --key FILE" if listener.supplied else "")
@@ -212,12 +214,12 @@ def check_broker_listener(cell: Cell) -> Finding:
 
 def check_delivery(cell: Cell, servers: Servers) -> Finding:
     """Check that codes and invitations can be sent, and whether recent ones were."""
-    environ = _process_environment(cell, "registry")
-    about, settings = "messages to people", settings_of(environ)
+    environ = _read_process_environment(cell, "registry")
+    about, settings = "messages to people", read_settings(environ)
     missing = [
         name for name, given in (("text messages", settings.sms), ("e-mail", settings.email)) if not given
     ]
-    if found := list(problems(environ, servers.databases.url("registry"))):
+    if found := list(find_problems(environ, servers.databases.url("registry"))):
         return Finding(WARN, about, f"{'; '.join(found)}: see docs/operator/delivery.md")
     if missing:
         verdict = WARN if cell.mode == "production" else GOOD
@@ -227,7 +229,7 @@ def check_delivery(cell: Cell, servers: Servers) -> Finding:
 
 def check_identity_provider(environ: Mapping[str, str]) -> Finding:
     """Check that the identity provider configured in `environ`, if any, responds."""
-    about, settings = "identity provider", provider_of(environ)
+    about, settings = "identity provider", read_provider(environ)
     if settings is None:
         return Finding(GOOD, about, "not set up: staff sign in with passwords")
     if problem := IdentityProvider(settings).problem():
@@ -235,8 +237,8 @@ def check_identity_provider(environ: Mapping[str, str]) -> Finding:
     return Finding(GOOD, about, f"{settings.issuer} answers")
 
 
-def _process_environment(cell: Cell, process: str) -> dict[str, str]:
-    return environment_of(Supervisor(cell).processes()[process].pid)
+def _read_process_environment(cell: Cell, process: str) -> dict[str, str]:
+    return read_environment(Supervisor(cell).processes()[process].pid)
 
 
 def check_calendar(calendar: CellCalendar, *, mode: str) -> Finding:
@@ -245,12 +247,12 @@ def check_calendar(calendar: CellCalendar, *, mode: str) -> Finding:
     published = _format_year_ranges(each.year for each in years if not each.provisional)
     provisional = _format_year_ranges(each.year for each in years if each.provisional)
     text = f"{published} published, {provisional} provisional"
-    if mode == PRODUCTION and (missing := calendar.missing()):
+    if mode == PRODUCTION and (missing := calendar.list_missing_years()):
         advice = "./qiaotou calendar load, with --file where chinesecalendar does not have it yet"
         return Finding(
             WARN, "working days", f"{text}; {_format_year_ranges(missing)} is needed now: {advice}"
         )
-    if behind := calendar.behind():
+    if behind := calendar.find_outdated_years():
         late = ", ".join(f"{service} {_format_year_ranges(each)}" for service, each in behind.items())
         return Finding(WARN, "working days", f"{text}; not received yet: {late}")
     return Finding(GOOD, "working days", text)

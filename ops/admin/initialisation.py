@@ -17,7 +17,7 @@ from ops.recovery import keys
 from ops.runtime import mode, production
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
-from ops.runtime.processes import applications
+from ops.runtime.processes import build_applications
 from ops.runtime.startup import (
     check_restore_complete,
     delete_data,
@@ -27,7 +27,7 @@ from ops.runtime.startup import (
     seed,
 )
 from ops.runtime.supervision import Supervisor
-from ops.servers.servers import Servers, save_servers, servers_from_environment
+from ops.servers.servers import Servers, read_servers_from_environment, save_servers
 from services.registry.accounts.first_administrator import (
     AdministratorExists,
     has_administrator,
@@ -47,20 +47,20 @@ class Initialisation:
 
     def check(self, keys_file: Path) -> None:
         """Check the preconditions, before prompting or writing anything. Raises: OperatorError."""
-        if (asked := mode.requested_mode()) not in {None, mode.PRODUCTION}:
+        if (asked := mode.read_requested_mode()) not in {None, mode.PRODUCTION}:
             raise OperatorError(f"./qiaotou init prepares a production cell, but {mode.VARIABLE} is {asked}.")
         if self._replace_demo:
             mode.refuse_production(self._cell, "--replace, which deletes all data")
         else:
             self._check_cell()
-        production.check_passwords(servers_from_environment())
+        production.check_passwords(read_servers_from_environment())
         if keys_file.resolve().is_relative_to(self._cell.folder):
             raise OperatorError(
                 f"{keys_file} would be lost together with {self._cell.folder}. Name a file in another place, "
                 "best on another machine or a USB stick."
             )
-        if self._cell.generated_secrets() and not self._replace_demo:
-            keys.check_destination(keys.of_cell(self._cell), keys_file)
+        if self._cell.read_generated_secrets() and not self._replace_demo:
+            keys.check_destination(keys.collect_from_cell(self._cell), keys_file)
         else:
             keys.check_writable(keys_file)
 
@@ -71,14 +71,14 @@ class Initialisation:
             self._cell.reset_identity()
             self._cell = Cell(self._cell.folder)
         self._cell.save_mode(mode.PRODUCTION)
-        given = save_servers(self._cell)
-        install_packages(self._cell, self._display, given)
+        configured = save_servers(self._cell)
+        install_packages(self._cell, self._display, configured)
         install_optional_packages(self._display)
-        if "DATABASE_URL" not in given:
+        if "DATABASE_URL" not in configured:
             end_processes(self._cell.folder)
             self._cell.replace_taken_ports()
         servers = Servers(self._cell)
-        with self._database_running(servers):
+        with self._run_database(servers):
             with self._display.stage("Creating databases and loading reference data"):
                 servers.databases.create()
                 migrate(servers)
@@ -89,8 +89,8 @@ class Initialisation:
                 write_settings(self._cell, servers)
             with self._display.stage("Creating keys and their copy"):
                 _create_secrets(self._cell, servers)
-                settings.remember_environment(self._cell)
-                keys.write(keys.of_cell(self._cell), keys_file)
+                settings.save_environment(self._cell)
+                keys.write(keys.collect_from_cell(self._cell), keys_file)
             with self._display.stage("Creating the first administrator"):
                 _create_administrator(administrator, servers)
 
@@ -107,7 +107,7 @@ class Initialisation:
             )
 
     @contextmanager
-    def _database_running(self, servers: Servers) -> Iterator[None]:
+    def _run_database(self, servers: Servers) -> Iterator[None]:
         """Run the cell's private PostgreSQL server, if it has one, for the duration of the block."""
         if servers.postgres is None:
             yield
@@ -125,18 +125,18 @@ class Initialisation:
 
 def _create_secrets(cell: Cell, servers: Servers) -> None:
     """Create every secret that the cell will use, so that the backup copy of its keys is complete."""
-    definitions.of_cell(cell, DepartmentList(cell).codes())
-    applications(cell, servers, mode=mode.PRODUCTION)
+    definitions.build_for_cell(cell, DepartmentList(cell).codes())
+    build_applications(cell, servers, mode=mode.PRODUCTION)
 
 
 def _check_no_administrator(servers: Servers) -> None:
-    with production.registry_database(servers) as database:
+    with production.open_registry_database(servers) as database:
         if has_administrator(database):
             raise OperatorError(_SECOND)
 
 
 def _create_administrator(administrator: OpenAccount, servers: Servers) -> None:
-    with production.registry_database(servers) as database:
+    with production.open_registry_database(servers) as database:
         try:
             open_first_administrator(database, administrator)
         except AdministratorExists as error:

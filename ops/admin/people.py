@@ -15,18 +15,18 @@ from contracts.registry.queries.imports import GetImport, GetImportFile
 from contracts.registry.views.imports import ImportState, ImportView
 from contracts.registry.views.people import ImportKind
 from contracts.vocabulary import Role
-from ops.admin.service_database import service_database
+from ops.admin.service_database import open_service_database
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.runtime.processes import keys_for_persons
+from ops.runtime.processes import build_person_key_variables
 from ops.servers.servers import Servers
 from services.registry.residents.imports import background
 from services.registry.residents.imports.job import MAX_BYTES
 from services.registry.residents.people import reads
 from services.registry.residents.people.settings import person_settings
 
-_LOOK_S = 0.5
-_UNDER_WAY = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)
+_POLL_S = 0.5
+_UNFINISHED = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)
 
 
 class PeopleAdmin:
@@ -34,7 +34,7 @@ class PeopleAdmin:
 
     def __init__(self, cell: Cell, community: str | None) -> None:
         # Registry's functions find the keys where its process does.
-        os.environ.update(keys_for_persons(cell) | {"QIAOTOU_MODE": cell.mode})
+        os.environ.update(build_person_key_variables(cell) | {"QIAOTOU_MODE": cell.mode})
         person_settings.cache_clear()
         self._databases = Servers(cell).databases
         if community is None:
@@ -43,7 +43,7 @@ class PeopleAdmin:
         self._principal = Principal(
             subject=SYSTEM, roles=frozenset({SYSTEM, Role.CLERK}), scope={"community": community}
         )
-        with service_database(self._databases, "registry") as database, database.reading() as connection:
+        with open_service_database(self._databases, "registry") as database, database.reading() as connection:
             if reads.community_of_place(connection, community) != community:
                 raise OperatorError(f"There is no community {community}.")
 
@@ -69,23 +69,23 @@ class PeopleAdmin:
             language=Language(language),
         )
         context = Context(principal=self._principal, correlation_id=str(command.command_id))
-        with service_database(self._databases, "registry") as database, database.writing(context) as uow:
+        with open_service_database(self._databases, "registry") as database, database.writing(context) as uow:
             return background.start(command, uow).import_id
 
     def follow(self, import_id: UUID) -> Iterator[ImportView]:
         """Yield the progress of an import until it ends."""
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             while True:
                 found = background.get_import(database, self._principal, GetImport(import_id=import_id))
                 yield found
-                if found.state not in _UNDER_WAY:
+                if found.state not in _UNFINISHED:
                     return
-                time.sleep(_LOOK_S)
+                time.sleep(_POLL_S)
 
-    def result(self, import_id: UUID) -> bytes:
+    def fetch_result(self, import_id: UUID) -> bytes:
         """Return the result file."""
         reader = Recipient()
         query = GetImportFile(import_id=import_id, reader=reader.public)
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             found = background.get_import_file(database, self._principal, query)
         return reader.open(found.content, max_bytes=4 * MAX_BYTES)

@@ -9,7 +9,7 @@ import psycopg
 
 from ops.cell import Cell
 from ops.program import run_module
-from ops.runtime.processes import environment
+from ops.runtime.processes import build_environment
 from ops.servers.servers import Servers
 
 
@@ -19,7 +19,7 @@ def publish(cell: Cell, *, since: date, until: date, folder: Path) -> dict[str, 
     Returns each file's hash and number of lines, and the public `key`. Raises: OperatorError, and
     OperationalError if the database does not answer.
     """
-    told = environment(cell, Servers(cell), "intake", mode=cell.mode)
+    told = build_environment(cell, Servers(cell), "intake", mode=cell.mode)
     psycopg.connect(told["QIAOTOU_DATABASE_URL"]).close()
     days = ("--from", since.isoformat(), "--to", until.isoformat())
     printed = run_module(

@@ -8,7 +8,12 @@ from contracts.registry.commands.reference import LoadReference, SetWorkingHours
 from contracts.registry.queries.reference import CheckReference, ExportReference, ListReferenceChanges
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
-from ops.admin.service_database import AT_THE_MACHINE, DatabaseUrls, context_of_operator, service_database
+from ops.admin.service_database import (
+    AT_THE_MACHINE,
+    DatabaseUrls,
+    make_operator_context,
+    open_service_database,
+)
 from services.registry.places.reference import handlers, outline_files, queries
 
 
@@ -22,37 +27,37 @@ class ReferenceAdmin:
         self, content: bytes, *, on: date | None, dry_run: bool, coordinates: Coordinates = Coordinates.WGS_84
     ) -> ReferenceChanges:
         """Apply a file's changes from the day `on`; with `dry_run`, only return them."""
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             if dry_run:
                 query = CheckReference(content=content, on=on, coordinates=coordinates)
-                return queries.check_reference(database, context_of_operator(), query)
+                return queries.check_reference(database, make_operator_context(), query)
             command = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
-            with database.writing(context_of_operator()) as uow:
+            with database.writing(make_operator_context()) as uow:
                 return handlers.load(command, uow)
 
     def load_outlines(self, command: LoadOutlines, *, dry_run: bool) -> ReferenceChanges:
         """Store the outlines in a file; with `dry_run`, only return what would change."""
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             # What is not flushed is not stored.
             begin = database.transaction if dry_run else database.writing
-            with begin(context_of_operator()) as uow:
+            with begin(make_operator_context()) as uow:
                 return outline_files.load(command, uow)
 
     def set_hours(self, hours: str, *, on: date) -> ReferenceChange:
         """Change the working hours from a day on."""
         command = SetWorkingHours(command_id=uuid7(), on=on, hours=hours)
         with (
-            service_database(self._databases, "registry") as database,
-            database.writing(context_of_operator()) as uow,
+            open_service_database(self._databases, "registry") as database,
+            database.writing(make_operator_context()) as uow,
         ):
             return handlers.set_working_hours(command, uow)
 
-    def changes(self) -> ReferenceChanges:
+    def list_changes(self) -> ReferenceChanges:
         """Return the version and every change, the latest first."""
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             return queries.list_changes(database, AT_THE_MACHINE, ListReferenceChanges())
 
-    def table(self, kind: ReferenceKind) -> str:
+    def export_table(self, kind: ReferenceKind) -> str:
         """Return the present places, categories or departments as CSV."""
-        with service_database(self._databases, "registry") as database:
+        with open_service_database(self._databases, "registry") as database:
             return queries.export_reference(database, AT_THE_MACHINE, ExportReference(kind=kind)).content

@@ -29,7 +29,7 @@ class DatabaseUrls(Protocol):
 
 
 @contextmanager
-def service_database(databases: DatabaseUrls, service: str) -> Iterator[Database]:
+def open_service_database(databases: DatabaseUrls, service: str) -> Iterator[Database]:
     """Yield a service's database, converting refusals and connection errors to OperatorError."""
     database = Database(databases.url(service), source=service, pool_size=1)
     try:
@@ -42,7 +42,7 @@ def service_database(databases: DatabaseUrls, service: str) -> Iterator[Database
         database.close()
 
 
-def context_of_operator() -> Context:
+def make_operator_context() -> Context:
     """Return the request context for an operator's command on the command line."""
     return Context(principal=AT_THE_MACHINE, correlation_id=str(uuid7()))
 

@@ -11,9 +11,9 @@ import msgspec
 from chassis.local_time import SHANGHAI
 from contracts.registry.views.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
-from ops.admin.accounts import AccountAdmin, appointment
-from ops.commands.common import cell_option, existing_cell, is_help
-from ops.runtime.department_settings import api_url
+from ops.admin.accounts import AccountAdmin, build_appointment
+from ops.commands.common import cell_option, is_help, require_cell
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
@@ -28,8 +28,8 @@ def commands(context: click.Context, folder: Path) -> None:
     """Manage the accounts 账号 of staff, even if no administrator can sign in."""
     if is_help(context):
         return
-    cell = existing_cell(folder)
-    site = os.environ.get("QIAOTOU_PUBLIC_URL") or api_url(cell)
+    cell = require_cell(folder)
+    site = os.environ.get("QIAOTOU_PUBLIC_URL") or get_api_url(cell)
     context.obj = AccountAdmin(Servers(cell).databases, site=site)
 
 
@@ -46,7 +46,7 @@ def list_(admin: AccountAdmin, role: str | None, place: str | None, *, closed: b
         click.echo(json.dumps(msgspec.to_builtins(found), ensure_ascii=False))
         return
     Display().table(
-        f"{len(found)} accounts", ("login", "name", "state", "roles", "place"), _account_table_rows(found)
+        f"{len(found)} accounts", ("login", "name", "state", "roles", "place"), _format_accounts(found)
     )
 
 
@@ -73,7 +73,7 @@ def invite(
     last_day: datetime | None,
 ) -> None:
     """Open the account LOGIN, and print the link with which its owner sets a password."""
-    given = appointment(
+    given = build_appointment(
         tuple(Role(role) for role in roles),
         community=community,
         grid=grid,
@@ -104,7 +104,7 @@ def close(admin: AccountAdmin, login: str, successor: str | None, *, unattended:
     click.echo(f"{login} is closed." if successor is None else f"{login} is closed; {successor} takes over.")
 
 
-def _account_table_rows(found: list[StaffAccount]) -> list[tuple[str, ...]]:
+def _format_accounts(found: list[StaffAccount]) -> list[tuple[str, ...]]:
     return [
         (
             each.login,

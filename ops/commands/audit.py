@@ -8,11 +8,11 @@ import psycopg
 
 from chassis.processing.chain import find_unknown_hashes
 from ops.admin import audit
-from ops.commands.common import cell_option, existing_cell
+from ops.commands.common import cell_option, require_cell
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
-_MOST_SHOWN = 20
+_MAX_SHOWN = 20
 
 
 @click.command("audit")
@@ -23,13 +23,13 @@ def check(folder: Path, kept: tuple[str, ...]) -> None:
 
     Exits with 1 if an entry was changed, removed, added or moved.
     """
-    cell, display = existing_cell(folder), Display()
+    cell, display = require_cell(folder), Display()
     with psycopg.connect(Servers(cell).databases.url("registry"), connect_timeout=10) as connection:
         found = list(audit.read(connection))
-        heads = audit.logged_heads(connection, cell.logs)
+        heads = audit.read_logged_heads(connection, cell.logs)
     broken = [each for each in found if not each.stands]
     missing = find_unknown_hashes(found, [*kept, *heads])
-    for each in broken[:_MOST_SHOWN]:
+    for each in broken[:_MAX_SHOWN]:
         display.error(f"{each.source} {each.entry} {each.fault}.")
     if missing:
         display.error(

@@ -11,7 +11,7 @@ import msgspec
 from chassis.working_calendar import DAY, Calendar, Year, is_weekend
 from chassis.working_time import count_working_days
 from ops.admin.calendar import CellCalendar
-from ops.commands.common import cell_option, existing_cell, is_help
+from ops.commands.common import cell_option, is_help, require_cell
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
@@ -40,7 +40,7 @@ _YEAR = click.IntRange(1949, 2199)
 def commands(context: click.Context, folder: Path) -> None:
     """Manage the working days 工作日 that time limits are based on; unpublished ones are provisional 暂定."""
     if not is_help(context):
-        context.obj = CellCalendar(Servers(existing_cell(folder)).databases)
+        context.obj = CellCalendar(Servers(require_cell(folder)).databases)
 
 
 @commands.command()
@@ -60,7 +60,7 @@ def load(calendar: CellCalendar, year: int | None, path: Path | None, *, dry_run
     def known(number: int) -> Year:
         return stored.get(number) or provisional_year(number)
 
-    years = _years_to_load(year, path, known)
+    years = _select_years(year, path, known)
     if path is not None or dry_run:
         taken = [each for each in years if not each.provisional or known(each.year).provisional]
         for day, works in changed_days(taken, known).items():
@@ -70,7 +70,7 @@ def load(calendar: CellCalendar, year: int | None, path: Path | None, *, dry_run
         return
     changed = calendar.load(years)
     for each in changed:
-        click.echo(_summary_line(each))
+        click.echo(_summarise_year(each))
     click.echo("What is due by now stays due." if changed else "Nothing has changed.")
 
 
@@ -82,15 +82,15 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
     """Show every loaded year, or the days of one YEAR."""
     found = [each for each in calendar.years() if year in {None, each.year}]
     if as_json:
-        click.echo(json.dumps([_year_as_json(each) for each in found], default=str))
+        click.echo(json.dumps([_format_year_as_json(each) for each in found], default=str))
     elif year is None:
         for each in found:
-            click.echo(_summary_line(each))
+            click.echo(_summarise_year(each))
     else:
         _print_year(found[0] if found else provisional_year(year))
 
 
-def _years_to_load(year: int | None, path: Path | None, known: Callable[[int], Year]) -> list[Year]:
+def _select_years(year: int | None, path: Path | None, known: Callable[[int], Year]) -> list[Year]:
     try:
         if path is not None:
             found = notice_of(path.read_bytes())
@@ -102,11 +102,11 @@ def _years_to_load(year: int | None, path: Path | None, known: Callable[[int], Y
         raise OperatorError(f"Nothing was loaded: {error}.") from error
 
 
-def _year_as_json(year: Year) -> dict[str, object]:
+def _format_year_as_json(year: Year) -> dict[str, object]:
     return msgspec.structs.asdict(year) | {"version": year.version, "working_days": _count_working_days(year)}
 
 
-def _summary_line(year: Year) -> str:
+def _summarise_year(year: Year) -> str:
     state = "provisional" if year.provisional else "published"
     return (
         f"{year.year}  {state:<11}  {_count_working_days(year)} working days, "
@@ -122,12 +122,12 @@ def _count_working_days(year: Year) -> int:
 def _print_year(year: Year) -> None:
     columns = ("", "from the first day to the last", "worked", "weekdays off", "weekends worked")
     Display().table(
-        _summary_line(year), columns, [_month_row(year, month) for month in range(1, _MONTHS + 1)]
+        _summarise_year(year), columns, [_format_month(year, month) for month in range(1, _MONTHS + 1)]
     )
 
 
-def _month_row(year: Year, month: int) -> tuple[str, ...]:
-    calendar, days = Calendar.of([year]), list(_days_of_month(year.year, month))
+def _format_month(year: Year, month: int) -> tuple[str, ...]:
+    calendar, days = Calendar.of([year]), list(_iter_days_of_month(year.year, month))
     return (
         f"{days[0]:%b}",
         "".join(_SIGNS[calendar.is_working_day(day), is_weekend(day)] for day in days),
@@ -141,7 +141,7 @@ def _format_days_in_month(days: Iterable[date], month: int) -> str:
     return " ".join(str(day.day) for day in days if day.month == month)
 
 
-def _days_of_month(year: int, month: int) -> Iterator[date]:
+def _iter_days_of_month(year: int, month: int) -> Iterator[date]:
     day = date(year, month, 1)
     while day.month == month:
         yield day

@@ -10,7 +10,7 @@ import click
 from chassis.local_time import SHANGHAI
 from ops.admin import clock as cell_clock
 from ops.admin.clock import CellClock, Reading
-from ops.commands.common import cell_option, existing_cell, is_help
+from ops.commands.common import cell_option, is_help, require_cell
 
 _UNITS = {"w": "weeks", "d": "days", "h": "hours", "min": "minutes", "s": "seconds"}
 _PART = re.compile(r"(\d{1,6})(w|d|h|min|s)")
@@ -58,7 +58,7 @@ class Moment(click.ParamType[datetime | None]):
 def commands(context: click.Context, folder: Path) -> None:
     """Show or move the cell clock 业务时钟, which is possible in demo and test cells only."""
     if not is_help(context):
-        context.obj = cell_clock.of(existing_cell(folder))
+        context.obj = cell_clock.open_clock(require_cell(folder))
 
 
 @commands.command()
@@ -94,10 +94,10 @@ def _print_reading(reading: Reading, *, as_json: bool = False) -> None:
     words = (
         "real time"
         if not reading.ahead
-        else f"{abs(reading.ahead)} {_ahead_or_behind(reading.ahead)} real time"
+        else f"{abs(reading.ahead)} {_describe_direction(reading.ahead)} real time"
     )
     click.echo(f"{shown}  {words}")
 
 
-def _ahead_or_behind(ahead: timedelta) -> str:
+def _describe_direction(ahead: timedelta) -> str:
     return "ahead of" if ahead > timedelta() else "behind"

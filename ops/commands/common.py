@@ -12,7 +12,7 @@ import click
 from ops import settings
 from ops.cell import DEFAULT_FOLDER, MOVED_TO, Cell
 from ops.errors import OperatorError
-from ops.installation import shown
+from ops.installation import shorten_for_help
 
 HELP = "qiaotou.help"
 F = TypeVar("F", bound=Callable[..., Any])
@@ -27,7 +27,7 @@ def cell_option(function: F) -> F:
         default=DEFAULT_FOLDER,
         callback=_apply_settings,
         envvar="QIAOTOU_FOLDER",
-        help=f"Folder of the cell, {shown(DEFAULT_FOLDER)} by default.",
+        help=f"Folder of the cell, {shorten_for_help(DEFAULT_FOLDER)} by default.",
     )(function)
 
 
@@ -35,7 +35,7 @@ def _apply_settings(context: click.Context, _option: click.Parameter, folder: Pa
     # A cell must stop even if its settings cannot be read.
     if not is_help(context) and context.command.name != "down":
         _refuse_replaced_cell(folder / MOVED_TO)
-        context.find_root().with_resource(settings.applied(folder))
+        context.find_root().with_resource(settings.apply_saved(folder))
     return folder
 
 
@@ -47,24 +47,24 @@ def _refuse_replaced_cell(marker: Path) -> None:
         )
 
 
-def remember_settings(cell: Cell, *, without: Collection[str] = ()) -> None:
-    """Save the settings that this shell gives the cell, and name them."""
-    if changed := settings.remember_environment(cell, without=without):
+def save_shell_settings(cell: Cell, *, without: Collection[str] = ()) -> None:
+    """Save the settings from this shell's environment in the cell, and print their names."""
+    if changed := settings.save_environment(cell, without=without):
         click.echo(f"Saved from the environment for later starts: {', '.join(changed)}")
 
 
-def up_command(folder: Path) -> str:
+def format_up_command(folder: Path) -> str:
     """Return the command that starts the cell in this folder."""
-    return f"./qiaotou up{cell_argument(folder)}"
+    return f"./qiaotou up{format_cell_option(folder)}"
 
 
-def cell_argument(folder: Path) -> str:
-    """Return what follows a command so that it acts on the cell in this folder."""
+def format_cell_option(folder: Path) -> str:
+    """Return the `--cell` option to append to a printed command, or nothing for the default folder."""
     is_default = folder.resolve() == DEFAULT_FOLDER.resolve() and "QIAOTOU_FOLDER" not in os.environ
     return "" if is_default else f" --cell {shlex.quote(str(folder))}"
 
 
-def existing_cell(folder: Path) -> Cell:
+def require_cell(folder: Path) -> Cell:
     """Return the cell in this folder. Raises: OperatorError where there is none; nothing is created."""
     if not Cell.exists(folder):
         raise OperatorError(

@@ -8,10 +8,10 @@ import msgspec
 
 from ops.admin.departments import DepartmentAdmin, is_built_in
 from ops.cell import Cell
-from ops.commands.common import cell_option, existing_cell, is_help
+from ops.commands.common import cell_option, is_help, require_cell
 from ops.commands.department_listener import close, open_
 from ops.errors import OperatorError
-from ops.runtime.department_settings import load_command
+from ops.runtime.department_settings import format_load_command
 from ops.runtime.display import Display
 
 
@@ -21,7 +21,7 @@ from ops.runtime.display import Display
 def commands(context: click.Context, folder: Path) -> None:
     """Manage the departments 区直部门 of a running cell and the access of their software."""
     if not is_help(context):
-        context.obj = existing_cell(folder)
+        context.obj = require_cell(folder)
 
 
 commands.add_command(open_)
@@ -61,7 +61,7 @@ def add(cell: Cell, code: str, zh: str | None, en: str | None) -> None:
     """Give department CODE (three to eight letters A to Z) access for software; add or restore it."""
     display = Display()
     DepartmentAdmin(cell, display).add(code, zh=zh, en=en)
-    display.print(f"Start its software with    {load_command(cell, code)}")
+    display.print(f"Start its software with    {format_load_command(cell, code)}")
 
 
 @commands.command()
@@ -71,7 +71,7 @@ def rotate(cell: Cell, code: str) -> None:
     """Replace the broker password and the token of department CODE."""
     display = Display()
     DepartmentAdmin(cell, display).rotate(code)
-    display.print(f"Restart its software with    {load_command(cell, code)}")
+    display.print(f"Restart its software with    {format_load_command(cell, code)}")
 
 
 @commands.command()

@@ -9,8 +9,8 @@ from ops import settings
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.program import processes_of
-from ops.runtime.department_settings import public_api_url
+from ops.program import find_processes
+from ops.runtime.department_settings import get_public_api_url
 from ops.runtime.display import Display
 from ops.runtime.supervision import Supervisor
 from ops.servers import broker_tls, certificates
@@ -38,12 +38,12 @@ def open_(
 ) -> None:
     """Let departments connect from their own machines, over TLS. Options are remembered."""
     changes = {BIND: bind or os.environ.get(BIND) or str(broker_tls.DEFAULT_PORT)}
-    changes |= _certificate_settings(certificate, key, authority)
+    changes |= _read_certificate_settings(certificate, key, authority)
     # Later starts need the addresses even if only this shell has them.
     changes |= {name: os.environ[name] for name in (PUBLIC_URL, DEPARTMENTS_BROKER) if name in os.environ}
     if host:
         changes[DEPARTMENTS_BROKER] = f"amqps://{host}"
-    listener = broker_tls.listener_of(os.environ | changes)
+    listener = broker_tls.read_listener(os.environ | changes)
     if listener is None:
         raise OperatorError(
             f"This cell uses the broker of AMQP_URI. Set up TLS there, and name it in {DEPARTMENTS_BROKER}."
@@ -51,13 +51,13 @@ def open_(
     _check(cell, listener)
     display = Display()
     _apply(cell, display, changes)
-    api = public_api_url(cell, os.environ)
+    api = get_public_api_url(cell, os.environ)
     click.echo(f"Departments connect to {listener.url} and {api}.")
     click.echo(f"Let their machines through the firewall to port {listener.port}.")
     click.echo(f"Give each its own file from {cell.departments}, and SBX.env for trying things out.")
     if not api.startswith("https:") or LOOPBACK in api:
         display.warning(f"They also need the website over TLS: set {PUBLIC_URL} to its https:// address.")
-    if listener.authorities(cell):
+    if listener.get_authorities(cell):
         click.echo(
             "A kit that was installed earlier may need an upgrade: docs/operator/department-access.md."
         )
@@ -74,24 +74,24 @@ def close(cell: Cell) -> None:
     click.echo("The broker is closed to other machines. Orders wait in the queues and in the browser.")
 
 
-def _certificate_settings(
+def _read_certificate_settings(
     certificate: Path | None, key: Path | None, authority: Path | None
 ) -> dict[str, str]:
     """Return the files' contents as settings: a path would not survive a restore on another machine."""
     found = {}
     if certificate:
-        private = certificates.key_in((key or certificate).read_bytes())
-        found[KEY] = broker_tls.as_setting(private + _read_certificates(certificate))
+        private = certificates.extract_key((key or certificate).read_bytes())
+        found[KEY] = broker_tls.encode_as_setting(private + _read_certificates(certificate))
     elif key:
         raise OperatorError("--key needs its certificate: add --certificate FILE.")
     if authority:
-        found[DEPARTMENTS_CA] = broker_tls.as_setting(_read_certificates(authority))
+        found[DEPARTMENTS_CA] = broker_tls.encode_as_setting(_read_certificates(authority))
     return found
 
 
 def _read_certificates(path: Path) -> str:
     try:
-        return certificates.without_keys(path.read_text("ascii", errors="ignore"))
+        return certificates.extract_certificates(path.read_text("ascii", errors="ignore"))
     except ValueError as error:
         raise OperatorError(f"{path} holds no certificate. Give a PEM file, such as nginx uses.") from error
 
@@ -99,11 +99,11 @@ def _read_certificates(path: Path) -> str:
 def _check(cell: Cell, listener: Listener) -> None:
     """Refuse a listener that would not work, while the broker is still untouched. Raises: OperatorError."""
     certificates.check(
-        listener.key_and_chain(cell), host=listener.host, authorities=listener.authorities(cell)
+        listener.provide_key_and_chain(cell), host=listener.host, authorities=listener.get_authorities(cell)
     )
     if listener.port in cell.ports.values():
         raise OperatorError(f"The cell already uses port {listener.port}. Choose another with --bind.")
-    listener.check_port(held_by=processes_of(cell.folder))
+    listener.check_port(held_by=find_processes(cell.folder))
 
 
 def _apply(cell: Cell, display: Display, changes: dict[str, str]) -> None:

@@ -9,14 +9,14 @@ from contracts.envelope import uuid7
 from contracts.registry.commands.district import NameDistrict
 from contracts.registry.events import Tier
 from ops.admin.district import DistrictAdmin
-from ops.commands.common import cell_option, existing_cell
+from ops.commands.common import cell_option, require_cell
 from ops.errors import OperatorError
 from ops.runtime.mode import PRODUCTION
 from ops.servers.servers import Servers
 from services.registry.places.district.district import place_of
 
 
-def naming(code: str, name_zh: str, name_en: str = "") -> NameDistrict:
+def build_name_command(code: str, name_zh: str, name_en: str = "") -> NameDistrict:
     """Return the command that names the district. Raises: OperatorError."""
     try:
         place = place_of(NameDistrict(command_id=uuid7(), code=code, name_zh=name_zh, name_en=name_en))
@@ -33,7 +33,7 @@ def naming(code: str, name_zh: str, name_en: str = "") -> NameDistrict:
 @click.option("--dry-run", is_flag=True, help="Only say which places would be removed.")
 def district(folder: Path, code: str, name: str, name_en: str, *, dry_run: bool) -> None:
     """Name the district of a running production cell, and remove the invented places that nothing uses."""
-    command, cell = naming(code, name, name_en), existing_cell(folder)
+    command, cell = build_name_command(code, name, name_en), require_cell(folder)
     if cell.mode != PRODUCTION:
         raise OperatorError("A demo consists of invented places. Prepare a district with ./qiaotou init.")
     admin = DistrictAdmin(Servers(cell).databases)

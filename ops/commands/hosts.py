@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 
 from ops.cell import Cell
-from ops.commands.common import cell_option, existing_cell, up_command
+from ops.commands.common import cell_option, format_up_command, require_cell
 from ops.runtime import hosts
 from ops.runtime.display import Display
 
@@ -28,7 +28,7 @@ def commands() -> None:
 @_address_option
 def share(folder: Path, shared: Path, address: str) -> None:
     """Move the cell's uploads, keys and settings to the folder SHARED, so that other hosts can join."""
-    cell, display = existing_cell(folder), Display()
+    cell, display = require_cell(folder), Display()
     with cell.locked("cell"), display.stage("Moving uploads, keys and settings"):
         hosts.share(cell, shared, address)
     display.print(f"Back them up from {shared} from now on.")
@@ -53,7 +53,7 @@ def list_(folder: Path) -> None:
     """Show the hosts, and whether their gateways answer."""
     rows = [
         (each.gateway, "running" if hosts.is_running(each) else "no answer", each.version)
-        for each in existing_cell(folder).hosts
+        for each in require_cell(folder).hosts
     ]
     if rows:
         Display().table("Hosts", ("address", "state", "version"), rows)
@@ -66,10 +66,10 @@ def list_(folder: Path) -> None:
 @click.argument("address")
 def remove(folder: Path, address: str) -> None:
     """Forget a host that will not come back, which ends its alert."""
-    hosts.remove(existing_cell(folder), address.partition(":")[0])
+    hosts.remove(require_cell(folder), address.partition(":")[0])
     click.echo("Removed. Also take it out of the proxy, and end its access to the shared folder and servers.")
 
 
 def _show_next_step(folder: Path, display: Display) -> None:
-    gateway = hosts.this_host(Cell(folder)).gateway
-    display.print(f"Start this host with {up_command(folder)}, and name {gateway} in the proxy.")
+    gateway = hosts.find_this_host(Cell(folder)).gateway
+    display.print(f"Start this host with {format_up_command(folder)}, and name {gateway} in the proxy.")

@@ -11,8 +11,8 @@ from contracts.registry.commands.accounts import OpenAccount
 from contracts.registry.commands.district import NameDistrict
 from ops.admin.initialisation import Initialisation
 from ops.cell import Cell
-from ops.commands.common import cell_option, interrupt_on_sigterm, up_command
-from ops.commands.district import naming
+from ops.commands.common import cell_option, format_up_command, interrupt_on_sigterm
+from ops.commands.district import build_name_command
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from services.registry.accounts.account import SHORTEST_PASSWORD
@@ -68,35 +68,38 @@ def init(
             click.confirm(
                 f"All data in {cell.folder} will be deleted 全部数据将被删除. Continue?", abort=True
             )
-        district = _district_command(district_code, district_name)
+        district = _build_district_command(district_code, district_name)
         login = login or (
             _prompt("Login of the administrator 管理员的登录名", "--login", usual="admin")
             if _is_interactive()
             else "admin"
         )
-        account = _administrator_command(login, name or login, password_file)
+        account = _build_administrator_command(login, name or login, password_file)
         prepared.run(account, keys_file, district)
     display.print(f"\nThe keys are in {cell.folder / 'secrets.json'}, and their copy is {keys_file}.")
     display.print("Keep the copy in another place: without these keys, personal data and backups are lost.")
-    display.print(f"Start the cell with {up_command(folder)}, and sign in as {login}.")
+    display.print(f"Start the cell with {format_up_command(folder)}, and sign in as {login}.")
     if district is None:
         display.print("The district has no name yet: give it one in the browser, before its places.")
 
 
-def _district_command(code: str | None, name: str | None) -> NameDistrict | None:
-    """Return what names the district, None if that is left to the browser. Raises: OperatorError."""
+def _build_district_command(code: str | None, name: str | None) -> NameDistrict | None:
+    """Build the command that names the district, or return None if that is left to the browser.
+
+    Raises: OperatorError.
+    """
     usual = os.environ.get("QIAOTOU_DISTRICT", "")
     if code is None and name is None:
         return _ask_for_district(usual) if _is_interactive() else None
     code = code or usual or _prompt(_CODE, "--district-code")
-    return naming(code, name or _prompt(_NAME, "--district-name"))
+    return build_name_command(code, name or _prompt(_NAME, "--district-name"))
 
 
 def _ask_for_district(usual: str) -> NameDistrict | None:
-    """Prompt until code and name are fit; return None if the code is left empty."""
+    """Prompt until the code and the name are valid; return None if the code is left empty."""
     while code := _prompt(f"{_CODE}, or nothing to name it in the browser", "", usual=usual):
         try:
-            return naming(code, _prompt(_NAME, ""))
+            return build_name_command(code, _prompt(_NAME, ""))
         except OperatorError as error:
             click.echo(error)
     return None
@@ -127,8 +130,11 @@ def _read_password(file: Path | None) -> str:
         raise OperatorError(f"The password cannot be read from {file}: {error}.") from error
 
 
-def _administrator_command(login: str, name: str, password_file: Path | None) -> OpenAccount:
-    """Return what opens the account; a typed password is asked for until it is fit. Raises: OperatorError."""
+def _build_administrator_command(login: str, name: str, password_file: Path | None) -> OpenAccount:
+    """Build the command that opens the first account, prompting until the password is valid.
+
+    Raises: OperatorError.
+    """
     while True:
         try:
             return administrator(login=login, display_name=name, password=_read_password(password_file))

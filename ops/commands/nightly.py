@@ -20,7 +20,7 @@ _PAUSE_S = 10
 
 
 def is_due(record: Path, now: datetime) -> bool:
-    """Return whether no backup has begun since it was last two o'clock at night in China."""
+    """Return whether no backup has begun since the most recent 02:00 in China."""
     night = (now.astimezone(SHANGHAI) - timedelta(hours=_HOUR)).replace(
         hour=_HOUR, minute=0, second=0, microsecond=0
     )

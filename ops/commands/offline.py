@@ -44,6 +44,6 @@ def install_packages() -> None:
         debian.install_restic()
         with suppress(OperatorError):
             debian.install_prometheus()
-        absent = debian.install_optional() | debian.missing_prometheus()
+        absent = debian.install_optional() | debian.find_missing_prometheus()
     for advice in absent.values():
         display.warning(advice)

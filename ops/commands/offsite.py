@@ -13,12 +13,12 @@ from rich.markup import escape
 
 from chassis.local_time import SHANGHAI, local_day
 from ops.cell import Cell
-from ops.commands.common import F, cell_argument, cell_option, existing_cell, interrupt_on_sigterm
+from ops.commands.common import F, cell_option, format_cell_option, interrupt_on_sigterm, require_cell
 from ops.commands.recovery import check_outside_data_folders, restore_backup
 from ops.errors import OperatorError
 from ops.offsite import snapshots, target, upload
 from ops.offsite.check import check
-from ops.offsite.download import downloaded
+from ops.offsite.download import download_backup
 from ops.offsite.restic import S3Access
 from ops.offsite.setup import set_up
 from ops.offsite.target import Connection, Target
@@ -41,7 +41,7 @@ _scratch_option = click.option(
 )
 
 
-def _source_options(function: F) -> F:
+def _add_source_options(function: F) -> F:
     """Add the options by which a new machine finds the backups."""
     keys = click.option("--keys", metavar="PLACE", help="The place of the keys; by default this cell's.")
     repository = click.option(
@@ -82,7 +82,7 @@ def setup(
     REPOSITORY is /FOLDER, sftp://USER@HOST:PORT/FOLDER or s3:https://HOST/BUCKET. For S3, set
     AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for this command.
     """
-    cell, display = existing_cell(folder), Display()
+    cell, display = require_cell(folder), Display()
     if Servers(cell).postgres is None:
         raise OperatorError(
             "Off-site backups copy a cell's own PostgreSQL. For DATABASE_URL and for containers, see "
@@ -92,9 +92,14 @@ def setup(
     if offsite_schedule.NAME not in supervisor.processes():
         step = "upgrade" if supervisor.is_running() else "up"
         raise OperatorError(
-            f"The cell has to run this version first: ./qiaotou {step}{cell_argument(folder)}."
+            f"The cell has to run this version first: ./qiaotou {step}{format_cell_option(folder)}."
         )
-    wanted = Target(keys=keys, repository=repository, ssh_key=_read(ssh_key), s3=_s3(repository, s3_options))
+    wanted = Target(
+        keys=keys,
+        repository=repository,
+        ssh_key=_read_ssh_key(ssh_key),
+        s3=_read_s3_access(repository, s3_options),
+    )
     with display.stage("Preparing the repository and the place of the keys"):
         debian.install_restic()
         warnings = set_up(cell, wanted, take_over=take_over)
@@ -106,7 +111,7 @@ def setup(
         supervisor.launch([offsite_schedule.NAME])
     display.print(
         "The cell now backs up every 15 minutes. Keep no copies or snapshots of the place of the keys.\n"
-        f"Try a restore: ./qiaotou offsite check{escape(cell_argument(folder))}\n"
+        f"Try a restore: ./qiaotou offsite check{escape(format_cell_option(folder))}\n"
         "Write this down away from the machine; it brings the cell back on another one:"
     )
     display.command(f"./qiaotou offsite restore --keys {shlex.quote(target.load(cell).keys)}")
@@ -117,16 +122,16 @@ def setup(
 def backup(folder: Path) -> None:
     """Make a backup now."""
     display = Display()
-    upload.back_up(existing_cell(folder), display)
+    upload.back_up(require_cell(folder), display)
     display.print("The backup is complete.")
 
 
 @commands.command("list")
-@_source_options
+@_add_source_options
 def list_(folder: Path, keys: str | None, repository: str | None, ssh_key: Path | None) -> None:
     """Show the backups of each day."""
-    with _source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
-        known = connection.repository().snapshots()
+    with _connect_to_source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
+        known = connection.open_repository().list_snapshots()
     rows = [
         (f"{day:%Y-%m-%d}", f"{day:%A}", " ".join(f"{each.time.astimezone(SHANGHAI):%H:%M}" for each in made))
         for day, made in groupby(known, key=lambda each: local_day(each.time))
@@ -141,7 +146,7 @@ def list_(folder: Path, keys: str | None, repository: str | None, ssh_key: Path 
 @_scratch_option
 def check_(folder: Path, scratch: Path | None) -> None:
     """Restore the latest backup into a scratch cell, check it, and delete that cell."""
-    cell, display = existing_cell(folder), Display()
+    cell, display = require_cell(folder), Display()
     found = check(cell, display, scratch=scratch or cell.folder)
     display.print(
         f"The backup of {found.snapshot} can be restored.\nCases: {found.cases}. Names: {found.names}. "
@@ -152,7 +157,7 @@ def check_(folder: Path, scratch: Path | None) -> None:
 
 
 @commands.command()
-@_source_options
+@_add_source_options
 @click.option("--at", "when", help="2027-03-02, '2027-03-02 14:30', yesterday or tuesday; else the latest.")
 @click.option("--replace", "replaces", is_flag=True, help="Delete the current data of the cell.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
@@ -170,14 +175,14 @@ def restore(
 ) -> None:
     """Restore a backup into an empty cell. A new machine needs only --keys."""
     display = Display()
-    with _source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
+    with _connect_to_source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
         cell = Cell(folder)
         check_outside_data_folders(cell, scratch or cell.folder)
         if not replaces:
             check_cell_is_empty(cell)
-        with downloaded(cell, connection, display, when=when, scratch=scratch or cell.folder) as found:
+        with download_backup(cell, connection, display, when=when, scratch=scratch or cell.folder) as found:
             restore_backup(folder, found.folder, found.keys_file, replace=replaces, yes=yes)
-    if not offsite_schedule.target_file(cell).exists():
+    if not offsite_schedule.get_target_file(cell).exists():
         words = [connection.target.repository, "--keys", connection.target.keys, "--take-over"]
         words += ["--ssh-key", str(ssh_key)] if ssh_key else []
         words += (
@@ -186,7 +191,7 @@ def restore(
         display.warning(
             "This cell makes no backups yet. If it is the live one from now on, start it and run:"
         )
-        display.command(f"./qiaotou offsite setup {shlex.join(words)}{cell_argument(folder)}")
+        display.command(f"./qiaotou offsite setup {shlex.join(words)}{format_cell_option(folder)}")
 
 
 @commands.command()
@@ -201,7 +206,7 @@ def thin(folder: Path, keep_days: int) -> None:
     """Make room in the repository, even if it is full."""
     display = Display()
     with display.stage("Thinning out old backups"):
-        number = upload.thin(existing_cell(folder), keep_days=keep_days)
+        number = upload.thin(require_cell(folder), keep_days=keep_days)
     display.print(f"Backups that were deleted: {number}.")
 
 
@@ -209,13 +214,13 @@ def thin(folder: Path, keep_days: int) -> None:
 @cell_option
 def stop(folder: Path) -> None:
     """Make no more off-site backups. Those that exist stay."""
-    cell = existing_cell(folder)
+    cell = require_cell(folder)
     known, supervisor = target.load(cell), Supervisor(cell)
     if supervisor.is_running():
         supervisor.stop([offsite_schedule.NAME])
     with cell.locked("backup"):
-        offsite_schedule.target_file(cell).unlink()
-        offsite_schedule.record(cell).unlink(missing_ok=True)
+        offsite_schedule.get_target_file(cell).unlink()
+        offsite_schedule.get_record_file(cell).unlink(missing_ok=True)
     Display().warning(
         f"This cell no longer backs up. Unless another has taken over, delete {known.repository} and "
         f"{known.keys} within {snapshots.KEEP_DAYS} days: erasures no longer reach them."
@@ -223,29 +228,29 @@ def stop(folder: Path) -> None:
 
 
 @contextmanager
-def _source(
+def _connect_to_source(
     folder: Path, *, keys: str | None, repository: str | None, ssh_key: Path | None
 ) -> Iterator[Connection]:
     """Connect to the backups that the options name, or else to the cell's own."""
-    if keys is None and not (Cell.exists(folder) and offsite_schedule.target_file(Cell(folder)).exists()):
+    if keys is None and not (Cell.exists(folder) and offsite_schedule.get_target_file(Cell(folder)).exists()):
         raise OperatorError("Name the place of the keys, as it was given to offsite setup: --keys PLACE.")
     known = target.load(Cell(folder)) if keys is None else Target(keys=keys)
     debian.install_restic()
-    with target.connect(replace(known, ssh_key=_read(ssh_key) or known.ssh_key)) as connection:
+    with target.connect(replace(known, ssh_key=_read_ssh_key(ssh_key) or known.ssh_key)) as connection:
         connection.discover()
         if repository is not None:
             saved = connection.target.s3
-            s3 = _s3(repository, saved.options if saved else ()) or saved
+            s3 = _read_s3_access(repository, saved.options if saved else ()) or saved
             connection.target = replace(connection.target, repository=repository, s3=s3)
         yield connection
 
 
-def _s3(repository: str, options: tuple[str, ...]) -> S3Access | None:
+def _read_s3_access(repository: str, options: tuple[str, ...]) -> S3Access | None:
     key_id, secret = os.environ.get("AWS_ACCESS_KEY_ID"), os.environ.get("AWS_SECRET_ACCESS_KEY")
     return S3Access(key_id, secret, options) if repository.startswith("s3:") and key_id and secret else None
 
 
-def _read(ssh_key: Path | None) -> str:
+def _read_ssh_key(ssh_key: Path | None) -> str:
     if ssh_key is None:
         return ""
     text = ssh_key.read_text(encoding="ascii", errors="replace")

@@ -6,8 +6,8 @@ import click
 
 from gateway import tokens
 from ops.cell import Cell
-from ops.commands.common import cell_option, existing_cell, is_help
-from ops.runtime.department_settings import sessions_of
+from ops.commands.common import cell_option, is_help, require_cell
+from ops.runtime.department_settings import open_sessions
 from ops.servers.servers import Servers
 
 
@@ -17,7 +17,7 @@ from ops.servers.servers import Servers
 def commands(context: click.Context, folder: Path) -> None:
     """Issue and revoke the keys of programs that report by Open311 GeoReport v2."""
     if not is_help(context):
-        context.obj = existing_cell(folder)
+        context.obj = require_cell(folder)
 
 
 @commands.command()
@@ -26,7 +26,7 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.pass_obj
 def issue(cell: Cell, program: str, days: int) -> None:
     """Print a new api_key for PROGRAM. Earlier ones stay valid."""
-    with sessions_of(Servers(cell)) as sessions:
+    with open_sessions(Servers(cell)) as sessions:
         click.echo(tokens.issue_key(sessions, program, days=days))
 
 
@@ -35,5 +35,5 @@ def issue(cell: Cell, program: str, days: int) -> None:
 @click.pass_obj
 def revoke(cell: Cell, program: str) -> None:
     """Revoke all keys of PROGRAM."""
-    with sessions_of(Servers(cell)) as sessions:
+    with open_sessions(Servers(cell)) as sessions:
         click.echo(f"{tokens.revoke_keys(sessions, program)} revoked")

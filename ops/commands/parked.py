@@ -14,10 +14,10 @@ from chassis.processing.chain import find_unknown_hashes
 from contracts.envelope import utc_now
 from contracts.streams import STREAMS
 from ops.commands.clock import Duration, Moment
-from ops.commands.common import cell_option, existing_cell, is_help
+from ops.commands.common import cell_option, is_help, require_cell
 from ops.errors import OperatorError
 from ops.parked.message import MessageFilter, Parked
-from ops.parked.unhandled import UnhandledMessages, unhandled_messages_of
+from ops.parked.unhandled import UnhandledMessages, open_unhandled_messages
 from ops.parked.view import show_history, show_list
 from ops.runtime.display import Display
 
@@ -36,7 +36,7 @@ class Since(click.ParamType[datetime]):
         return utc_now() - Duration().convert(value, param, ctx)
 
 
-def _filter_options(command: Callable[..., None]) -> Callable[..., None]:
+def _add_filter_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the message filter options to a command, which receives them as `message_filter`."""
 
     def chosen(*arguments: Any, **given: Any) -> None:
@@ -64,13 +64,13 @@ def _filter_options(command: Callable[..., None]) -> Callable[..., None]:
 def commands(context: click.Context, folder: Path) -> None:
     """Manage messages that no service could process, and departments' dead letters."""
     if not is_help(context):
-        context.obj = unhandled_messages_of(existing_cell(folder))
+        context.obj = open_unhandled_messages(require_cell(folder))
 
 
 @commands.command("list")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON array with every message.")
 @click.option("--settled", is_flag=True, help="Include messages that were replayed or skipped.")
-@_filter_options
+@_add_filter_options
 @click.pass_obj
 def list_(
     unhandled: UnhandledMessages, *, message_filter: MessageFilter, as_json: bool, settled: bool
@@ -100,7 +100,7 @@ def show(unhandled: UnhandledMessages, key: str) -> None:
 @click.option("--all", "everything", is_flag=True, help="Replay every message that the options below select.")
 @click.option("--because", required=True, help="What was fixed; stored in the record.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
-@_filter_options
+@_add_filter_options
 @click.pass_obj
 def replay(
     unhandled: UnhandledMessages,
@@ -116,7 +116,7 @@ def replay(
         raise click.UsageError("Name KEYS, or use --all with options that select messages.")
     if everything:
         keys = _confirm_replay(unhandled, message_filter, yes=yes)
-    for key in unhandled.replay(keys, by=_current_user(), because=because):
+    for key in unhandled.replay(keys, by=_get_current_user(), because=because):
         click.echo(f"{key} replayed")
 
 
@@ -132,7 +132,7 @@ def replay(
 @click.pass_obj
 def skip(unhandled: UnhandledMessages, key: str, because: str) -> None:
     """Skip a message for good; messages that waited for it are processed."""
-    released = unhandled.skip(key, by=_current_user(), because=because)
+    released = unhandled.skip(key, by=_get_current_user(), because=because)
     click.echo(f"{key} skipped" + (", what waited behind it goes on" if released else ""))
 
 
@@ -179,7 +179,7 @@ def _format_counts(found: list[Parked]) -> str:
     return ", ".join(f"{places.count(place)} of {place}" for place in dict.fromkeys(places))
 
 
-def _current_user() -> str:
+def _get_current_user() -> str:
     try:
         return getpass.getuser()
     except OSError:

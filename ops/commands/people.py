@@ -19,7 +19,7 @@ from ops.errors import OperatorError
 from ops.runtime.display import Display
 from services.registry.residents.imports.sample import sample
 
-_MOST_SHOWN = 10
+_MAX_SHOWN = 10
 _KIND = click.option(
     "--kind", type=click.Choice([each.value for each in ImportKind]), default=ImportKind.PERSONS.value
 )
@@ -56,7 +56,7 @@ def import_(
         for view in admin.follow(import_id):
             progress.update(task, description=view.state.value, total=view.rows, completed=view.handled)
     if result is not None and view.state is not ImportState.FAILED:
-        result.write_bytes(admin.result(import_id))
+        result.write_bytes(admin.fetch_result(import_id))
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(view), ensure_ascii=False))
     else:
@@ -76,7 +76,7 @@ def sample_(path: Path, kind: str) -> None:
 def _print_import_result(display: Display, view: ImportView, result: Path | None) -> None:
     columns = [(each.heading, each.read_as or "not used") for each in view.columns]
     display.table("Columns", ("heading", "read as"), columns)
-    for each in (*view.faults[:_MOST_SHOWN], *view.warnings[:_MOST_SHOWN]):
+    for each in (*view.faults[:_MAX_SHOWN], *view.warnings[:_MAX_SHOWN]):
         display.warning(f"Row {each.row}, {row_fault(each.column, each.code, chinese=False)}")
     if view.warned:
         display.warning(f"{view.warned} rows have a cell that is left out. --result FILE lists all of them.")

@@ -5,8 +5,8 @@ from pathlib import Path
 import click
 
 from ops.cell import SERVICES
-from ops.commands.common import cell_option, existing_cell
-from ops.process_counts import GATEWAY, max_processes, read_counts
+from ops.commands.common import cell_option, require_cell
+from ops.process_counts import GATEWAY, get_max_processes, read_counts
 from ops.runtime.display import Display
 from ops.upgrade.rollout import change_process_counts
 
@@ -19,13 +19,14 @@ def processes(folder: Path, counts: tuple[str, ...]) -> None:
 
     A running cell starts and stops them at once. The numbers are kept for later starts and upgrades.
     """
-    cell, display = existing_cell(folder), Display()
+    cell, display = require_cell(folder), Display()
     wanted = read_counts(counts, services=SERVICES)
     if wanted:
         with cell.locked("cell"):
             change_process_counts(cell, display, wanted)
     known = cell.process_counts
     rows = [
-        (name, str(known.get(name, 1)), str(max_processes(name, SERVICES))) for name in (*SERVICES, GATEWAY)
+        (name, str(known.get(name, 1)), str(get_max_processes(name, SERVICES)))
+        for name in (*SERVICES, GATEWAY)
     ]
     display.table("Processes", ("name", "number", "at most"), rows)

@@ -8,7 +8,7 @@ import click
 from chassis.local_time import SHANGHAI
 from ops import settings
 from ops.cell import Cell, LostSecretsError
-from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm, up_command
+from ops.commands.common import cell_option, format_up_command, interrupt_on_sigterm, require_cell
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
 from ops.recovery import ballot_file, keys, nameless, series
@@ -18,7 +18,7 @@ from ops.recovery.rollback import RollbackResult
 from ops.runtime import period_keys
 from ops.runtime.display import Display
 from ops.runtime.hosts import check_all_stopped
-from ops.runtime.startup import data_folders, delete_data, restore_marker
+from ops.runtime.startup import delete_data, get_restore_marker, list_data_folders
 
 _FOLDER = click.Path(file_okay=False, path_type=Path)
 _FILE = click.Path(dir_okay=False, path_type=Path)
@@ -65,11 +65,11 @@ def backup(
             raise OperatorError(
                 "Name either OUT or --into FOLDER. --verify checks one backup: name it as OUT."
             )
-        out = _next_in_series(into, keys_file)
+        out = _choose_next_folder(into, keys_file)
     elif keep_days is not None:
         raise OperatorError("--keep-days belongs to --into FOLDER.")
     if out is None:
-        _copy_secrets(existing_cell(folder), keys_file, display)
+        _copy_secrets(require_cell(folder), keys_file, display)
         return
     if verify:
         found = cell_backup.verify(out, keys_file=keys_file)
@@ -82,12 +82,12 @@ def backup(
             "Name a file for the cell's secrets: --keys FILE. The backup cannot be restored without them."
         )
     else:
-        found = _make_backup(existing_cell(folder), out, keys_file, display)
+        found = _make_backup(require_cell(folder), out, keys_file, display)
     _show_manifest(found, display)
     if keys_file is not None:
         _show_ballots(found, keys_file, display)
     if into is not None:
-        _prune(existing_cell(folder), into, display, days=keep_days or series.KEEP_DAYS)
+        _prune(require_cell(folder), into, display, days=keep_days or series.KEEP_DAYS)
 
 
 @click.command("restore")
@@ -119,7 +119,9 @@ def restore(
     if out is None:
         with cell.locked("cell"):
             cell_restore.restore_secrets_only(cell, keys_file)
-        display.print(f"{cell.folder} has its secrets again. Start the cell with {up_command(folder)}.")
+        display.print(
+            f"{cell.folder} has its secrets again. Start the cell with {format_up_command(folder)}."
+        )
         return
     restore_backup(folder, out, keys_file, replace=replace, yes=yes)
 
@@ -142,7 +144,7 @@ def restore_backup(folder: Path, out: Path, keys_file: Path, *, replace: bool, y
             )
     with cell.locked("cell"):
         # Going back in time must not bring back a setting that was removed, such as one that deletes media.
-        own_settings = settings.saved(cell) if replace and _has_made(cell, found) else None
+        own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, found) else None
         latest_secrets = None if own_settings is None else cell.secrets()
         if replace:
             # Who was deleted must not come back with the backup.
@@ -158,12 +160,12 @@ def restore_backup(folder: Path, out: Path, keys_file: Path, *, replace: bool, y
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
     _warn_of_changed_access(cell, latest_secrets or keys.read(keys_file).secrets, display)
-    display.print(f"Start the cell with {up_command(folder)}.")
+    display.print(f"Start the cell with {format_up_command(folder)}.")
     display.print("Then close the accounts again that were closed since, and announce the lost period.")
 
 
 def _warn_of_changed_access(cell: Cell, latest_secrets: dict[str, str], display: Display) -> None:
-    latest, restored = map(keys.department_passwords, (latest_secrets, cell.secrets()))
+    latest, restored = map(keys.select_department_passwords, (latest_secrets, cell.secrets()))
     if codes := sorted({code for code, _ in latest.items() ^ restored.items()}):
         display.warning(
             f"The access of {', '.join(codes)} was changed after this backup, and is now as it was then. "
@@ -171,10 +173,12 @@ def _warn_of_changed_access(cell: Cell, latest_secrets: dict[str, str], display:
         )
 
 
-def _has_made(cell: Cell, backup: Manifest) -> bool:
-    """Return whether a backup is this cell's own, and the cell is whole."""
+def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
+    """Return whether this cell made the backup, and is still intact."""
     try:
-        return backup.is_sealed_by(cell.secrets().get(keys.SEAL, "")) and not restore_marker(cell).exists()
+        return (
+            backup.is_sealed_by(cell.secrets().get(keys.SEAL, "")) and not get_restore_marker(cell).exists()
+        )
     except LostSecretsError:
         return False
 
@@ -189,10 +193,10 @@ def _make_backup(cell: Cell, out: Path, keys_file: Path, display: Display) -> Ma
     return made
 
 
-def _next_in_series(into: Path, keys_file: Path | None) -> Path:
+def _choose_next_folder(into: Path, keys_file: Path | None) -> Path:
     if keys_file is not None and keys_file.resolve().is_relative_to(into.resolve()):
         raise OperatorError(f"The keys must not be stored with the data: name a file outside of {into}.")
-    return series.next_folder(into, now=datetime.now(UTC))
+    return series.name_next_folder(into, now=datetime.now(UTC))
 
 
 def _prune(cell: Cell, into: Path, display: Display, *, days: int) -> None:
@@ -209,14 +213,14 @@ def _copy_secrets(cell: Cell, keys_file: Path | None, display: Display) -> None:
         raise OperatorError("Name a new folder for the backup, and a file for the secrets: OUT --keys FILE.")
     if not cell.secrets():
         raise OperatorError(f"{cell.folder} has no secrets yet. ./qiaotou up starts a cell.")
-    keys.write(keys.of_cell(cell), keys_file)
+    keys.write(keys.collect_from_cell(cell), keys_file)
     display.print(f"{keys_file} holds the secrets of {cell.folder}. Keep it in another place.")
 
 
 def check_outside_data_folders(cell: Cell, *paths: Path) -> None:
     """Check that `--replace` would not delete any of these paths. Raises: OperatorError."""
     for path in paths:
-        if any(path.resolve().is_relative_to(each.resolve()) for each in data_folders(cell)):
+        if any(path.resolve().is_relative_to(each.resolve()) for each in list_data_folders(cell)):
             raise OperatorError(f"{path} would be deleted by --replace. Copy it to another place first.")
 
 
@@ -230,7 +234,7 @@ def _show_manifest(found: Manifest, display: Display) -> None:
 
 
 def _show_ballots(found: Manifest, keys_file: Path, display: Display) -> None:
-    path = ballot_file.path_beside(keys_file)
+    path = ballot_file.get_path(keys_file)
     if ballot_file.read(keys_file, found):
         display.print(
             f"The ballots of running secret votes are in {path}, until the next backup replaces that file. "

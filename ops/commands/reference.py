@@ -13,7 +13,7 @@ from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.views.outlines import MERIDIANS_DEG, Coordinates
 from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
 from ops.admin.reference import ReferenceAdmin
-from ops.commands.common import cell_option, existing_cell, is_help
+from ops.commands.common import cell_option, is_help, require_cell
 from ops.installation import COMMAND
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
@@ -33,7 +33,7 @@ _COLUMNS = ("from", "version", "kind", "code", "name", "changed", "by")
 def commands(context: click.Context, folder: Path) -> None:
     """Change categories 类别, responsible departments, communities, grids and working hours."""
     if not is_help(context):
-        context.obj = ReferenceAdmin(Servers(existing_cell(folder)).databases)
+        context.obj = ReferenceAdmin(Servers(require_cell(folder)).databases)
 
 
 @commands.command("import")
@@ -90,7 +90,7 @@ def import_(
         click.echo(json.dumps(msgspec.to_builtins(done), ensure_ascii=False))
     elif done.items:
         Display().table(
-            f"{len(done.items)} {'would change' if dry_run else 'changed'}", *_changes_table(done.items)
+            f"{len(done.items)} {'would change' if dry_run else 'changed'}", *_format_changes(done.items)
         )
     else:
         click.echo("Nothing changes: the cell has all of this.")
@@ -111,11 +111,11 @@ def hours(admin: ReferenceAdmin, hours: str, first_day: datetime) -> None:
 @click.pass_obj
 def changes(admin: ReferenceAdmin, *, as_json: bool) -> None:
     """List the version and every change, planned ones too, the latest first."""
-    found = admin.changes()
+    found = admin.list_changes()
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(found), ensure_ascii=False))
         return
-    Display().table(f"Version {found.version}", *_changes_table(found.items))
+    Display().table(f"Version {found.version}", *_format_changes(found.items))
 
 
 @commands.command()
@@ -125,11 +125,11 @@ def changes(admin: ReferenceAdmin, *, as_json: bool) -> None:
 def export(admin: ReferenceAdmin, table: str, path: Path) -> None:
     """Write the present categories, departments or places to FILE (CSV), to change and import them."""
     # Excel recognises UTF-8 by its byte order mark.
-    path.write_text(admin.table(_TABLES[table]), encoding="utf-8-sig", newline="")
+    path.write_text(admin.export_table(_TABLES[table]), encoding="utf-8-sig", newline="")
     click.echo(f"{path} can be changed in a spreadsheet: {COMMAND} reference import {path} --dry-run")
 
 
-def _changes_table(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tuple[str, ...]]]:
+def _format_changes(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tuple[str, ...]]]:
     return _COLUMNS, [
         (
             each.on.isoformat(),

@@ -12,12 +12,12 @@ from gateway.auth.desk_rules import DeskRules
 from gateway.settings import GatewaySettings
 from ops import settings
 from ops.cell import Cell
-from ops.commands.common import cell_argument, cell_option, existing_cell
+from ops.commands.common import cell_option, format_cell_option, require_cell
 from ops.errors import OperatorError
-from ops.runtime.delivery import alert_variables, delivery_variables
+from ops.runtime.delivery import read_alert_variables, read_delivery_variables
 from ops.runtime.display import Display
-from ops.runtime.identity import provider_variables
-from ops.runtime.supervision import Supervisor, ini_value
+from ops.runtime.identity import read_provider_variables
+from ops.runtime.supervision import Supervisor, escape_ini_value
 from ops.servers import broker_tls
 
 
@@ -33,13 +33,13 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.pass_obj
 def list_(folder: Path) -> None:
     """Show the saved settings, without the values of secrets."""
-    cell = existing_cell(folder)
-    known = settings.saved(cell)
+    cell = require_cell(folder)
+    known = settings.load_saved(cell)
     for name, value in known.items():
         click.echo(f"{name}={'(secret)' if settings.is_secret(name) else value}")
     if not known:
         click.echo("No settings are saved. docs/operator/settings.md lists them.")
-    _warn_of_overrides(list(settings.overridden(cell)))
+    _warn_of_overrides(list(settings.find_overridden(cell)))
 
 
 @commands.command("set")
@@ -65,15 +65,17 @@ def unset(folder: Path, names: tuple[str, ...]) -> None:
     """Remove settings, so that their defaults apply."""
     for name in names:
         _check_name(name)
-    _change(existing_cell(folder), dict.fromkeys(names, ""))
+    _change(require_cell(folder), dict.fromkeys(names, ""))
 
 
 def _change(cell: Cell, changes: dict[str, str]) -> None:
     cell.check_owner()
-    _check_values(cell, {name: value for name, value in (settings.saved(cell) | changes).items() if value})
-    overrides = [name for name in settings.overridden(cell) if name in changes]
+    _check_values(
+        cell, {name: value for name, value in (settings.load_saved(cell) | changes).items() if value}
+    )
+    overrides = [name for name in settings.find_overridden(cell) if name in changes]
     settings.save(cell, changes)
-    this_cell = cell_argument(cell.folder)
+    this_cell = format_cell_option(cell.folder)
     if Supervisor(cell).is_running():
         click.echo(f"Saved. To apply it: ./qiaotou down{this_cell} && ./qiaotou up --detach{this_cell}")
     else:
@@ -97,7 +99,7 @@ def _check_values(cell: Cell, values: Mapping[str, str]) -> None:
     """Refuse settings with which the next start, perhaps an unattended one, would fail."""
     for name, value in values.items():
         try:
-            ini_value(value)
+            escape_ini_value(value)
         except OperatorError:
             raise OperatorError(f"{name} cannot contain a double quote, a backslash or a new line.") from None
     try:
@@ -108,8 +110,8 @@ def _check_values(cell: Cell, values: Mapping[str, str]) -> None:
         raise OperatorError(f"{error}. Nothing was saved.") from error
     if public_url and (address.scheme not in {"http", "https"} or not address.hostname):
         raise OperatorError("QIAOTOU_PUBLIC_URL must be an address such as https://qiaotou.district.example.")
-    broker_tls.listener_of(values)
-    broker_tls.district_authorities(values)
-    delivery_variables(values)
-    alert_variables(values)
-    provider_variables(values, mode=cell.mode)
+    broker_tls.read_listener(values)
+    broker_tls.read_district_authorities(values)
+    read_delivery_variables(values)
+    read_alert_variables(values)
+    read_provider_variables(values, mode=cell.mode)

@@ -10,25 +10,25 @@ from chassis.config import MODES
 from ops import settings
 from ops.cell import Cell, SharedFolderError
 from ops.commands.common import (
-    cell_argument,
     cell_option,
-    existing_cell,
+    format_cell_option,
     ignore_interrupts,
     interrupt_on_sigterm,
-    remember_settings,
+    require_cell,
+    save_shell_settings,
 )
 from ops.errors import OperatorError
 from ops.offsite import target
 from ops.program import end_processes
 from ops.runtime import address, auto_replies, first_cases
-from ops.runtime.department_settings import api_url, load_command
+from ops.runtime.department_settings import format_load_command, get_api_url
 from ops.runtime.display import Display
-from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
+from ops.runtime.mode import DEMO, PRODUCTION, read_requested_mode, resolve_mode
 from ops.runtime.monitoring import apply_prometheus_choice
-from ops.runtime.offsite_schedule import target_file
+from ops.runtime.offsite_schedule import get_target_file
 from ops.runtime.processes import DIRECT, STOP_STAGES, Wiring
 from ops.runtime.startup import Startup, install_optional_packages
-from ops.runtime.status import OK, Component, components
+from ops.runtime.status import OK, Component, list_components
 from ops.runtime.supervision import Supervisor
 
 
@@ -87,7 +87,7 @@ def up(
                 display.print("Stopping the processes that were started.")
                 Supervisor(cell).shut_down(STOP_STAGES)
                 raise
-            remember_settings(cell)
+            save_shell_settings(cell)
         if mode == DEMO and not empty:
             first_cases.request(cell)
     if was_running:
@@ -116,7 +116,7 @@ def down(folder: Path) -> None:
     """Stop the cell, including processes that survived a crash."""
     display = Display()
     try:
-        cell = existing_cell(folder)
+        cell = require_cell(folder)
     except SharedFolderError:
         with display.stage("Stopping this host, whose shared folder is missing"):
             end_processes(folder.resolve())
@@ -135,7 +135,7 @@ def _fill_demo(cell: Cell, display: Display, *, empty: bool) -> None:
 
 def _choose_mode(cell: Cell, option: str | None, *, lan: bool) -> str:
     """Return the mode to start in. Raises: OperatorError."""
-    mode = resolve_mode(cell, requested_mode(option))
+    mode = resolve_mode(cell, read_requested_mode(option))
     if mode != PRODUCTION:
         return mode
     if cell.known_mode is None:
@@ -152,16 +152,16 @@ def _choose_mode(cell: Cell, option: str | None, *, lan: bool) -> str:
 
 
 def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
-    found = components(cell)
+    found = list_components(cell)
     address.show(cell, display, lan=lan)
     display.print()
-    display.components(found)
+    display.print_components(found)
     display.print()
     if cell.mode != PRODUCTION:
-        display.logins()
+        display.print_logins()
         display.print()
     _show_next_steps(cell, display, found)
-    if target_file(cell).exists():
+    if get_target_file(cell).exists():
         try:
             target.load_as_writer(cell)
         except OperatorError as error:
@@ -169,7 +169,7 @@ def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
 
 
 def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> None:
-    api, this_cell = api_url(cell), cell_argument(cell.folder)
+    api, this_cell = get_api_url(cell), format_cell_option(cell.folder)
     failing = [each.name for each in found if each.state != OK]
     if failing:
         display.error(f"Not healthy: {', '.join(failing)}. Run ./qiaotou doctor{this_cell} for details.")
@@ -181,7 +181,7 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
         tour = ' and press "Take the tour" 开始导览' if cell.mode == DEMO else ""
         display.print(f"Next       open {api}{tour}")
         display.print("           for programmers: the tour with curl in docs/integrator/tour.md, or")
-        display.print(f"           {load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
+        display.print(f"           {format_load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
     display.print(f"           ./qiaotou status | doctor | parked list | down{this_cell}")
 
 

@@ -21,7 +21,7 @@ from ops.errors import OperatorError
 from ops.ports import is_listening
 from ops.program import RunningProgram
 from ops.runtime import period_keys
-from ops.runtime.startup import restore_marker
+from ops.runtime.startup import get_restore_marker
 from ops.servers import composed
 from ops.servers.postgres import SUPERUSER, PostgresServer
 from ops.servers.servers import save_servers
@@ -43,11 +43,11 @@ def restore(folder: Path, options: Sequence[str]) -> int:
             has_backup = context.params["out"] is not None
             if has_backup and not context.params["replace"]:
                 _check_volumes_are_empty(folder)
-            password = composed.password()
-            with _as_private_cell(folder):
+            password = composed.read_password()
+            with _treat_as_private_cell(folder):
                 restore_command.invoke(context)
                 if has_backup:
-                    _hand_over(Cell(folder), password)
+                    _prepare_for_container(Cell(folder), password)
     except click.ClickException as error:
         error.show()
         return error.exit_code
@@ -72,7 +72,7 @@ def _check_volumes_are_empty(folder: Path) -> None:
 
 
 @contextmanager
-def _as_private_cell(folder: Path) -> Iterator[None]:
+def _treat_as_private_cell(folder: Path) -> Iterator[None]:
     """Hide `DATABASE_URL` for the block, and afterwards give every volume back to its container's user."""
     volumes = {folder / name: (folder / name).stat() for name in _SERVERS}
     url = os.environ.pop("DATABASE_URL")
@@ -83,17 +83,17 @@ def _as_private_cell(folder: Path) -> Iterator[None]:
         os.environ["DATABASE_URL"] = url
         cell = Cell(folder)
         save_servers(cell)
-        for path in (*folder.iterdir(), period_keys.path_of(cell).parent):
+        for path in (*folder.iterdir(), period_keys.get_path(cell).parent):
             if path not in volumes:
-                _give(path, _USER)
+                _change_owner(path, _USER)
         for path, before in volumes.items():
             os.chown(path, before.st_uid, before.st_gid)
             path.chmod(before.st_mode)
 
 
-def _hand_over(cell: Cell, password: str) -> None:
-    """Give the cluster the password of `.env`, and the place and owner that its container expects."""
-    restore_marker(cell).touch()
+def _prepare_for_container(cell: Cell, password: str) -> None:
+    """Set the cluster's password from `.env`, and give it the path and owner that its container expects."""
+    get_restore_marker(cell).touch()
     server = PostgresServer(cell)
     running = RunningProgram(server.prepare(), cell.logs / "postgres.log")
     try:
@@ -108,12 +108,12 @@ def _hand_over(cell: Cell, password: str) -> None:
     version = server.data.parent / str(server.data_major)
     version.mkdir(exist_ok=True)
     server.data.rename(version / "docker")
-    _give(version, SUPERUSER)
+    _change_owner(version, SUPERUSER)
     os.sync()
-    restore_marker(cell).unlink()
+    get_restore_marker(cell).unlink()
 
 
-def _give(path: Path, user: str) -> None:
+def _change_owner(path: Path, user: str) -> None:
     """Make a user the owner of a file, or of a folder with all that is in it."""
     for each in (path, *path.rglob("*")):
         if not each.is_symlink():

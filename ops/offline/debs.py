@@ -4,7 +4,7 @@ import hashlib
 import tempfile
 from pathlib import Path
 
-from ops.offline.tools import output_of
+from ops.offline.tools import run_for_output
 from ops.servers import debian
 
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
@@ -25,18 +25,18 @@ def write(folder: Path, *, architecture: str) -> None:
     folder.mkdir()
     with tempfile.TemporaryDirectory(dir=folder) as temporary:
         state = Path(temporary)
-        apt = _apt_of_an_empty_machine(state, ARCHITECTURES[architecture])
-        output_of(*apt, "update")
-        output_of(*apt, "install", "--download-only", "--yes", "--no-install-recommends", *_PACKAGES)
+        apt = _build_apt_command(state, ARCHITECTURES[architecture])
+        run_for_output(*apt, "update")
+        run_for_output(*apt, "install", "--download-only", "--yes", "--no-install-recommends", *_PACKAGES)
         for each in (state / "archives").glob("*.deb"):
             # The colon of an epoch is saved as %3a, which apt would read as part of a URL.
             each.rename(folder / each.name.replace("%3a", "."))
-    entries = map(_index_entry, sorted(folder.glob("*.deb")))
+    entries = map(_build_index_entry, sorted(folder.glob("*.deb")))
     (folder / "Packages").write_text("\n".join(entries), encoding="utf-8")
 
 
-def _apt_of_an_empty_machine(state: Path, architecture: str) -> tuple[str, ...]:
-    """Return an apt-get that needs no root, takes nothing for installed, and keeps its files in `state`."""
+def _build_apt_command(state: Path, architecture: str) -> tuple[str, ...]:
+    """Return an apt-get command that needs no root, assumes nothing is installed, and works in `state`."""
     for each in ("lists", "archives"):
         (state / each / "partial").mkdir(parents=True)
     (state / "status").touch()
@@ -54,8 +54,8 @@ def _apt_of_an_empty_machine(state: Path, architecture: str) -> tuple[str, ...]:
     return ("apt-get", "-q", f"--config-file={hooks}", *(f"-o{name}={to}" for name, to in options.items()))
 
 
-def _index_entry(package: Path) -> str:
+def _build_index_entry(package: Path) -> str:
     with package.open("rb") as content:
         digest = hashlib.file_digest(content, "sha256").hexdigest()
-    control = output_of("dpkg-deb", "--field", package).rstrip()
+    control = run_for_output("dpkg-deb", "--field", package).rstrip()
     return f"{control}\nFilename: ./{package.name}\nSize: {package.stat().st_size}\nSHA256: {digest}\n"

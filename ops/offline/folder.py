@@ -23,8 +23,8 @@ def write(folder: Path, display: Display, *, architecture: str, with_debs: bool,
     python = python or (_DEBIANS_PYTHON if with_debs else sys.executable)
     target = {
         "architecture": architecture,
-        "python_version": _supported_version(python),
-        "distribution": _distribution() if with_debs else "",
+        "python_version": _require_supported_version(python),
+        "distribution": _read_distribution() if with_debs else "",
     }
     try:
         folder.mkdir(parents=True)
@@ -66,13 +66,13 @@ def _check_possible(folder: Path, *, with_debs: bool) -> None:
         )
 
 
-def _supported_version(python: str) -> str:
-    version = wheels.version_of(python)
+def _require_supported_version(python: str) -> str:
+    version = wheels.read_python_version(python)
     if not interpreter.OLDEST <= tuple(map(int, version.split("."))) <= interpreter.NEWEST:
         raise OperatorError(f"{python} is Python {version}. Name one of 3.11 to 3.14 with --python.")
     return version
 
 
-def _distribution() -> str:
+def _read_distribution() -> str:
     release = platform.freedesktop_os_release()
     return f"{release['ID']} {release.get('VERSION_ID', '')}"

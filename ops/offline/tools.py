@@ -6,7 +6,7 @@ from pathlib import Path
 from ops.errors import OperatorError
 
 
-def output_of(*command: str | Path) -> str:
+def run_for_output(*command: str | Path) -> str:
     """Run a program and return what it printed. Raises: OperatorError with the end of its message."""
     try:
         done = subprocess.run(command, capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL)

@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from ops.cell import REPOSITORY
-from ops.offline.tools import output_of
+from ops.offline.tools import run_for_output
 
 _REQUIREMENTS = REPOSITORY / "requirements"
 # The second is for backups of versions 0.1 and 0.2, and is only installed to restore one.
@@ -15,17 +15,17 @@ _PLATFORMS = ("manylinux2014", *(f"manylinux_2_{minor}" for minor in range(5, 29
 _PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check", "--no-input")
 
 
-def version_of(python: str) -> str:
+def read_python_version(python: str) -> str:
     """Return a Python's version, such as `3.11`. Raises: OperatorError."""
-    return output_of(python, "-c", "import sys; print(*sys.version_info[:2], sep='.')").strip()
+    return run_for_output(python, "-c", "import sys; print(*sys.version_info[:2], sep='.')").strip()
 
 
 def write(folder: Path, *, architecture: str, python: str) -> None:
     """Write `wheels/` and `requirements.txt`. Raises: OperatorError."""
     wheels = folder / "wheels"
-    output_of(*_PIP, "wheel", "--no-deps", "--wheel-dir", wheels, REPOSITORY)
+    run_for_output(*_PIP, "wheel", "--no-deps", "--wheel-dir", wheels, REPOSITORY)
     # pip chooses between the lines of a list by the Python that runs it, whatever --python-version says.
-    output_of(
+    run_for_output(
         *_PIP,
         f"--python={python}",
         "download",

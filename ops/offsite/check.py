@@ -20,13 +20,13 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.offsite import target
-from ops.offsite.download import Download, downloaded
+from ops.offsite.download import Download, download_backup
 from ops.offsite.snapshots import Snapshot
-from ops.program import RunningProgram, base_environment
+from ops.program import RunningProgram, get_base_environment
 from ops.recovery import ballot_file, keys, manifest
-from ops.recovery.restore import Restore, files_of_uploads
+from ops.recovery.restore import Restore, list_upload_files
 from ops.runtime.display import Display
-from ops.runtime.processes import keys_for_persons
+from ops.runtime.processes import build_person_key_variables
 from ops.runtime.startup import delete_data
 from ops.servers.postgres import PostgresServer
 from ops.servers.preflight import POSTGRESQL_VARIABLE
@@ -54,12 +54,12 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
         # A new machine would have only the password in the key place.
         connection.discover()
         with display.stage("Checking the repository"), cell.locked("backup"):
-            connection.repository().check()
-        with downloaded(cell, connection, display, when=None, scratch=scratch) as backup:
+            connection.open_repository().check()
+        with download_backup(cell, connection, display, when=None, scratch=scratch) as backup:
             ballots = _check_keys(backup)
             with (
                 display.stage("Restoring into a scratch cell"),
-                _scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,
+                _open_scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,
             ):
                 Restore(copy, Display(quiet=True), is_scratch=True).run(backup.folder, backup.keys_file)
                 checked = _inspect(copy, cell, backup.snapshot, ballots=ballots)
@@ -68,7 +68,7 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
 
 
 def _check_keys(backup: Download) -> int:
-    """Check that the key place has the backup's key to names and its ballots; return their number."""
+    """Check that the key place has the backup's period key and its ballots; return the number of ballots."""
     found = manifest.read(backup.folder)
     if keys.read(backup.keys_file).has_outlived(found):
         raise OperatorError(f"The latest backup is so old that the key to its names is destroyed. {_AGAIN}")
@@ -79,10 +79,10 @@ def _check_keys(backup: Download) -> int:
 
 
 @contextmanager
-def _scratch_cell(live: Cell, folder: Path) -> Iterator[Cell]:
-    """Yield an empty cell; meanwhile this process knows none of the live cell's settings and servers."""
+def _open_scratch_cell(live: Cell, folder: Path) -> Iterator[Cell]:
+    """Yield an empty cell, and hide the live cell's settings and servers from this process meanwhile."""
     own = dict(os.environ)
-    bare = base_environment() | {
+    bare = get_base_environment() | {
         "AMQP_URI": _NO_BROKER,
         POSTGRESQL_VARIABLE: str(PostgresServer(live).tool("postgres").parent),
     }
@@ -111,7 +111,7 @@ def _inspect(copy: Cell, live: Cell, snapshot: Snapshot, *, ballots: int) -> Che
         with psycopg.connect(servers.databases.url("intake")) as connection:
             ((cases,),) = connection.execute("SELECT count(*) FROM cases").fetchall()
         names = _decrypt_names(copy, servers)
-        files = {path for upload in files_of_uploads(servers) for path in upload}
+        files = {path for upload in list_upload_files(servers) for path in upload}
     finally:
         running.stop()
     missing = [path for path in files if not (copy.media / path).is_file()]
@@ -121,7 +121,7 @@ def _inspect(copy: Cell, live: Cell, snapshot: Snapshot, *, ballots: int) -> Che
 
 
 def _decrypt_names(cell: Cell, servers: Servers) -> int:
-    held = keys_for_persons(cell)
+    held = build_person_key_variables(cell)
     vault = Vault.parse(held["QIAOTOU_SEALING_KEYS"], held["QIAOTOU_INDEX_KEY"], held["QIAOTOU_PERIOD_KEYS"])
     with psycopg.connect(servers.databases.url("registry")) as connection:
         people = connection.execute("SELECT person_id, name FROM person").fetchall()

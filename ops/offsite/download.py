@@ -30,30 +30,30 @@ class Download(NamedTuple):
 
 
 @contextmanager
-def downloaded(
+def download_backup(
     cell: Cell, connection: Connection, display: Display, *, when: str | None, scratch: Path
 ) -> Iterator[Download]:
     """Yield the latest backup or that of `when`, in a folder below `scratch`. Raises: OperatorError."""
     cell.check_owner()
-    repository = connection.repository()
-    with cell.locked(READING), target.work_folder(scratch / f"download-{cell.digest}") as work:
+    repository = connection.open_repository()
+    with cell.locked(READING), target.open_work_folder(scratch / f"download-{cell.digest}") as work:
         # No backup may replace the ballots between these two steps.
         with cell.locked("backup"):
             connection.fetch(work, KEYS, BALLOTS)
-            known = repository.snapshots()
+            known = repository.list_snapshots()
         if not known:
             raise OperatorError(f"{repository.place} has no backup yet. ./qiaotou offsite backup makes one.")
         if when is None:
-            snapshot = _latest(repository, known, work)
+            snapshot = _find_latest(repository, known, work)
         else:
-            snapshot = snapshots.named(known, when, now=datetime.now(UTC))
-        _check_room(scratch, repository.size_bytes(snapshot))
+            snapshot = snapshots.find_snapshot(known, when, now=datetime.now(UTC))
+        _check_room(scratch, repository.measure_bytes(snapshot))
         with display.stage(f"Fetching {snapshot}"):
             repository.download(snapshot, work / "backup")
         yield Download(snapshot, work / "backup", work / KEYS)
 
 
-def _latest(repository: Repository, known: list[Snapshot], work: Path) -> Snapshot:
+def _find_latest(repository: Repository, known: list[Snapshot], work: Path) -> Snapshot:
     """Return the newest backup, or the one before it if the machine died before it had sent the ballots."""
     if (work / BALLOTS).exists():
         for each in reversed(known[-2:]):

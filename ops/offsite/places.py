@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
 from ops.errors import OperatorError
-from ops.program import base_environment
+from ops.program import get_base_environment
 from ops.recovery import archive
 
 _LOGIN = r"(?:(?P<user>\w[\w.-]*)@)?(?P<host>\w[\w.-]*)"
@@ -37,12 +37,12 @@ class Folder:
 
     def create(self) -> None:
         """Create the folder unless it exists."""
-        with self._explained():
+        with self._translate_errors():
             self.path.mkdir(mode=archive.DIRECTORY_MODE, parents=True, exist_ok=True)
 
-    def names(self) -> set[str]:
+    def list_names(self) -> set[str]:
         """Return the names of what it holds."""
-        with self._explained():
+        with self._translate_errors():
             return {each.name for each in self.path.iterdir()}
 
     def is_below(self, name: str) -> bool:
@@ -51,14 +51,14 @@ class Folder:
 
     def get(self, names: Sequence[str], into: Path) -> None:
         """Copy files into a local folder."""
-        with self._explained():
+        with self._translate_errors():
             for name in names:
                 archive.write(into / name, (self.path / name).read_bytes())
 
     def put(self, file: Path) -> None:
         """Store a file under its name, atomically."""
-        new = self.path / unfinished(file.name)
-        with self._explained():
+        new = self.path / get_temporary_name(file.name)
+        with self._translate_errors():
             new.unlink(missing_ok=True)
             archive.write(new, file.read_bytes())
             new.replace(self.path / file.name)
@@ -66,12 +66,12 @@ class Folder:
 
     def delete(self, name: str) -> None:
         """Delete a file, and what an interrupted `put` has left of it."""
-        with self._explained():
-            for each in (name, unfinished(name)):
+        with self._translate_errors():
+            for each in (name, get_temporary_name(name)):
                 (self.path / each).unlink(missing_ok=True)
 
     @contextmanager
-    def _explained(self) -> Iterator[None]:
+    def _translate_errors(self) -> Iterator[None]:
         try:
             yield
         except OSError as error:
@@ -97,7 +97,7 @@ class SftpFolder:
         folders = (*reversed(self.path.parents), self.path)
         self._run(before=[f'-mkdir "{each}"' for each in folders if each.name])
 
-    def names(self) -> set[str]:
+    def list_names(self) -> set[str]:
         """Return the names of what it holds."""
         return set(self._run("ls -1a"))
 
@@ -111,12 +111,12 @@ class SftpFolder:
 
     def put(self, file: Path) -> None:
         """Store a file under its name and with its mode, atomically."""
-        new = unfinished(file.name)
+        new = get_temporary_name(file.name)
         self._run(f"put -f {file.name} {new}", f"rename {new} {file.name}", local=file.parent)
 
     def delete(self, name: str) -> None:
         """Delete a file, and what an interrupted `put` has left of it."""
-        if present := self.names() & {name, unfinished(name)}:
+        if present := self.list_names() & {name, get_temporary_name(name)}:
             self._run(*(f"rm {each}" for each in present))
 
     def _run(self, *commands: str, before: Sequence[str] = (), local: Path | None = None) -> list[str]:
@@ -130,7 +130,7 @@ class SftpFolder:
                 text=True,
                 check=False,
                 cwd=local,
-                env=base_environment(),
+                env=get_base_environment(),
                 timeout=_SFTP_S,
             )
             if done.returncode == 0:
@@ -173,7 +173,7 @@ def parse(address: str, ssh_options: Sequence[str] = ()) -> Place:
     return Folder(Path(address).resolve())
 
 
-def overlap(one: Place, other: Place) -> bool:
+def is_overlapping(one: Place, other: Place) -> bool:
     """Return whether the addresses show that one place lies in the other."""
     if isinstance(one, Bucket) or isinstance(other, Bucket):
         return False
@@ -181,6 +181,6 @@ def overlap(one: Place, other: Place) -> bool:
     return len(hosts) == 1 and (one.path.is_relative_to(other.path) or other.path.is_relative_to(one.path))
 
 
-def unfinished(name: str) -> str:
+def get_temporary_name(name: str) -> str:
     """Return the name of a file while it is being written."""
     return f".{name}.new"

@@ -15,7 +15,7 @@ import msgspec
 from ops.errors import OperatorError
 from ops.offsite.places import Bucket, Place, SftpFolder
 from ops.offsite.snapshots import Snapshot
-from ops.program import base_environment
+from ops.program import get_base_environment
 
 # Deleting backups needs room for a lock and a new index. This file holds that room.
 RESERVE, RESERVE_BYTES = "qiaotou-reserve", 64 * 2**20
@@ -73,7 +73,7 @@ class Repository:
         if opened.returncode != 0:
             self._run("init")
 
-    def snapshots(self) -> list[Snapshot]:
+    def list_snapshots(self) -> list[Snapshot]:
         """Return the backups, the oldest first."""
         listed = self._run("snapshots", "--no-lock", "--json", f"--tag={_TAG}")
         return sorted(msgspec.json.decode(listed, type=list[Snapshot]))
@@ -81,12 +81,12 @@ class Repository:
     def add(self, folder: Path, paths: Sequence[str], *, at: datetime) -> list[str]:
         """Back up paths below a folder; return a message for each file that exists and cannot be read."""
         # Named, so that media are not read again after the cell or the machine was renamed.
-        parent = [f"--parent={each.id}" for each in self.snapshots()[-1:]]
+        parent = [f"--parent={each.id}" for each in self.list_snapshots()[-1:]]
         self._run("unlock")
         time = f"--time={at.astimezone(UTC):%Y-%m-%d %H:%M:%S}"
         done = self._call("backup", f"--tag={_TAG}", time, *parent, "--", *paths, cwd=folder)
         if done.returncode not in (0, _INCOMPLETE):
-            raise self._failure(done)
+            raise self._build_error(done)
         errors = (line for line in done.stderr.splitlines() if line.startswith("error:"))
         return [line for line in errors if "no such file" not in line]
 
@@ -103,8 +103,8 @@ class Repository:
         self._run("prune", "--max-unused=0")
 
     def reserve_room(self) -> None:
-        """Write the reserve unless it is there."""
-        if not isinstance(self.place, Bucket) and RESERVE not in self.place.names():
+        """Write the reserve file, whose deletion makes room in a full repository, unless it exists."""
+        if not isinstance(self.place, Bucket) and RESERVE not in self.place.list_names():
             with tempfile.TemporaryDirectory() as folder:
                 # Random, since a file system may compress.
                 Path(folder, RESERVE).write_bytes(os.urandom(RESERVE_BYTES))
@@ -118,7 +118,7 @@ class Repository:
         """Return one text file of a backup."""
         return self._run("dump", "--no-lock", snapshot.id, f"/{name}")
 
-    def size_bytes(self, snapshot: Snapshot) -> int:
+    def measure_bytes(self, snapshot: Snapshot) -> int:
         """Return the size of a backup's files."""
         return int(msgspec.json.decode(self._run("stats", "--no-lock", "--json", snapshot.id))["total_size"])
 
@@ -129,7 +129,7 @@ class Repository:
     def _run(self, *arguments: str) -> str:
         done = self._call(*arguments)
         if done.returncode != 0:
-            raise self._failure(done)
+            raise self._build_error(done)
         return done.stdout
 
     def _call(self, *arguments: str, cwd: Path | None = None) -> subprocess.CompletedProcess[str]:
@@ -144,10 +144,10 @@ class Repository:
             errors="replace",
             check=False,
             cwd=cwd,
-            env=base_environment() | self._variables,
+            env=get_base_environment() | self._variables,
         )
 
-    def _failure(self, done: subprocess.CompletedProcess[str]) -> OperatorError:
+    def _build_error(self, done: subprocess.CompletedProcess[str]) -> OperatorError:
         # Some errors end in a stack trace of Go.
         lines = [
             each

@@ -18,7 +18,7 @@ from ops.offsite.target import KEYS, PASSWORD, POINTER, Connection, Pointer, Tar
 from ops.recovery import keys
 from ops.runtime import offsite_schedule
 
-_TOGETHER = (
+_SAME_PLACE_ERROR = (
     "The keys must not be stored with the backups: together they reveal all personal data. Give --keys a "
     "place that neither lies in the repository nor contains it."
 )
@@ -43,7 +43,7 @@ def set_up(cell: Cell, wanted: Target, *, take_over: bool = False) -> list[str]:
     with (
         cell.locked("backup"),
         target.connect(wanted) as connection,
-        target.work_folder(cell.run / "offsite") as work,
+        target.open_work_folder(cell.run / "offsite") as work,
     ):
         _create_places(cell, connection)
         connection.fetch(work, KEYS, PASSWORD, POINTER)
@@ -53,24 +53,24 @@ def set_up(cell: Cell, wanted: Target, *, take_over: bool = False) -> list[str]:
             replace_private(work / PASSWORD, before.password)
             connection.key_place.put(work / PASSWORD)
         connection.target = replace(wanted, password=(work / PASSWORD).read_text().strip())
-        connection.repository().create()
+        connection.open_repository().create()
         pointer = Pointer(repository=wanted.repository, s3=wanted.s3, writer=wanted.writer)
         replace_private(work / POINTER, msgspec.json.encode(pointer).decode())
         for name in (KEYS, POINTER):
             connection.key_place.put(work / name)
         target.save(cell, replace(connection.target, known_hosts=connection.known_hosts.read_text()))
         # The alert counts from now, also if no backup ever succeeds.
-        if not offsite_schedule.record(cell).exists():
-            replace_private(offsite_schedule.record(cell), datetime.now(UTC).isoformat())
+        if not offsite_schedule.get_record_file(cell).exists():
+            replace_private(offsite_schedule.get_record_file(cell), datetime.now(UTC).isoformat())
     if take_over:
         target.retire_original(cell, before)
-    return _warnings(cell, wanted, before)
+    return _list_warnings(cell, wanted, before)
 
 
 def _create_places(cell: Cell, connection: Connection) -> None:
-    repository, key_place = connection.repository(), connection.key_place
-    if places.overlap(repository.place, key_place):
-        raise OperatorError(_TOGETHER)
+    repository, key_place = connection.open_repository(), connection.key_place
+    if places.is_overlapping(repository.place, key_place):
+        raise OperatorError(_SAME_PLACE_ERROR)
     for each in (repository.place, key_place):
         if isinstance(each, Folder) and each.path.is_relative_to(cell.folder):
             raise OperatorError(f"{each} would be lost with the cell. Name a place on another machine.")
@@ -80,13 +80,13 @@ def _create_places(cell: Cell, connection: Connection) -> None:
         repository.reserve_room()
     # One folder can have several addresses.
     if key_place.is_below(RESERVE):
-        raise OperatorError(_TOGETHER)
+        raise OperatorError(_SAME_PLACE_ERROR)
 
 
 def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: bool) -> None:
     """Check that the key place is this cell's, and bring the fetched keys up to date."""
     try:
-        keys.write(keys.of_cell(cell), work / KEYS)
+        keys.write(keys.collect_from_cell(cell), work / KEYS)
     except OperatorError as error:
         raise OperatorError(
             f"{connection.key_place} holds keys that are not this cell's. Name another place, or bring their "
@@ -101,7 +101,7 @@ def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: b
         )
 
 
-def _warnings(cell: Cell, now: Target, before: Target) -> list[str]:
+def _list_warnings(cell: Cell, now: Target, before: Target) -> list[str]:
     both = one, other = places.parse(now.repository), places.parse(now.keys)
     found = [
         f"{each} is on the cell's own disk, and would be lost with it. Mount another machine's folder."

@@ -27,28 +27,31 @@ class Snapshot(msgspec.Struct, frozen=True, order=True):
         return f"{self.time.astimezone(SHANGHAI):%A %Y-%m-%d %H:%M} (Beijing time)"
 
 
-def expired(snapshots: Sequence[Snapshot], *, now: datetime, keep_days: int = KEEP_DAYS) -> list[Snapshot]:
+def select_expired(
+    snapshots: Sequence[Snapshot], *, now: datetime, keep_days: int = KEEP_DAYS
+) -> list[Snapshot]:
     """Return the backups to delete. All stay for a day, each hour's last for a week, then each day's last."""
     ordered = sorted(snapshots)
-    last = {_slot(each, now): each for each in ordered if now - each.time <= timedelta(days=keep_days)}
+    last = {_get_slot(each, now): each for each in ordered if now - each.time <= timedelta(days=keep_days)}
     kept = set(last.values())
     return [each for each in ordered[:-_ALWAYS_KEPT] if each not in kept]
 
 
-def _slot(snapshot: Snapshot, now: datetime) -> str:
+def _get_slot(snapshot: Snapshot, now: datetime) -> str:
+    """Return the hour or the day within which only the last backup is kept."""
     age = now - snapshot.time
     if age <= _ALL_FOR:
         return snapshot.id
     return snapshot.time.astimezone(SHANGHAI).strftime("%F %H" if age <= _HOURLY_FOR else "%F")
 
 
-def named(snapshots: Sequence[Snapshot], when: str, *, now: datetime) -> Snapshot:
+def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) -> Snapshot:
     """Return the last backup of a day, or the day's last up to a minute. Raises: OperatorError."""
     words, _, clock = " ".join(when.lower().split()).removeprefix("last ").partition(" ")
     if ":" in words and not clock:
         words, clock = "today", words
     try:
-        day = _day(words, local_day(now))
+        day = _parse_day(words, local_day(now))
         until = time.fromisoformat(clock.zfill(5)).replace(second=59, tzinfo=None) if clock else time.max
     except ValueError as error:
         raise OperatorError(
@@ -62,7 +65,7 @@ def named(snapshots: Sequence[Snapshot], when: str, *, now: datetime) -> Snapsho
     )
 
 
-def _day(words: str, today: date) -> date:
+def _parse_day(words: str, today: date) -> date:
     if words in _WEEKDAYS:
         return today - timedelta(days=(today.weekday() - _WEEKDAYS.index(words)) % 7 or 7)
     return today - timedelta(days=_DAYS_AGO[words]) if words in _DAYS_AGO else date.fromisoformat(words)

@@ -15,7 +15,7 @@ from ops.files import replace_private
 from ops.offsite import places
 from ops.offsite.restic import Repository, S3Access
 from ops.recovery import archive
-from ops.runtime.offsite_schedule import target_file
+from ops.runtime.offsite_schedule import get_target_file
 
 # The files in the key place.
 KEYS, BALLOTS, PASSWORD, POINTER = "keys.json", "keys.json.ballots", "restic-password", "repository.json"
@@ -29,7 +29,7 @@ _SSH = (
 
 
 class Pointer(msgspec.Struct, frozen=True, kw_only=True):
-    """What the key place says of the repository. `writer` is a random id of the one cell that backs up."""
+    """The key place's description of the repository. `writer` is a random id of the cell that backs up."""
 
     repository: str
     s3: S3Access | None
@@ -37,7 +37,7 @@ class Pointer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Target(msgspec.Struct, frozen=True, kw_only=True):
-    """The addresses of both places, and what opens them.
+    """The addresses and credentials of the repository and the key place.
 
     It is in no backup, so that a restored copy never overwrites the keys and ballots of the live cell.
     """
@@ -75,28 +75,28 @@ class Connection:
             )
         self.key_place = place
 
-    def repository(self, *, cache: Path | None = None) -> Repository:
+    def open_repository(self, *, cache: Path | None = None) -> Repository:
         """Return the repository. Raises: OperatorError."""
         place = places.parse(self.target.repository, self._ssh_options)
         return Repository(place, self.target.password, self.target.s3, cache=cache or self.folder / "cache")
 
     def fetch(self, into: Path, *names: str) -> None:
         """Copy those of these files that the key place has. Raises: OperatorError."""
-        self.key_place.get(sorted(self.key_place.names().intersection(names)), into)
+        self.key_place.get(sorted(self.key_place.list_names().intersection(names)), into)
 
     def read_pointer(self, fetched: Path) -> Pointer:
         """Return the pointer among fetched files. Raises: OperatorError."""
         try:
             return msgspec.json.decode((fetched / POINTER).read_bytes(), type=Pointer)
         except (FileNotFoundError, msgspec.MsgspecError) as error:
-            raise self._lacks(POINTER) from error
+            raise self._build_missing_error(POINTER) from error
 
     def discover(self) -> None:
-        """Take from the key place what the target does not say of the repository. Raises: OperatorError."""
+        """Fill in the repository's missing details from the key place. Raises: OperatorError."""
         self.fetch(self.folder, POINTER, PASSWORD)
         pointer = self.read_pointer(self.folder)
         if not (self.folder / PASSWORD).exists():
-            raise self._lacks(PASSWORD)
+            raise self._build_missing_error(PASSWORD)
         self.target = msgspec.structs.replace(
             self.target,
             repository=self.target.repository or pointer.repository,
@@ -104,7 +104,7 @@ class Connection:
             password=(self.folder / PASSWORD).read_text().strip(),
         )
 
-    def _lacks(self, name: str) -> OperatorError:
+    def _build_missing_error(self, name: str) -> OperatorError:
         return OperatorError(
             f"{self.key_place} has no readable {name}. Check that it is the place of the keys, and is "
             "mounted. If its files are lost, repeat ./qiaotou offsite setup on the live cell."
@@ -121,7 +121,7 @@ def connect(target: Target) -> Iterator[Connection]:
 def load(cell: Cell) -> Target:
     """Return a cell's target. Raises: OperatorError."""
     try:
-        return msgspec.json.decode(target_file(cell).read_bytes(), type=Target)
+        return msgspec.json.decode(get_target_file(cell).read_bytes(), type=Target)
     except (FileNotFoundError, msgspec.MsgspecError) as error:
         raise OperatorError(
             "This cell has no off-site backups. Begin with ./qiaotou offsite setup REPOSITORY --keys PLACE."
@@ -130,14 +130,16 @@ def load(cell: Cell) -> Target:
 
 def save(cell: Cell, target: Target) -> None:
     """Save a cell's target."""
-    located = msgspec.structs.replace(target, machine=_machine_id(), folder=str(cell.folder))
-    replace_private(target_file(cell), msgspec.json.encode(located).decode())
+    located = msgspec.structs.replace(target, machine=_read_machine_id(), folder=str(cell.folder))
+    replace_private(get_target_file(cell), msgspec.json.encode(located).decode())
 
 
 def is_copy(cell: Cell, target: Target) -> bool:
-    """Return whether the folder that saved this target may still exist beside this cell."""
-    original = Path(target.folder) / target_file(cell).name
-    return target.machine != _machine_id() or (original.exists() and not original.samefile(target_file(cell)))
+    """Return whether this cell is a copy of the one that saved the target, which may still exist."""
+    original = Path(target.folder) / get_target_file(cell).name
+    return target.machine != _read_machine_id() or (
+        original.exists() and not original.samefile(get_target_file(cell))
+    )
 
 
 def load_as_writer(cell: Cell) -> Target:
@@ -156,17 +158,17 @@ def load_as_writer(cell: Cell) -> Target:
 
 def retire_original(cell: Cell, target: Target) -> None:
     """Mark the folder from which this cell was copied, if it is on this machine, so that nobody starts it."""
-    if target.machine == _machine_id() and target.folder and is_copy(cell, target):
+    if target.machine == _read_machine_id() and target.folder and is_copy(cell, target):
         (Path(target.folder) / MOVED_TO).write_text(str(cell.folder), encoding="utf-8")
 
 
-def _machine_id() -> str:
+def _read_machine_id() -> str:
     path = Path("/etc/machine-id")
     return path.read_text("ascii").strip() if path.exists() else ""
 
 
 @contextmanager
-def work_folder(path: Path) -> Iterator[Path]:
+def open_work_folder(path: Path) -> Iterator[Path]:
     """Yield an empty private folder. Its name is fixed, so that what a killed run has left is deleted."""
     shutil.rmtree(path, ignore_errors=True)
     places.Folder(path).create()

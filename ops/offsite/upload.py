@@ -13,7 +13,7 @@ from ops.offsite import snapshots, target
 from ops.offsite.restic import Repository, is_out_of_space
 from ops.offsite.target import BALLOTS, KEYS, POINTER, Connection
 from ops.recovery import manifest
-from ops.recovery.backup import Backup, working_files
+from ops.recovery.backup import Backup, list_working_files
 from ops.runtime import offsite_schedule
 from ops.runtime.display import Display
 
@@ -28,7 +28,7 @@ _FULL = (
 
 def back_up(cell: Cell, display: Display) -> None:
     """Add a backup of the running cell to its repository. Raises: OperatorError."""
-    with _writing(cell) as (connection, repository, work):
+    with _connect_as_writer(cell) as (connection, repository, work):
         folder = work / "snapshot"
         made = Backup(cell, display, plain=True).stage(folder, work / KEYS)
         # Also if the repository is away: the keys record erasures, and drop destroyed period keys.
@@ -39,20 +39,20 @@ def back_up(cell: Cell, display: Display) -> None:
             unreadable = _send(cell, repository, folder, at=made.began_at)
         if made.ballots_apart:
             connection.key_place.put(work / BALLOTS)
-        if offsite_schedule.is_older(_thinned(cell), _THIN_EVERY, now=datetime.now(UTC)):
+        if offsite_schedule.is_older(_get_thinning_marker(cell), _THIN_EVERY, now=datetime.now(UTC)):
             with display.stage("Thinning out old backups"):
                 _thin_after_backup(cell, repository)
         if unreadable:
             raise OperatorError(
                 f"The backup lacks {len(unreadable)} files. Make them readable. The first: {unreadable[0]}"
             )
-        for record in (cell.backup_record, offsite_schedule.record(cell)):
+        for record in (cell.backup_record, offsite_schedule.get_record_file(cell)):
             replace_private(record, made.began_at.isoformat())
 
 
 def thin(cell: Cell, *, keep_days: int) -> int:
     """Delete old backups, also from a full repository; return how many. Raises: OperatorError."""
-    with _writing(cell) as (_, repository, _):
+    with _connect_as_writer(cell) as (_, repository, _):
         number = _thin(cell, repository, keep_days=keep_days, is_full=True)
     if number is None:
         raise OperatorError("A backup is being checked or restored. Try again when that has ended.")
@@ -60,13 +60,13 @@ def thin(cell: Cell, *, keep_days: int) -> int:
 
 
 @contextmanager
-def _writing(cell: Cell) -> Iterator[tuple[Connection, Repository, Path]]:
+def _connect_as_writer(cell: Cell) -> Iterator[tuple[Connection, Repository, Path]]:
     """Yield both places and a folder with the fetched keys, if this cell is the one that may write."""
     cell.check_owner()
     with (
         cell.locked("backup"),
         target.connect(target.load_as_writer(cell)) as connection,
-        target.work_folder(cell.run / "offsite") as work,
+        target.open_work_folder(cell.run / "offsite") as work,
     ):
         connection.fetch(work, KEYS, POINTER)
         if connection.read_pointer(work).writer != connection.target.writer:
@@ -74,7 +74,7 @@ def _writing(cell: Cell) -> Iterator[tuple[Connection, Repository, Path]]:
                 "Another copy of this cell has taken over its backups. If this one is the live cell, repeat "
                 "./qiaotou offsite setup with --take-over; otherwise run ./qiaotou offsite stop."
             )
-        yield connection, connection.repository(cache=cell.run / "restic-cache"), work
+        yield connection, connection.open_repository(cache=cell.run / "restic-cache"), work
 
 
 def _send(cell: Cell, repository: Repository, folder: Path, *, at: datetime) -> list[str]:
@@ -82,7 +82,7 @@ def _send(cell: Cell, repository: Repository, folder: Path, *, at: datetime) -> 
     paths = [each.name for each in folder.iterdir()]
     # restic follows a link on the way to what it is given, so the media are read where they are.
     (folder / manifest.MEDIA_FOLDER).symlink_to(cell.media)
-    media = {each.name for each in cell.media.iterdir()}.difference(working_files(cell.media))
+    media = {each.name for each in cell.media.iterdir()}.difference(list_working_files(cell.media))
     paths += [f"{manifest.MEDIA_FOLDER}/{name}" for name in sorted(media)]
     try:
         repository.reserve_room()
@@ -114,12 +114,13 @@ def _thin(
     with (cell.run / f"{READING}.lock").open("w") as lock, suppress(BlockingIOError):
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         now = datetime.now(UTC)
-        old = snapshots.expired(repository.snapshots(), now=now, keep_days=keep_days)
+        old = snapshots.select_expired(repository.list_snapshots(), now=now, keep_days=keep_days)
         repository.remove(old, is_full=is_full)
-        replace_private(_thinned(cell), now.isoformat())
+        replace_private(_get_thinning_marker(cell), now.isoformat())
         return len(old)
     return None
 
 
-def _thinned(cell: Cell) -> Path:
+def _get_thinning_marker(cell: Cell) -> Path:
+    """Return the file that records when old backups were last deleted."""
     return cell.run / "offsite-thinned"

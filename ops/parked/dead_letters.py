@@ -22,7 +22,7 @@ from contracts.topology import department_of_user
 from ops.errors import OperatorError
 from ops.parked.message import DEAD, REPLAYED, SKIPPED, Parked
 from ops.runtime.draining import UrlSource
-from ops.servers.broker_connection import confirming_publisher, connected, queue_state
+from ops.servers.broker_connection import connect_to_broker, fetch_queue_state, open_publisher
 from ops.waiting import wait_until
 
 _RECORD = "dispatch"
@@ -43,7 +43,7 @@ class FetchedLetters:
 
     def __init__(self, connection: Any, code: str) -> None:
         self._connection = connection
-        self._queue = _dead_letter_queue(code)
+        self._queue = _get_queue_name(code)
         count = _count_dead_letters(connection, code)
         self._channel = open_channel(connection)
         fetched = (self._channel.basic_get(self._queue) for _ in range(count))
@@ -62,7 +62,7 @@ class FetchedLetters:
         self._channel.close()
 
         def is_back() -> bool:
-            state = queue_state(self._connection, self._queue)
+            state = fetch_queue_state(self._connection, self._queue)
             return (state.messages if state else 0) >= self._left
 
         wait_until(is_back, seconds=_REQUEUED_S, pause_s=_PAUSE_S)
@@ -78,12 +78,12 @@ class DeadLetters:
 
     def all(self) -> list[Parked]:
         """Return every dead letter, the oldest of each queue first. Raises: OperatorError."""
-        with self._exclusive(), connected(self._broker.url("operator")) as connection:
+        with self._lock(), connect_to_broker(self._broker.url("operator")) as connection:
             return [each for code in self._departments for each in _peek_dead_letters(connection, code)]
 
-    def counts(self) -> dict[str, int]:
+    def count_by_department(self) -> dict[str, int]:
         """Return the number of dead letters of each department that has any. Raises: OperatorError."""
-        with connected(self._broker.url("operator")) as connection:
+        with connect_to_broker(self._broker.url("operator")) as connection:
             found = {code: _count_dead_letters(connection, code) for code in self._departments}
         return {code: number for code, number in found.items() if number}
 
@@ -101,7 +101,7 @@ class DeadLetters:
     def _settle(self, code: str, pick: Predicate, *, action: str, by: str, because: str) -> list[str]:
         """Replay or skip the dead letters that `pick` selects, logging each action; return their keys."""
         url = self._broker.url("operator")
-        with self._exclusive() as record, connected(url) as connection, confirming_publisher(url) as publish:
+        with self._lock() as record, connect_to_broker(url) as connection, open_publisher(url) as publish:
             fetched = FetchedLetters(connection, code)
             picked = [letter for letter in fetched.letters if pick(letter.parked)]
             for letter in picked:
@@ -112,13 +112,13 @@ class DeadLetters:
                 with record.transaction():
                     settling.record(record, each, action=action, by=by, because=because)
                 if action == REPLAYED:
-                    publish(_original_message(code, each))
+                    publish(_restore_message(code, each))
                 fetched.acknowledge(letter)
             fetched.requeue()
         return [letter.parked.key for letter in picked]
 
     @contextmanager
-    def _exclusive(self) -> Iterator[psycopg.Connection]:
+    def _lock(self) -> Iterator[psycopg.Connection]:
         """Yield a database connection that holds the advisory lock and records the settlements."""
         url = self._databases.url(_RECORD)
         with psycopg.connect(url, connect_timeout=10, autocommit=True) as connection:
@@ -130,12 +130,12 @@ class DeadLetters:
             yield connection
 
 
-def code_of(key: str) -> str | None:
+def parse_department(key: str) -> str | None:
     """Return the department of a dead letter's key, None for a key of another kind."""
     return department_of_user(key.partition("/")[0])
 
 
-def _dead_letter_queue(code: str) -> str:
+def _get_queue_name(code: str) -> str:
     return f"{department_queue(code)}.dead"
 
 
@@ -147,11 +147,11 @@ def _peek_dead_letters(connection: Any, code: str) -> list[Parked]:
 
 
 def _count_dead_letters(connection: Any, code: str) -> int:
-    state = queue_state(connection, _dead_letter_queue(code))
+    state = fetch_queue_state(connection, _get_queue_name(code))
     return state.messages if state else 0
 
 
-def _original_message(code: str, each: Parked) -> Message:
+def _restore_message(code: str, each: Parked) -> Message:
     """Return the message as the relay published it, without the headers that the broker added."""
     return Message(
         each.message_key, DEPARTMENTS_EXCHANGE, code, each.ordering_key or "", each.type or "", each.body
@@ -167,7 +167,7 @@ def _to_parked(code: str, message: Any) -> Parked:
     return Parked(
         service=department_queue(code),
         message_key=message.properties.get("message_id") or f"sha256:{sha256(body).hexdigest()}",
-        queue=_dead_letter_queue(code),
+        queue=_get_queue_name(code),
         routing_key=code,
         source=event.source if event else None,
         aggregate=event.subject if event else None,

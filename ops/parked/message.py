@@ -123,15 +123,15 @@ def group_by_aggregate(messages: Iterable[Parked]) -> list[MessageGroup]:
     holding: dict[tuple[str, str | None, str | None], list[Parked]] = {}
     for each in found:
         if each.holds:
-            holding.setdefault(_aggregate_key(each), []).append(each)
+            holding.setdefault(_get_aggregate_key(each), []).append(each)
     for held in holding.values():
         held.sort(key=lambda each: each.sequence or 0)
     result = []
     for each in found:
-        held = holding.get(_aggregate_key(each), []) if each.holds else [each]
+        held = holding.get(_get_aggregate_key(each), []) if each.holds else [each]
         if held[0] is each:
             behind = each.held_back + len(held) - 1
-            result.append(MessageGroup(first=each, behind=behind, since=_blocked_since(each, held)))
+            result.append(MessageGroup(first=each, behind=behind, since=_find_blocked_since(each, held)))
     return result
 
 
@@ -146,7 +146,7 @@ def format_duration(time: timedelta) -> str:
     return f"{minutes} min" if minutes else f"{seconds} s"
 
 
-def _blocked_since(each: Parked, held: list[Parked]) -> datetime | None:
+def _find_blocked_since(each: Parked, held: list[Parked]) -> datetime | None:
     """Return when the first event began to wait behind a parked message, or None if none is waiting."""
     times = [other.parked_at for other in held[1:]]
     if each.held_back and each.waiting_since is not None:
@@ -154,7 +154,7 @@ def _blocked_since(each: Parked, held: list[Parked]) -> datetime | None:
     return min(times, default=None)
 
 
-def _aggregate_key(each: Parked) -> tuple[str, str | None, str | None]:
+def _get_aggregate_key(each: Parked) -> tuple[str, str | None, str | None]:
     return each.service, each.source, each.aggregate
 
 

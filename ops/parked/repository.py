@@ -16,7 +16,7 @@ from ops.parked import settlements
 from ops.parked.message import PARKED, REPLAYED, SKIPPED, Parked
 from ops.parked.settlements import Settlement
 from ops.runtime.draining import UrlSource
-from ops.servers.broker_connection import confirming_publisher
+from ops.servers.broker_connection import open_publisher
 
 _COLUMNS = (
     "message_key, queue, routing_key, source, aggregate, sequence, ordering_key, type, reason, headers, "
@@ -55,7 +55,7 @@ class ParkedMessages:
         """Return the parked messages, the oldest first."""
         found: list[Parked] = []
         for service in STREAMS:
-            with self._database(service) as connection:
+            with self._connect(service) as connection:
                 found.extend(
                     _with_service(service, row)
                     for row in _fetch_parked(connection, _ALL if settled else _OPEN)
@@ -66,7 +66,7 @@ class ParkedMessages:
         """Return a message. Raises: OperatorError for an unknown key."""
         service, _, message_key = key.partition("/")
         if service in STREAMS:
-            with self._database(service) as connection:
+            with self._connect(service) as connection:
                 for row in _fetch_parked(connection, _ONE, message_key):
                     return _with_service(service, row)
         raise OperatorError(f"There is no parked message {key}; ./qiaotou parked list shows them all.")
@@ -76,7 +76,7 @@ class ParkedMessages:
         each = self.get(key)
         if each.remedy:
             raise OperatorError(f"{each.key} cannot be replayed: {each.remedy}.")
-        with self._settling(each, REPLAYED, by=by, because=because):
+        with self._settle(each, REPLAYED, by=by, because=because):
             self._publish(each.service, each.message_key, each.ordering_key, each.type or "", each.body)
 
     def skip(self, key: str, *, by: str, because: str) -> bool:
@@ -85,7 +85,7 @@ class ParkedMessages:
         if each.state == SKIPPED:
             # The release may have failed the first time because the broker was down.
             return self._release_successor(each)
-        with self._settling(each, SKIPPED, by=by, because=because) as connection:
+        with self._settle(each, SKIPPED, by=by, because=because) as connection:
             if each.source is not None:
                 _advance_cursor(connection, each)
         # After the commit, since a service that gets the event earlier would see the old cursor.
@@ -95,13 +95,13 @@ class ParkedMessages:
         """Return the record of settled messages, the oldest first."""
         found: list[Settlement] = []
         for service in STREAMS:
-            with self._database(service) as connection:
+            with self._connect(service) as connection:
                 found.extend(settlements.read(connection, service))
         return sorted(found, key=lambda each: each.settled_at)
 
     def _release_successor(self, each: Parked) -> bool:
         """Republish the aggregate's next event if it is waiting; return whether there was one."""
-        with self._database(each.service) as connection:
+        with self._connect(each.service) as connection:
             place = (each.source, each.aggregate, (each.sequence or 0) + 1)
             row = connection.execute(_NEXT, place).fetchone()
         if row is None:
@@ -111,9 +111,9 @@ class ParkedMessages:
         return True
 
     @contextmanager
-    def _settling(self, each: Parked, state: str, *, by: str, because: str) -> Iterator[psycopg.Connection]:
+    def _settle(self, each: Parked, state: str, *, by: str, because: str) -> Iterator[psycopg.Connection]:
         """Lock a parked message and log the operator's action; set its new state after the block."""
-        with self._database(each.service) as connection:
+        with self._connect(each.service) as connection:
             row = connection.execute(_LOCKED, (each.message_key,)).fetchone()
             if row is None or row[0] != PARKED:
                 raise OperatorError(f"{each.key} has already been settled: {row and row[0]}.")
@@ -122,13 +122,13 @@ class ParkedMessages:
             connection.execute(_SETTLE, (state, by, each.message_key))
 
     @contextmanager
-    def _database(self, service: str) -> Iterator[psycopg.Connection]:
+    def _connect(self, service: str) -> Iterator[psycopg.Connection]:
         with psycopg.connect(self._databases.url(service), connect_timeout=10) as connection:
             yield connection
 
     def _publish(self, service: str, key: str, ordering_key: str | None, type_: str, body: bytes) -> None:
         message = Message(key, inbox_exchange(service), "parked", ordering_key or "", type_, body)
-        with confirming_publisher(self._broker.url("operator")) as put:
+        with open_publisher(self._broker.url("operator")) as put:
             put(message)
 
 

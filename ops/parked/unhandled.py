@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ops.cell import Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
-from ops.parked.dead_letters import DeadLetters, code_of
+from ops.parked.dead_letters import DeadLetters, parse_department
 from ops.parked.message import MessageFilter, Parked
 from ops.parked.repository import ParkedMessages
 from ops.parked.settlements import Settlement
@@ -27,7 +27,7 @@ class UnhandledMessages:
 
     def get(self, key: str) -> Parked:
         """Return a message. Raises: OperatorError for an unknown key."""
-        if code_of(key) is None:
+        if parse_department(key) is None:
             return self._parked_messages.get(key)
         for each in self._dead.all():
             if each.key == key:
@@ -38,27 +38,27 @@ class UnhandledMessages:
         """Replay messages and return their keys. Raises: OperatorError at the first forbidden one."""
         done = []
         for key in keys:
-            if code_of(key) is None:
+            if parse_department(key) is None:
                 self._parked_messages.replay(key, by=by, because=because)
                 done.append(key)
         return done + self._replay_dead_letters(keys, by=by, because=because)
 
     def skip(self, key: str, *, by: str, because: str) -> bool:
         """Skip a message; return whether that unblocked waiting events. Raises: OperatorError."""
-        code = code_of(key)
+        code = parse_department(key)
         if code is None:
             return self._parked_messages.skip(key, by=by, because=because)
         if not self._dead.skip(code, lambda each: each.key == key, by=by, because=because):
             raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
         return False
 
-    def parked(self) -> int:
+    def count_parked(self) -> int:
         """Return the number of parked messages. Raises: OperatorError."""
         return len(self._parked_messages.all())
 
-    def dead(self) -> dict[str, int]:
+    def count_dead_letters(self) -> dict[str, int]:
         """Return the number of dead letters of each department that has any. Raises: OperatorError."""
-        return self._dead.counts()
+        return self._dead.count_by_department()
 
     def history(self) -> list[Settlement]:
         """Return the record of settled messages, the oldest first."""
@@ -66,17 +66,17 @@ class UnhandledMessages:
 
     def _replay_dead_letters(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
         done: list[str] = []
-        for code in dict.fromkeys(code for key in keys if (code := code_of(key))):
+        for code in dict.fromkeys(code for key in keys if (code := parse_department(key))):
             done += self._dead.replay(code, lambda each: each.key in keys, by=by, because=because)
-        if missing := {key for key in keys if code_of(key)} - set(done):
+        if missing := {key for key in keys if parse_department(key)} - set(done):
             raise OperatorError(
                 f"There is no dead letter {', '.join(sorted(missing))}; ./qiaotou parked list shows them all."
             )
         return done
 
 
-def unhandled_messages_of(cell: Cell) -> UnhandledMessages:
+def open_unhandled_messages(cell: Cell) -> UnhandledMessages:
     """Return the unhandled messages of a cell, including those of removed departments."""
     servers, roster = Servers(cell), DepartmentList(cell)
-    departments = (*roster.codes(), *roster.amendments().removed)
+    departments = (*roster.codes(), *roster.read_amendments().removed)
     return UnhandledMessages(databases=servers.databases, broker=servers.broker, departments=departments)

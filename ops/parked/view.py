@@ -24,7 +24,7 @@ def show_list(display: Display, found: list[Parked], *, now: datetime) -> None:
 def show_open(display: Display, unhandled: UnhandledMessages) -> None:
     """Print a notice if messages await the operator; print nothing if the cell does not respond."""
     try:
-        parked, dead = unhandled.parked(), sum(unhandled.dead().values())
+        parked, dead = unhandled.count_parked(), sum(unhandled.count_dead_letters().values())
     except (OperatorError, psycopg.OperationalError):
         return
     if parked or dead:
@@ -34,7 +34,7 @@ def show_open(display: Display, unhandled: UnhandledMessages) -> None:
 def show_history(display: Display, found: list[Settlement]) -> None:
     """Print the log of replayed and skipped messages, oldest first, and whether the log is intact."""
     columns = ("when", "who", "what", "message", "because")
-    display.table(f"Settled · 已处置 · {len(found)}", columns, [_history_row(each) for each in found])
+    display.table(f"Settled · 已处置 · {len(found)}", columns, [_format_settlement(each) for each in found])
     changed = [each for each in found if not each.stands]
     if changed:
         display.error(
@@ -96,7 +96,7 @@ def _format_advice(each: Parked) -> str:
     return "Fix the cause, then replay. If you skip it, this service will never process it."
 
 
-def _history_row(each: Settlement) -> tuple[str, ...]:
+def _format_settlement(each: Settlement) -> tuple[str, ...]:
     what = each.action if each.stands else f"{each.action} (changed)"
     when = each.settled_at.astimezone().strftime("%m-%d %H:%M:%S")
     about = f"{each.key}\n{each.type or '?'}\n{each.reason}"

@@ -59,7 +59,7 @@ class Backup:
         self._cell = cell
         self._display = display
         self._servers = Servers(cell)
-        postgres = self._servers.postgres or composed.server_of(cell)
+        postgres = self._servers.postgres or composed.find_server(cell)
         if postgres is None:
             raise OperatorError(_NOT_OURS.format(media=cell.media, secrets=cell.shared / "secrets.json"))
         self._postgres: PostgresServer = postgres
@@ -73,10 +73,10 @@ class Backup:
             raise OperatorError(
                 "The keys must not be stored with the data: name a file outside of the backup."
             )
-        keys.check_destination(keys.of_cell(self._cell), keys_file)
+        keys.check_destination(keys.collect_from_cell(self._cell), keys_file)
         out.parent.mkdir(parents=True, exist_ok=True)
         with self._cell.locked("backup"):
-            began_at = self._now()
+            began_at = self._read_time()
             folder = Path(tempfile.mkdtemp(prefix=f".{out.name}.", dir=out.parent))
             try:
                 with self._display.stage("Copying database cluster"):
@@ -86,7 +86,7 @@ class Backup:
             except BaseException:
                 shutil.rmtree(folder, ignore_errors=True)
                 raise
-            self._replace_ballots(ballot_file.path_beside(keys_file), ballots, made)
+            self._replace_ballots(ballot_file.get_path(keys_file), ballots, made)
         # The backup is complete also where the cell's own disk is full.
         with suppress(OSError):
             self._cell.backup_record.write_text(made.began_at.isoformat(), encoding="ascii")
@@ -94,7 +94,7 @@ class Backup:
 
     def stage(self, folder: Path, keys_file: Path) -> Manifest:
         """Write a temporary backup on the cell's own disk, under the lock `backup`. Raises: OperatorError."""
-        began_at = self._now()
+        began_at = self._read_time()
         folder.mkdir()
         # Twice, for the second copy during a secret vote.
         needed = 2 * sum(map(self._servers.databases.size, DATABASES)) + _SPARE_BYTES
@@ -105,20 +105,20 @@ class Backup:
         with self._display.stage("Copying database cluster"):
             ballots = self._copy_cluster(folder / manifest.CLUSTER)
         made = self._write_rest(folder, keys_file, began_at=began_at, ballots=len(ballots))
-        self._replace_ballots(ballot_file.path_beside(keys_file), ballots, made)
+        self._replace_ballots(ballot_file.get_path(keys_file), ballots, made)
         return made
 
     def _copy_cluster(self, folder: Path) -> list[SecretBallot]:
-        """Copy the cluster without a trace of the ballots of running secret votes; return those."""
+        """Copy the cluster without the ballots of running secret votes, and return those ballots."""
         cluster.remove_temporary_copy(self._postgres)
-        opened = self._votes_opened()
+        opened = self._count_opened_votes()
         if opened is not None:
-            self._base_backup(folder)
+            self._run_base_backup(folder)
             # A restore gives the state at the end of the copy, but the log covers all of its time.
-            if self._votes_opened() == opened:
+            if self._count_opened_votes() == opened:
                 return []
             shutil.rmtree(folder)
-        with cluster.temporary_copy(self._cell, self._postgres) as url:
+        with cluster.run_temporary_copy(self._cell, self._postgres) as url:
             ballots = ballot_box.take_out(url, self._servers.databases.name("governance"))
             self._write_cluster(self._postgres, url, folder)
         return ballots
@@ -133,22 +133,22 @@ class Backup:
             ) from error
 
     def _write_rest(self, folder: Path, keys_file: Path, *, began_at: datetime, ballots: int) -> Manifest:
-        stage, ended_at = self._display.stage, self._now()
+        stage, ended_at = self._display.stage, self._read_time()
         # After the database, so that every upload it knows has its file.
         if not self._plain:
             with stage("Copying media"):
                 pack_media(self._cell.media, folder / manifest.MEDIA)
         if DepartmentList(self._cell).path.exists():
             archive.write(folder / manifest.ROSTER, DepartmentList(self._cell).path.read_bytes())
-        archive.write(folder / cell_file.NAME, settings.for_backup(self._cell))
-        held = keys.of_cell(self._cell)
+        archive.write(folder / cell_file.NAME, settings.encode_for_backup(self._cell))
+        held = keys.collect_from_cell(self._cell)
         with stage("Hashing and sealing"):
             made = self._build_manifest(folder, held, began_at, ended_at, ballots=ballots)
             archive.write(folder / manifest.NAME, made.encode())
         keys.write(held, keys_file, at=began_at)
         return made
 
-    def _base_backup(self, folder: Path) -> None:
+    def _run_base_backup(self, folder: Path) -> None:
         self._write_cluster(self._postgres, self._postgres.url, folder)
 
     def _build_manifest(
@@ -171,16 +171,20 @@ class Backup:
             ports=dict(self._cell.ports),
             period=msgspec.UNSET if held.periods is None else held.periods.needed,
             ballots_apart=ballots or msgspec.UNSET,
-            files={str(path.relative_to(folder)): manifest.digest_of(path) for path in files},
-        ).sealed(held.secrets[keys.SEAL])
+            files={str(path.relative_to(folder)): manifest.digest_file(path) for path in files},
+        ).with_seal(held.secrets[keys.SEAL])
 
-    def _votes_opened(self) -> int | None:
+    def _count_opened_votes(self) -> int | None:
         """Return how many secret votes have ever opened, or None while one is running or about to open."""
         # Counted first, so that a vote which opens and ends before the next check changes the number.
         opened = int(self._query_value("governance", _OPENED))
-        return None if self._query_value("governance", _IMMINENT) or secret_votes(self._servers) else opened
+        return (
+            None
+            if self._query_value("governance", _IMMINENT) or count_secret_votes(self._servers)
+            else opened
+        )
 
-    def _now(self) -> datetime:
+    def _read_time(self) -> datetime:
         """Return the database server's real time."""
         now: datetime = self._query_value("registry", "SELECT clock_timestamp()")
         return now
@@ -189,7 +193,7 @@ class Backup:
         return _query_value(self._servers, service, query)
 
 
-def secret_votes(servers: Servers) -> int:
+def count_secret_votes(servers: Servers) -> int:
     """Return the number of running secret votes, whose ballots must not be copied. Raises: OperatorError."""
     return int(_query_value(servers, "governance", _SECRETS))
 
@@ -216,10 +220,10 @@ def verify(folder: Path, *, keys_file: Path | None = None) -> Manifest:
 
 def pack_media(media: Path, target: Path) -> None:
     """Write the media folder into an archive, without the gateway's working files."""
-    archive.pack(media, target, without=working_files(media))
+    archive.pack(media, target, without=list_working_files(media))
 
 
-def working_files(media: Path) -> list[str]:
+def list_working_files(media: Path) -> list[str]:
     """Return the names in the media folder that no backup needs."""
     return [INCOMING, "lost+found", *(each.name for each in media.glob(f"{METRICS_PREFIX}*"))]
 

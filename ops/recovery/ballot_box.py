@@ -10,7 +10,7 @@ from ops.cell import Cell
 from ops.program import run_module
 from ops.recovery.ballot_file import SecretBallot
 from ops.runtime.display import Display
-from ops.runtime.processes import environment
+from ops.runtime.processes import build_environment
 from ops.servers.servers import Servers
 
 _SERVICE = "governance"
@@ -84,7 +84,9 @@ def settle_votes(cell: Cell, servers: Servers, display: Display, *, mode: str) -
     with psycopg.connect(servers.databases.url(_SERVICE)) as connection:
         votes = connection.execute(_INTERRUPTED).fetchall()
     if void := [str(vote_id) for vote_id, _, incomplete in votes if incomplete]:
-        run_module(("services.governance.restored", *void), environment(cell, servers, _SERVICE, mode=mode))
+        run_module(
+            ("services.governance.restored", *void), build_environment(cell, servers, _SERVICE, mode=mode)
+        )
     for vote_id, community, incomplete in votes:
         display.warning((_VOID if incomplete else _RUNNING).format(id=vote_id, community=community))
 

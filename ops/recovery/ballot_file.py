@@ -34,14 +34,14 @@ class _Content(msgspec.Struct, frozen=True):
     seal: str
 
 
-def path_beside(keys_file: Path) -> Path:
+def get_path(keys_file: Path) -> Path:
     """Return the path of the file of ballots that goes with a file of keys."""
     keys_file = keys_file.resolve()
     return keys_file.with_name(f"{keys_file.name}.ballots")
 
 
 def replace(path: Path, ballots: Iterable[SecretBallot], backup: Manifest, *, secret: str) -> None:
-    """Write the ballots of a backup over those of the one before, or delete these if it has none."""
+    """Replace the previous backup's ballots by this one's, or delete the file if it has none."""
     ordered, new = sorted(ballots), path.with_name(f".{path.name}.new")
     # Asked first, since keys that do not change may lie on a medium that is read-only.
     if not (ordered or path.exists() or new.exists()):
@@ -60,7 +60,7 @@ def read(keys_file: Path, backup: Manifest) -> list[SecretBallot]:
 
     Raises: OperatorError.
     """
-    path = path_beside(keys_file)
+    path = get_path(keys_file)
     if not backup.ballots_apart or not path.exists():
         return []
     try:

@@ -13,7 +13,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK, pick_free
-from ops.program import CELL_VARIABLE, Program, RunningProgram, as_user, base_environment
+from ops.program import CELL_VARIABLE, Program, RunningProgram, build_user_arguments, get_base_environment
 from ops.servers import system_user
 from ops.servers.postgres import PostgresServer
 from ops.waiting import wait_until
@@ -34,22 +34,22 @@ _ACCESS = f"host all,replication all {LOOPBACK}/32 scram-sha-256\n"
 
 def write_archives(postgres: PostgresServer, url: str, folder: Path) -> None:
     """Write the cluster at `url` into a folder, as tar files. Raises: OperatorError."""
-    _base_backup(postgres, url, folder, "--format=tar", "--manifest-checksums=SHA256", user=None)
+    _run_base_backup(postgres, url, folder, "--format=tar", "--manifest-checksums=SHA256", user=None)
 
 
 def write_files(postgres: PostgresServer, url: str, folder: Path) -> None:
     """Write the cluster at `url` into a temporary folder, as plain files. Raises: OperatorError."""
-    _base_backup(postgres, url, folder, "--no-sync", "--manifest-checksums=SHA256", user=None)
+    _run_base_backup(postgres, url, folder, "--no-sync", "--manifest-checksums=SHA256", user=None)
 
 
 @contextmanager
-def temporary_copy(cell: Cell, postgres: PostgresServer) -> Iterator[str]:
+def run_temporary_copy(cell: Cell, postgres: PostgresServer) -> Iterator[str]:
     """Run a copy of the cluster on the cell's own disk; yield its superuser's URL. Raises: OperatorError."""
-    home, port = _home(postgres), pick_free(cell.ports.values())
+    home, port = _get_copy_folder(postgres), pick_free(cell.ports.values())
     data = home / "data"
     try:
         system_user.make_private_folder(home, postgres.user)
-        _base_backup(postgres, postgres.url, data, "--no-sync", "--no-manifest", user=postgres.user)
+        _run_base_backup(postgres, postgres.url, data, "--no-sync", "--no-manifest", user=postgres.user)
         (data / "postgresql.conf").write_text(_SETTINGS.format(host=LOOPBACK, port=port))
         (data / "pg_hba.conf").write_text(_ACCESS)
         program = Program(
@@ -63,8 +63,8 @@ def temporary_copy(cell: Cell, postgres: PostgresServer) -> Iterator[str]:
         )
         running = RunningProgram(program, home / "log")
         try:
-            url = _at_port(postgres.url, port)
-            if not wait_until(lambda: _accepts(url, running), seconds=_START_S):
+            url = _replace_port(postgres.url, port)
+            if not wait_until(lambda: _accepts_connections(url, running), seconds=_START_S):
                 raise OperatorError(f"{program.name} did not start within {_START_S} s.")
             yield url
         finally:
@@ -75,19 +75,19 @@ def temporary_copy(cell: Cell, postgres: PostgresServer) -> Iterator[str]:
 
 def remove_temporary_copy(postgres: PostgresServer) -> None:
     """Delete the temporary copy, also that of a backup that was killed; its server then ends by itself."""
-    shutil.rmtree(_home(postgres), ignore_errors=True)
+    shutil.rmtree(_get_copy_folder(postgres), ignore_errors=True)
 
 
-def _home(postgres: PostgresServer) -> Path:
+def _get_copy_folder(postgres: PostgresServer) -> Path:
     return postgres.data.parent.with_name("postgres-copy")
 
 
-def _at_port(url: str, port: int) -> str:
+def _replace_port(url: str, port: int) -> str:
     parts = urlsplit(url)
     return urlunsplit(parts._replace(netloc=f"{parts.netloc.rpartition('@')[0]}@{LOOPBACK}:{port}"))
 
 
-def _accepts(url: str, running: RunningProgram) -> bool:
+def _accepts_connections(url: str, running: RunningProgram) -> bool:
     running.check()
     try:
         psycopg.connect(url, connect_timeout=2).close()
@@ -96,7 +96,9 @@ def _accepts(url: str, running: RunningProgram) -> bool:
     return True
 
 
-def _base_backup(postgres: PostgresServer, url: str, folder: Path, *options: str, user: str | None) -> None:
+def _run_base_backup(
+    postgres: PostgresServer, url: str, folder: Path, *options: str, user: str | None
+) -> None:
     given = {name: str(value) for name, value in conninfo_to_dict(url).items()}
     # Other users of the machine see the arguments of every process.
     password = given.pop("password", "")
@@ -114,8 +116,8 @@ def _base_backup(postgres: PostgresServer, url: str, folder: Path, *options: str
         text=True,
         check=False,
         cwd=folder.parent,
-        env=base_environment() | {"PGPASSWORD": password},
-        **as_user(user),  # type: ignore[call-overload]
+        env=get_base_environment() | {"PGPASSWORD": password},
+        **build_user_arguments(user),  # type: ignore[call-overload]
     )
     if done.returncode != 0:
         raise OperatorError(f"pg_basebackup failed: {done.stderr.strip()[-1500:]}")

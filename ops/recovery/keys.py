@@ -67,19 +67,19 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
             raise OperatorError("This file is older than the backup. Use the one that was written with it.")
 
     def has_outlived(self, manifest: Manifest) -> bool:
-        """Return whether the period key to the names in a backup was destroyed."""
+        """Return whether the period key that decrypts a backup's names has been destroyed."""
         if manifest.period is msgspec.UNSET or self.periods is None:
             return False
         return self.periods.period > manifest.period
 
 
-def department_passwords(secrets: dict[str, str]) -> dict[str, str]:
+def select_department_passwords(secrets: dict[str, str]) -> dict[str, str]:
     """Return the broker passwords among some secrets, by department code."""
     prefix = "broker:department."
     return {name.removeprefix(prefix): value for name, value in secrets.items() if name.startswith(prefix)}
 
 
-def of_cell(cell: Cell) -> Keys:
+def collect_from_cell(cell: Cell) -> Keys:
     """Return the current keys of a cell."""
     cell.secret(SEAL)
     settings = {path.stem: path.read_text(encoding="utf-8") for path in cell.departments.glob("*.env")}
@@ -207,6 +207,6 @@ def _check_keys_match_cell(keys: Keys, cell: Cell) -> None:
             f"{keys.sealing_version}. Use a later one."
         )
     known = [path.read_text(encoding="utf-8") for path in cell.departments.glob("*.env")]
-    passwords = department_passwords(keys.secrets).values()
+    passwords = select_department_passwords(keys.secrets).values()
     if keys.cell != cell.name or (known and not any(each in text for each in passwords for text in known)):
         raise OperatorError("These keys belong to another cell.")

@@ -58,19 +58,19 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     # The number of secret ballots that are in the file of ballots instead; left out if there are none.
     ballots_apart: int | msgspec.UnsetType = msgspec.UNSET
 
-    def sealed(self, secret: str) -> "Manifest":
+    def with_seal(self, secret: str) -> "Manifest":
         """Return the manifest with its seal."""
-        return msgspec.structs.replace(self, seal=self._seal(secret))
+        return msgspec.structs.replace(self, seal=self._compute_seal(secret))
 
     def is_sealed_by(self, secret: str) -> bool:
         """Return whether the seal was made with this secret."""
-        return hmac.compare_digest(self.seal, self._seal(secret))
+        return hmac.compare_digest(self.seal, self._compute_seal(secret))
 
     def encode(self) -> bytes:
         """Return the content of the manifest file."""
         return msgspec.json.format(_encoder.encode(self)) + b"\n"
 
-    def _seal(self, secret: str) -> str:
+    def _compute_seal(self, secret: str) -> str:
         rest = msgspec.structs.replace(self, seal="")
         return hmac.digest(secret.encode(), _encoder.encode(rest), sha256).hex()
 
@@ -97,7 +97,7 @@ def check_files(folder: Path, manifest: Manifest) -> None:
         path = folder / name
         if not path.resolve().is_relative_to(folder.resolve()) or not path.is_file():
             raise OperatorError(f"The backup is incomplete: {name} is missing.")
-        if digest_of(path) != said:
+        if digest_file(path) != said:
             raise OperatorError(f"The backup is damaged: {name} does not match the manifest.")
 
 
@@ -110,7 +110,7 @@ def check_machine(manifest: Manifest) -> None:
         )
 
 
-def digest_of(path: Path) -> FileDigest:
+def digest_file(path: Path) -> FileDigest:
     """Return the size and hash of a file."""
     with path.open("rb") as file:
         digest = file_digest(file, "sha256")

@@ -8,12 +8,12 @@ from ops.recovery import keys
 from ops.recovery.manifest import Manifest
 from ops.runtime import period_keys
 from ops.runtime.display import Display
-from ops.runtime.processes import environment
+from ops.runtime.processes import build_environment
 from ops.servers.servers import Servers
 
 
 def warn(found: Manifest, keys_file: Path, display: Display) -> None:
-    """Say beforehand if a backup's people would come back nameless."""
+    """Warn before a restore if the names in the backup can no longer be decrypted."""
     if keys.read(keys_file).has_outlived(found):
         display.warning(
             f"The key to the names in the backup of {found.began_at:%Y-%m-%d} was destroyed, because people "
@@ -28,7 +28,7 @@ def remove_unreadable(cell: Cell, servers: Servers, display: Display, *, mode: s
         return
     with display.stage("Checking personal data"):
         output = run_module(
-            ("services.registry.restored",), environment(cell, servers, "registry", mode=mode)
+            ("services.registry.restored",), build_environment(cell, servers, "registry", mode=mode)
         )
     if people := int(output.splitlines()[-1]):
         display.warning(

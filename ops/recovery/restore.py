@@ -14,7 +14,7 @@ from ops import cell_file, settings
 from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
-from ops.program import RunningProgram, base_environment, end_processes, run_module
+from ops.program import RunningProgram, end_processes, get_base_environment, run_module
 from ops.recovery import archive, ballot_box, ballot_file, keys, manifest, nameless
 from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
@@ -22,14 +22,14 @@ from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult, roll_forward
 from ops.runtime import period_keys
 from ops.runtime.display import Display
-from ops.runtime.processes import environment
-from ops.runtime.startup import check_restore_complete, migrate, restore_marker
+from ops.runtime.processes import build_environment
+from ops.runtime.startup import check_restore_complete, get_restore_marker, migrate
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian
-from ops.servers.databases import migrations_of
+from ops.servers.databases import get_migrations_package
 from ops.servers.postgres import PostgresServer
-from ops.servers.postgres_programs import installation_advice
-from ops.servers.servers import Servers, save_servers, saved_servers, servers_from_environment
+from ops.servers.postgres_programs import explain_installation
+from ops.servers.servers import Servers, load_saved_servers, read_servers_from_environment, save_servers
 
 # Recovery reads every file once to make it durable.
 _START_S = 1800
@@ -64,7 +64,7 @@ class Restore:
             ballots = ballot_file.read(keys_file, found)
         postgres = PostgresServer(self._cell)
         save_servers(self._cell)
-        restore_marker(self._cell).touch()
+        get_restore_marker(self._cell).touch()
         keys.install(held, self._cell)
         self._cell.update_file(name=found.cell, mode=found.mode)
         if self._is_scratch:
@@ -88,7 +88,7 @@ class Restore:
             )
         restored = self._resume(found, ballots, postgres)
         os.sync()
-        restore_marker(self._cell).unlink()
+        get_restore_marker(self._cell).unlink()
         return restored
 
     def _restore_settings(self, folder: Path, found: Manifest) -> None:
@@ -116,7 +116,7 @@ class Restore:
             capture_output=True,
             text=True,
             check=False,
-            env=base_environment(),
+            env=get_base_environment(),
         )
         if checked.returncode != 0:
             raise OperatorError(f"pg_verifybackup: {checked.stderr.strip()[-1500:]}")
@@ -145,10 +145,10 @@ class Restore:
 
     def _count_missing_files(self, servers: Servers) -> int:
         media = self._cell.media
-        return sum(any(not (media / path).is_file() for path in each) for each in files_of_uploads(servers))
+        return sum(any(not (media / path).is_file() for path in each) for each in list_upload_files(servers))
 
 
-def files_of_uploads(servers: Servers) -> list[list[str]]:
+def list_upload_files(servers: Servers) -> list[list[str]]:
     """Return the files of each upload, relative to the media folder."""
     with psycopg.connect(servers.databases.url("gateway")) as connection:
         return [[path for path in row if path] for row in connection.execute(_FILES)]
@@ -183,24 +183,24 @@ def resume_databases(
 
 
 def resend_orders(cell: Cell, servers: Servers, *, mode: str, known_until: datetime | None) -> None:
-    """Tell each department of the new epoch, and send its open orders again. Raises: OperatorError."""
+    """Notify each department of the new epoch, and send its open orders again. Raises: OperatorError."""
     told = [] if known_until is None else ["--known-until", known_until.isoformat()]
     module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
-    run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
+    run_module(module, build_environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
 
 
 def finish_external_restore(cell: Cell, display: Display) -> RollbackResult:
     """Finish a restore after the database was restored with external tools. Raises: OperatorError."""
     if Supervisor(cell).is_running():
         raise OperatorError("The cell is running. Stop it with ./qiaotou down.")
-    if "DATABASE_URL" not in servers_from_environment():
+    if "DATABASE_URL" not in read_servers_from_environment():
         raise OperatorError(
             "DATABASE_URL is not set. The cell's own database is restored with ./qiaotou restore OUT "
             "--keys FILE."
         )
     save_servers(cell)
     servers = Servers(cell)
-    restore_marker(cell).touch()
+    get_restore_marker(cell).touch()
     if not servers.databases.exist():
         raise OperatorError(
             f"The server has no database {servers.databases.name('registry')}. Restore the databases first, "
@@ -211,7 +211,7 @@ def finish_external_restore(cell: Cell, display: Display) -> RollbackResult:
             end_processes(cell.folder)
             servers.rabbitmq.empty()
     done = resume_databases(cell, servers, display, mode=cell.mode)
-    restore_marker(cell).unlink()
+    get_restore_marker(cell).unlink()
     return done
 
 
@@ -237,7 +237,7 @@ def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, K
     held = keys.read(keys_file).for_backup(found)
     held.check(found)
     _refuse_a_newer_schema(found)
-    if "DATABASE_URL" in servers_from_environment() | saved_servers(cell):
+    if "DATABASE_URL" in read_servers_from_environment() | load_saved_servers(cell):
         raise OperatorError(
             "DATABASE_URL is set in this shell or was set at the cell's last start. Restore that "
             "database with its own tools, then the media and the secrets, then run ./qiaotou restore "
@@ -252,12 +252,12 @@ def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, K
 def _provide_servers(cell: Cell, major: int) -> None:
     """Install the servers that a backup needs, where they are missing. Raises: OperatorError."""
     postgres = PostgresServer(cell, major=major)
-    broker = "AMQP_URI" not in servers_from_environment()
+    broker = "AMQP_URI" not in read_servers_from_environment()
     debian.install_missing(broker=broker, database=postgres.find_programs() is None)
     if postgres.find_programs() is None:
         raise OperatorError(
             f"The backup was made by PostgreSQL {major}, and cannot be read by PostgreSQL of another "
-            f"version. {installation_advice(major)}"
+            f"version. {explain_installation(major)}"
         )
 
 
@@ -268,7 +268,7 @@ def check_cell_is_empty(cell: Cell) -> None:
         raise OperatorError(
             "The cell is running. Add --replace to replace its data, or name another folder with --cell."
         )
-    if cell.has_data() or any(cell.media.iterdir()) or cell.generated_secrets():
+    if cell.has_data() or any(cell.media.iterdir()) or cell.read_generated_secrets():
         raise OperatorError(
             f"{cell.folder} is not empty. Name another folder with --cell, or delete its data with --replace."
         )
@@ -276,7 +276,7 @@ def check_cell_is_empty(cell: Cell) -> None:
 
 def _refuse_a_newer_schema(found: Manifest) -> None:
     for database, revision in found.schema.items():
-        if revision not in list_revisions(migrations_of(database)):
+        if revision not in list_revisions(get_migrations_package(database)):
             raise OperatorError(
                 f"The backup was made by a newer version ({found.version}), which this one cannot read: "
                 f"{database} is at revision {revision}."

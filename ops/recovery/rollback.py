@@ -45,7 +45,7 @@ UPDATE outbox SET sent_at = NULL FROM (
 ) AS missing WHERE outbox.position = missing.position
 """
 # Attempts count towards parking a message, and these were attempts with the old broker.
-_FORGET_ATTEMPTS = "DELETE FROM inbox_attempt"
+_DELETE_ATTEMPTS = "DELETE FROM inbox_attempt"
 _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 # The tables with events that are still to be processed, and the keys of their rows. Messages to departments
 # keep the old epoch, since they are delivered before the announcement of the new one.
@@ -59,7 +59,7 @@ _EPOCHS_SINCE = datetime(2000, 1, 1, tzinfo=UTC)
 _END_SESSIONS = (
     "UPDATE sessions SET revoked_at = clock_timestamp() WHERE kind = 'staff' AND revoked_at IS NULL"
 )
-_FORGET_TRANSFERS = "DELETE FROM transfers"
+_DELETE_TRANSFERS = "DELETE FROM transfers"
 _RECORD_RESTORE = "INSERT INTO restores (restored_at, known_until) VALUES (clock_timestamp(), %s)"
 _SKIP_NUMBERS = """
 INSERT INTO case_number (day, last) VALUES (%s, %s)
@@ -89,7 +89,7 @@ def roll_forward(urls: Mapping[str, str], *, known_until: datetime | None) -> Ro
         epoch, sent_again = begin_epoch(services)
         _skip_case_numbers(services["intake"])
         sessions = open_["gateway"].execute(_END_SESSIONS).rowcount
-        open_["gateway"].execute(_FORGET_TRANSFERS)
+        open_["gateway"].execute(_DELETE_TRANSFERS)
         open_["gateway"].execute(_RECORD_RESTORE, (known_until,))
     return RollbackResult(epoch, sent_again, sessions)
 
@@ -97,30 +97,32 @@ def roll_forward(urls: Mapping[str, str], *, known_until: datetime | None) -> Ro
 def begin_epoch(services: Mapping[str, psycopg.Connection]) -> tuple[int, dict[str, int]]:
     """Mark unprocessed events to be sent again in a new epoch; return it, and their number by service."""
     sent_again = {name: _mark_for_resending(name, services) for name in SERVICES}
-    epoch = next_epoch(max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
+    epoch = compute_next_epoch(
+        max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC)
+    )
     raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
     for connection in services.values():
         connection.execute(ADVANCE_EPOCHS, raised)
         for table in _KEPT:
             _set_epoch(epoch, connection, *table)
-        connection.execute(_FORGET_ATTEMPTS)
+        connection.execute(_DELETE_ATTEMPTS)
     return epoch, sent_again
 
 
-def next_epoch(last: int, *, now: datetime) -> int:
+def compute_next_epoch(last: int, *, now: datetime) -> int:
     """Return an epoch higher than that of the backup and of earlier restores of it."""
     return max(last + 1, int((now - _EPOCHS_SINCE).total_seconds()))
 
 
-def last_skipped_number(now: datetime) -> int:
-    """Return a case number of the day above all that were given out by now, also after earlier restores."""
+def compute_last_skipped_number(now: datetime) -> int:
+    """Return a case number above all that can have been issued today, even after earlier restores."""
     return int((now - first_moment(local_day(now))).total_seconds() * _NUMBERS_A_SECOND)
 
 
 def _skip_case_numbers(intake: psycopg.Connection) -> None:
-    """Keep the numbers of lost cases from meaning other cases: callers and departments still have them."""
+    """Skip the numbers that lost cases may have had, because callers and departments still use them."""
     ((now,),) = intake.execute("SELECT cell_now()").fetchall()
-    intake.execute(_SKIP_NUMBERS, (local_day(now), last_skipped_number(now)))
+    intake.execute(_SKIP_NUMBERS, (local_day(now), compute_last_skipped_number(now)))
 
 
 def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection]) -> int:

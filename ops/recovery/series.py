@@ -18,7 +18,7 @@ _UNFINISHED = re.compile(rf"\.{_NAME.pattern}\.\w+")
 _ABANDONED_AFTER = timedelta(days=1)
 
 
-def next_folder(series: Path, *, now: datetime) -> Path:
+def name_next_folder(series: Path, *, now: datetime) -> Path:
     """Return the folder for a backup that begins now, named in the district's time."""
     return series / f"{now.astimezone(SHANGHAI):%Y-%m-%d_%H%M%S}"
 
@@ -28,9 +28,11 @@ def prune(series: Path, *, keep: timedelta, seal: str, now: datetime) -> list[Pa
 
     Backups that were renamed and those of other cells stay. Raises: OperatorError.
     """
-    old = [folder for began_at, folder in _backups(series, seal)[:-_ALWAYS_KEPT] if now - began_at > keep]
+    old = [
+        folder for began_at, folder in _list_backups(series, seal)[:-_ALWAYS_KEPT] if now - began_at > keep
+    ]
     try:
-        for folder in _abandoned(series, now=now):
+        for folder in _list_abandoned(series, now=now):
             shutil.rmtree(folder)
         for folder in old:
             # Renamed first, so that what has the name of a backup is always complete.
@@ -40,10 +42,10 @@ def prune(series: Path, *, keep: timedelta, seal: str, now: datetime) -> list[Pa
     return old
 
 
-def _backups(series: Path, seal: str) -> list[tuple[datetime, Path]]:
+def _list_backups(series: Path, seal: str) -> list[tuple[datetime, Path]]:
     """Return the time and folder of each backup under a seal, the oldest first."""
     backups = []
-    for folder in _folders(series, _NAME):
+    for folder in _list_folders(series, _NAME):
         try:
             found = manifest.read(folder)
         except (OperatorError, OSError):
@@ -53,11 +55,11 @@ def _backups(series: Path, seal: str) -> list[tuple[datetime, Path]]:
     return sorted(backups)
 
 
-def _abandoned(series: Path, *, now: datetime) -> list[Path]:
+def _list_abandoned(series: Path, *, now: datetime) -> list[Path]:
     before = (now - _ABANDONED_AFTER).timestamp()
-    return [folder for folder in _folders(series, _UNFINISHED) if folder.stat().st_mtime < before]
+    return [folder for folder in _list_folders(series, _UNFINISHED) if folder.stat().st_mtime < before]
 
 
-def _folders(series: Path, name: re.Pattern[str]) -> list[Path]:
+def _list_folders(series: Path, name: re.Pattern[str]) -> list[Path]:
     named = (each for each in series.iterdir() if name.fullmatch(each.name))
     return [each for each in named if each.is_dir() and not each.is_symlink()]

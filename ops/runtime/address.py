@@ -8,7 +8,7 @@ import segno
 
 from ops.cell import Cell
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.display import Display
 
 EVERYWHERE = "0.0.0.0"  # noqa: S104 - asked for by `up --lan`
@@ -20,21 +20,21 @@ _WITHOUT_TLS = (
 
 def show(cell: Cell, display: Display, *, lan: bool) -> None:
     """Print the address to open; with `lan` also the one for phones, as a QR code."""
-    display.print(f"\n[bold]Open       {api_url(cell)}[/bold]")
+    display.print(f"\n[bold]Open       {get_api_url(cell)}[/bold]")
     if not lan:
         return
-    address = lan_address()
+    address = find_lan_address()
     if address is None:
         display.error("Phones cannot reach this machine: it has no address in a local network.")
         return
     url = f"http://{address}:{cell.ports['gateway']}"
     display.print(f"[bold]On a phone {url}[/bold]   (in the same network)")
-    for line in _qr_code(url):
+    for line in _draw_qr_code(url):
         display.print(f"           [bright_white on black]{line}[/]")
     display.print(f"           {_WITHOUT_TLS}")
 
 
-def lan_address() -> str | None:
+def find_lan_address() -> str | None:
     """Return this machine's address in a private network, None where it has none."""
     found = (
         each.address
@@ -46,7 +46,7 @@ def lan_address() -> str | None:
     return next((each for each in found if ipaddress.ip_address(each).is_private), None)
 
 
-def _qr_code(url: str) -> list[str]:
+def _draw_qr_code(url: str) -> list[str]:
     """Return a QR code of half blocks, two rows in each line."""
     rows = [bytes(row) for row in segno.make(url, error="l").matrix_iter(border=2)]
     if len(rows) % 2:

@@ -11,19 +11,19 @@ from ops.program import CELL_VARIABLE, Program, RunningProgram
 _NAME = "auto-replies"
 
 
-def marker(cell: Cell) -> Path:
+def get_marker(cell: Cell) -> Path:
     """Return the file that says since when orders are answered; it is deleted with the cell's data."""
     return cell.departments / _NAME
 
 
 def enable(cell: Cell) -> None:
     """Record that the sample cases are complete: their orders stay open, and later ones are answered."""
-    replace_private(marker(cell), datetime.now(UTC).isoformat())
+    replace_private(get_marker(cell), datetime.now(UTC).isoformat())
 
 
 def start(cell: Cell) -> None:
     """Start the program if the cell has sample cases. It ends with the cell's other processes."""
-    if not marker(cell).exists():
+    if not get_marker(cell).exists():
         return
     program = Program(
         name=_NAME,

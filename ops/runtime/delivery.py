@@ -34,14 +34,14 @@ GROUP BY channel, state, reason ORDER BY count(*) DESC, reason LIMIT 5
 """
 
 
-def delivery_variables(environ: Mapping[str, str]) -> dict[str, str]:
+def read_delivery_variables(environ: Mapping[str, str]) -> dict[str, str]:
     """Return the variables that registry is given. Raises: OperatorError if one is wrong."""
-    given = {name: environ[name] for name in VARIABLES if environ.get(name)}
-    settings_of(given)
-    return given
+    variables = {name: environ[name] for name in VARIABLES if environ.get(name)}
+    read_settings(variables)
+    return variables
 
 
-def alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
+def read_alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
     """Return the variables with which the gateway sends alerts by e-mail. Raises: OperatorError."""
     try:
         if alert_mail_settings(environ) is None:
@@ -51,7 +51,7 @@ def alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
     return {name: environ[name] for name in (ALERTS_TO, SMTP_URL, SENDER)}
 
 
-def settings_of(environ: Mapping[str, str]) -> DeliverySettings:
+def read_settings(environ: Mapping[str, str]) -> DeliverySettings:
     """Read the settings. Raises: OperatorError."""
     try:
         return read(environ)
@@ -59,13 +59,13 @@ def settings_of(environ: Mapping[str, str]) -> DeliverySettings:
         raise OperatorError(f"{error}. See docs/operator/delivery.md.") from error
 
 
-def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
+def find_problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
     """Yield delivery problems, found by contacting the provider and mail server without sending.
 
     `environ` is registry's environment and `url` its database. Raises: OperatorError if a variable is
     invalid.
     """
-    settings = settings_of(environ)
+    settings = read_settings(environ)
     names = {
         TextMessage: "the provider of text messages",
         Email: f"the mail server {settings.email.host}" if settings.email else "",
@@ -87,7 +87,7 @@ def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
             yield f"{number} {channel} {state} since yesterday: {reason}"
 
 
-def environment_of(pid: int) -> dict[str, str]:
+def read_environment(pid: int) -> dict[str, str]:
     """Return the environment that a process was started with. Raises: OperatorError."""
     try:
         return dict(psutil.Process(pid).environ())

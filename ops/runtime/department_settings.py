@@ -17,34 +17,36 @@ from ops.department_list import DepartmentList
 from ops.files import replace_private
 from ops.ports import LOOPBACK
 from ops.servers import broker_tls
-from ops.servers.servers import DEPARTMENTS_API, Servers, saved_servers
+from ops.servers.servers import DEPARTMENTS_API, Servers, load_saved_servers
 
 _TOKEN = "QIAOTOU_TOKEN"  # noqa: S105 - the name of a setting
 
 
-def api_url(cell: Cell) -> str:
+def get_api_url(cell: Cell) -> str:
     """Return the address of the cell's API."""
     return f"http://{cell.host_address or LOOPBACK}:{cell.ports['gateway']}"
 
 
-def public_api_url(cell: Cell, given: Mapping[str, str]) -> str:
-    """Return the address at which departments reach the API, under the `given` settings."""
-    return (given.get(DEPARTMENTS_API) or given.get(broker_tls.PUBLIC_URL) or api_url(cell)).rstrip("/")
+def get_public_api_url(cell: Cell, configured: Mapping[str, str]) -> str:
+    """Return the address at which departments reach the API, under the `configured` settings."""
+    return (
+        configured.get(DEPARTMENTS_API) or configured.get(broker_tls.PUBLIC_URL) or get_api_url(cell)
+    ).rstrip("/")
 
 
-def settings_path(cell: Cell, code: str) -> Path:
+def get_settings_path(cell: Cell, code: str) -> Path:
     """Return the path of a department's settings."""
     return cell.departments / f"{code}.env"
 
 
-def load_command(cell: Cell, code: str) -> str:
+def format_load_command(cell: Cell, code: str) -> str:
     """Return the shell command that loads a department's settings."""
-    return f". {shlex.quote(str(settings_path(cell, code)))}"
+    return f". {shlex.quote(str(get_settings_path(cell, code)))}"
 
 
-def settings(cell: Cell, code: str) -> dict[str, str]:
+def read_settings(cell: Cell, code: str) -> dict[str, str]:
     """Return a department's settings, empty where it has none."""
-    path = settings_path(cell, code)
+    path = get_settings_path(cell, code)
     lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
     return dict(line.removeprefix("export ").split("=", 1) for line in lines if "=" in line)
 
@@ -53,29 +55,33 @@ def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = (
     """Write the settings of every department; only those in `renewed` or without a token get a new one."""
     codes = DepartmentList(cell).codes()
     known = {
-        code: token for code in codes if code not in renewed and (token := settings(cell, code).get(_TOKEN))
+        code: token
+        for code in codes
+        if code not in renewed and (token := read_settings(cell, code).get(_TOKEN))
     }
     known |= _issue_tokens(servers, [code for code in codes if code not in known])
     # Under Compose, only the container that prepares the cell is given the addresses.
-    given = os.environ if servers.rabbitmq else saved_servers(cell) | dict(os.environ)
-    listener = broker_tls.listener_of(given | {"AMQP_URI": saved_servers(cell).get("AMQP_URI", "")})
-    broker = listener.url if listener else given.get(broker_tls.DEPARTMENTS_BROKER) or None
+    configured = os.environ if servers.rabbitmq else load_saved_servers(cell) | dict(os.environ)
+    listener = broker_tls.read_listener(
+        configured | {"AMQP_URI": load_saved_servers(cell).get("AMQP_URI", "")}
+    )
+    broker = listener.url if listener else configured.get(broker_tls.DEPARTMENTS_BROKER) or None
     authorities = {
-        "QIAOTOU_BROKER_CA": listener.authorities(cell) if listener else "",
-        "QIAOTOU_API_CA": broker_tls.district_authorities(given),
+        "QIAOTOU_BROKER_CA": listener.get_authorities(cell) if listener else "",
+        "QIAOTOU_API_CA": broker_tls.read_district_authorities(configured),
     }
     for code in codes:
         values = {
             "QIAOTOU_DEPARTMENT": code,
-            "QIAOTOU_AMQP_URI": _external_broker_url(servers.broker.url(department_user(code)), broker),
-            "QIAOTOU_API": public_api_url(cell, given),
+            "QIAOTOU_AMQP_URI": _build_external_broker_url(servers.broker.url(department_user(code)), broker),
+            "QIAOTOU_API": get_public_api_url(cell, configured),
             _TOKEN: known[code],
-        } | {name: broker_tls.as_setting(pem) for name, pem in authorities.items() if pem}
+        } | {name: broker_tls.encode_as_setting(pem) for name, pem in authorities.items() if pem}
         lines = (f"export {name}={value}\n" for name, value in values.items())
-        replace_private(settings_path(cell, code), "".join(lines))
+        replace_private(get_settings_path(cell, code), "".join(lines))
 
 
-def _external_broker_url(uri: str, address: str | None) -> str:
+def _build_external_broker_url(uri: str, address: str | None) -> str:
     """Return a broker URL with the address that departments use, such as `amqps://broker.example:5671`.
 
     It names a single node, since most client libraries read no list.
@@ -90,23 +96,23 @@ def _external_broker_url(uri: str, address: str | None) -> str:
 
 def revoke_tokens(servers: Servers, code: str) -> None:
     """Revoke every token of a department."""
-    with sessions_of(servers) as sessions:
+    with open_sessions(servers) as sessions:
         tokens.revoke(sessions, code)
 
 
 def revoke_all_sessions(servers: Servers, code: str) -> None:
     """Revoke every token of a department, and the sessions of its staff."""
-    with sessions_of(servers) as sessions:
+    with open_sessions(servers) as sessions:
         sessions.revoke_at(code)
 
 
 def _issue_tokens(servers: Servers, codes: Iterable[str]) -> dict[str, str]:
-    with sessions_of(servers) as sessions:
+    with open_sessions(servers) as sessions:
         return {code: tokens.issue(sessions, code) for code in codes}
 
 
 @contextmanager
-def sessions_of(servers: Servers) -> Iterator[SqlSessions]:
+def open_sessions(servers: Servers) -> Iterator[SqlSessions]:
     """Open the sessions of the cell's gateway."""
     database = Database(servers.databases.url("gateway"), pool_size=1)
     try:

@@ -14,7 +14,7 @@ from rich.markup import escape
 from rich.table import Table
 
 from chassis.local_time import SHANGHAI
-from ops.installation import as_typed
+from ops.installation import adapt_commands
 from ops.runtime.status import Component
 from services.registry.demo import PASSWORD
 
@@ -57,26 +57,26 @@ class Display:
 
     def print(self, text: str = "") -> None:
         """Print a line."""
-        self.console.print(as_typed(text))
+        self.console.print(adapt_commands(text))
 
     def command(self, text: str) -> None:
         """Print a command on one line, so that it can be copied."""
-        self.console.print(f"  {escape(as_typed(text))}", soft_wrap=True)
+        self.console.print(f"  {escape(adapt_commands(text))}", soft_wrap=True)
 
     def warning(self, text: str) -> None:
         """Print something that the operator should know."""
-        self.console.print(f"[yellow]![/yellow] {escape(as_typed(text))}")
+        self.console.print(f"[yellow]![/yellow] {escape(adapt_commands(text))}")
 
     def error(self, text: str) -> None:
         """Print what is wrong and what to do about it."""
-        self.console.print(f"[red]✗[/red] {escape(as_typed(text))}", soft_wrap=True)
+        self.console.print(f"[red]✗[/red] {escape(adapt_commands(text))}", soft_wrap=True)
 
-    def finding(self, verdict: str, about: str, text: str) -> None:
+    def print_finding(self, verdict: str, about: str, text: str) -> None:
         """Print the result of one check."""
         sign = _VERDICT_SIGNS.get(verdict, "[red]✗[/red]")
-        self.console.print(f"{sign} {about:<18} {escape(as_typed(text))}")
+        self.console.print(f"{sign} {about:<18} {escape(adapt_commands(text))}")
 
-    def components(self, components: Sequence[Component]) -> None:
+    def print_components(self, components: Sequence[Component]) -> None:
         """Print the state of every component."""
         table = Table(title="Qiaotou 桥头", title_justify="left", header_style="bold")
         for column in (" ", "component", "state", "address", "pid", "since"):
@@ -101,7 +101,7 @@ class Display:
             table.add_row(*row)
         self.console.print(table)
 
-    def logins(self) -> None:
+    def print_logins(self) -> None:
         """Print one login of a demo cell for each role."""
         rows = [(role, login, PASSWORD, does) for role, login, does in _LOGINS]
         self.table("One login for each role", ("role", "login", "password", "may"), rows)

@@ -15,7 +15,7 @@ from contracts.naming import EVENTS_EXCHANGE, reply_queue
 from contracts.streams import follows
 from ops.cell import SERVICES
 from ops.errors import OperatorError
-from ops.servers.broker_connection import queue_state
+from ops.servers.broker_connection import fetch_queue_state
 
 TIMEOUT_S = 30.0
 # A command that a consumer has fetched but not started is not visible, so two checks must agree. If the
@@ -67,7 +67,7 @@ def drain(*, databases: UrlSource, broker: UrlSource, within_s: float = TIMEOUT_
     Messages on the queues of departments have been delivered and do not count. Raises: OperatorError with
     what is still in flight.
     """
-    with monitored_traffic(databases, broker) as traffic:
+    with monitor_traffic(databases, broker) as traffic:
         traffic.drain(within_s=within_s)
 
 
@@ -91,7 +91,10 @@ class TrafficMonitor:
         self._channel = bus.channel()
         self._queues: list[str] = []
         if not events_only:
-            self._queues = [*(queue.name for queue in topology.queues(())), *_reply_queues(databases, bus)]
+            self._queues = [
+                *(queue.name for queue in topology.queues(())),
+                *_iter_reply_queues(databases, bus),
+            ]
         self._pause_s = pause_s
         self._drained_to = (0,) * len(databases)
 
@@ -99,10 +102,10 @@ class TrafficMonitor:
         """Wait until the cell is idle. Raises: OperatorError with what is still in flight."""
         until = time.monotonic() + within_s
         with _translate_connection_errors():
-            before = self.look()
+            before = self.inspect()
             while True:
                 time.sleep(self._pause_s)
-                found = self.look()
+                found = self.inspect()
                 if before == found and not found.under_way:
                     self._drained_to = found.positions
                     return
@@ -111,7 +114,7 @@ class TrafficMonitor:
                     raise OperatorError(f"The cell is still busy after {within_s:.0f} s: {left}.")
                 before = found
 
-    def look(self) -> TrafficState:
+    def inspect(self) -> TrafficState:
         """Check the cell for messages in flight, stopping at the first kind of traffic that is found.
 
         Senders are checked first: what they send in the meantime appears at the next check.
@@ -129,16 +132,16 @@ class TrafficMonitor:
                 found.append(f"{service} has {busy} open transactions")
             if waiting:
                 found.append(f"{waiting} events wait in {service} for an earlier one")
-        found = found or [*self._unprocessed_events()] or [*self._queued_messages()]
+        found = found or [*self._describe_unprocessed_events()] or [*self._describe_queued_messages()]
         return TrafficState(found, tuple(positions))
 
-    def _queued_messages(self) -> Iterator[str]:
+    def _describe_queued_messages(self) -> Iterator[str]:
         for queue in self._queues:
             held = kombu.Queue(queue, channel=self._channel).queue_declare(passive=True).message_count
             if held:
                 yield f"{queue} holds {held}"
 
-    def _unprocessed_events(self) -> Iterator[str]:
+    def _describe_unprocessed_events(self) -> Iterator[str]:
         events = [
             decode(bytes(row[0]))
             for connection, behind in zip(self._databases.values(), self._drained_to, strict=True)
@@ -151,7 +154,7 @@ class TrafficMonitor:
 
 
 @contextmanager
-def monitored_traffic(
+def monitor_traffic(
     databases: UrlSource,
     broker: UrlSource,
     *,
@@ -184,10 +187,10 @@ def _translate_connection_errors() -> Iterator[None]:
         ) from error
 
 
-def _reply_queues(databases: Mapping[str, psycopg.Connection], bus: BusConnection) -> Iterator[str]:
+def _iter_reply_queues(databases: Mapping[str, psycopg.Connection], bus: BusConnection) -> Iterator[str]:
     """Yield the reply queue of each department that has one."""
     for (code,) in _fetch_rows(databases["dispatch"], "SELECT code FROM department"):
-        if queue_state(bus, reply_queue(code)) is not None:
+        if fetch_queue_state(bus, reply_queue(code)) is not None:
             yield reply_queue(code)
 
 

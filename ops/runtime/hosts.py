@@ -67,7 +67,7 @@ def join(cell: Cell, shared: Path, address: str) -> None:
             f"This user finds no cell in {shared}. Run ./qiaotou hosts share on the first host, mount its "
             "folder here, and use the same user id."
         )
-    if cell.shared != shared and (cell.generated_secrets() or cell.known_mode):
+    if cell.shared != shared and (cell.read_generated_secrets() or cell.known_mode):
         raise OperatorError(f"{cell.folder} holds another cell. Name a new folder with --cell.")
     _check_stopped(cell)
     _check_own_address(address)
@@ -78,8 +78,8 @@ def join(cell: Cell, shared: Path, address: str) -> None:
         if all(each.address != address for each in known):
             number = next(n for n in count(1) if all(each.number != n for each in known))
             _write_hosts(shared, [*known, Host(number=number, address=address, port=known[0].port)])
-    joined.restore_ports({"gateway": this_host(joined).port})
-    with settings.applied(joined.folder):
+    joined.restore_ports({"gateway": find_this_host(joined).port})
+    with settings.apply_saved(joined.folder):
         save_servers(joined)
 
 
@@ -91,12 +91,12 @@ def remove(cell: Cell, address: str) -> None:
         found = [each for each in cell.hosts if each.address == address]
         if not found:
             raise OperatorError(f"There is no host {address}; ./qiaotou hosts list shows them all.")
-        this_host(cell)
+        find_this_host(cell)
         _refuse_running(found, "A running host cannot be removed")
         _write_hosts(cell.shared, [each for each in cell.hosts if each not in found])
 
 
-def this_host(cell: Cell) -> Host:
+def find_this_host(cell: Cell) -> Host:
     """Return this machine's entry in the list. Raises: OperatorError if it was removed."""
     for each in cell.hosts:
         if each.address == cell.host_address:
@@ -114,7 +114,9 @@ def register_start(cell: Cell) -> None:
     if not all(os.environ.get(name) for name in _SERVERS):
         raise OperatorError("Hosts need DATABASE_URL and AMQP_URI. Save both with ./qiaotou settings set.")
     with cell.locked("hosts"):
-        own = msgspec.structs.replace(this_host(cell), port=cell.ports["gateway"], version=read_version())
+        own = msgspec.structs.replace(
+            find_this_host(cell), port=cell.ports["gateway"], version=read_version()
+        )
         others = [each for each in cell.hosts if each.number != own.number]
         _refuse_running(
             (each for each in others if each.version != own.version),
@@ -146,7 +148,7 @@ def _check_stopped(cell: Cell) -> None:
 def _check_can_share(cell: Cell, shared: Path) -> None:
     if cell.host_address is not None:
         raise OperatorError(f"The cell already shares {cell.shared}. Add hosts with ./qiaotou hosts join.")
-    if not settings.saved(cell).keys() >= set(_SERVERS):
+    if not settings.load_saved(cell).keys() >= set(_SERVERS):
         raise OperatorError(
             "This cell runs its own PostgreSQL or RabbitMQ, which would be lost with this host. It needs "
             "DATABASE_URL and AMQP_URI: see docs/operator/two-hosts.md."
@@ -154,7 +156,7 @@ def _check_can_share(cell: Cell, shared: Path) -> None:
     if cell.known_mode is None:
         raise OperatorError("The cell is not prepared yet. Run ./qiaotou init first.")
     _check_stopped(cell)
-    content = {each.name for each in _entries(shared)}
+    content = {each.name for each in _list_entries(shared)}
     is_interrupted = content <= set(_SHARED_FILES) and cell_file.read(shared) == cell.file
     is_inside = any(shared.is_relative_to(each.resolve()) for each in (cell.folder, cell.media))
     if is_inside or (content and not is_interrupted):
@@ -183,7 +185,7 @@ def _link(cell: Cell, shared: Path, address: str) -> None:
     _sync(cell.folder)
 
 
-def _entries(folder: Path) -> list[Path]:
+def _list_entries(folder: Path) -> list[Path]:
     """Return a folder's content, without what belongs to the file system at a mount point."""
     return [each for each in folder.iterdir() if each.name != "lost+found"]
 
@@ -193,7 +195,7 @@ def _copy(source: Path, target: Path) -> None:
     if source.is_dir():
         shutil.rmtree(target, ignore_errors=True)
         target.mkdir(mode=0o700)
-        for each in _entries(source):
+        for each in _list_entries(source):
             _copy(each, target / each.name)
     else:
         shutil.copy2(source, target)
@@ -205,7 +207,7 @@ def _delete(path: Path) -> None:
     if not path.is_dir():
         path.unlink()
         return
-    for each in _entries(path):
+    for each in _list_entries(path):
         if each.is_dir() and not each.is_symlink():
             shutil.rmtree(each)
         else:

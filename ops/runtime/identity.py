@@ -12,14 +12,14 @@ from gateway.settings import GatewaySettings
 from ops.errors import OperatorError
 
 
-def provider_variables(environ: Mapping[str, str], *, mode: str) -> dict[str, str]:
+def read_provider_variables(environ: Mapping[str, str], *, mode: str) -> dict[str, str]:
     """Return the variables of the provider. Raises: OperatorError if one is missing or invalid."""
     given = {name: environ[name] for name in VARIABLES if environ.get(name)}
-    provider_of(given | {"QIAOTOU_MODE": mode})
+    read_provider(given | {"QIAOTOU_MODE": mode})
     return given
 
 
-def provider_of(environ: Mapping[str, str]) -> ProviderSettings | None:
+def read_provider(environ: Mapping[str, str]) -> ProviderSettings | None:
     """Return the provider that a gateway with this environment uses, if any. Raises: OperatorError."""
     try:
         return provider_settings(GatewaySettings.from_env(environ))

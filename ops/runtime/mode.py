@@ -12,7 +12,7 @@ PRODUCTION, DEMO = "production", "demo"
 _PRODUCTION_MARKER = DEFAULT_FOLDER.with_suffix(".production")
 
 
-def requested_mode(option: str | None = None) -> str | None:
+def read_requested_mode(option: str | None = None) -> str | None:
     """Return the mode that `--mode` or the environment asks for, None if neither does.
 
     Raises: OperatorError if the mode is unknown, or if the option and the environment disagree.

@@ -22,7 +22,7 @@ def apply_prometheus_choice(cell: Cell, display: Display, *, wanted: bool | None
     """
     if wanted is None and os.environ.get("QIAOTOU_PROMETHEUS", "").lower() in _OFF:
         wanted = False
-    if wanted is None and (cell.mode == "test" or prometheus.external_variables()):
+    if wanted is None and (cell.mode == "test" or prometheus.read_external_variables()):
         return
     if wanted is False:
         with cell.locked("cell"):
@@ -45,7 +45,7 @@ def _start(cell: Cell) -> None:
     with cell.locked("cell"):
         if not supervisor.is_running():
             return
-        supervisor.add(prometheus.program(cell, Servers(cell)))
+        supervisor.add(prometheus.prepare_program(cell, Servers(cell)))
         supervisor.launch([prometheus.NAME])
     if not wait_until(lambda: is_listening(cell.ports[prometheus.NAME]), seconds=_START_S):
         raise OperatorError(f"Prometheus does not start; see {cell.logs / prometheus.NAME}.log.")

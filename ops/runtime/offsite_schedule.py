@@ -18,27 +18,27 @@ EVERY = timedelta(minutes=15)
 # Between the end of an attempt and the next, so that slow or failing backups leave the machine some rest.
 _REST_S = 240
 # A backup that hangs must not stop all later ones. The next one uses what it has sent.
-_LONGEST_S = 6 * 3600
+_MAX_RUN_S = 6 * 3600
 _PAUSE_S = 5
 
 
-def target_file(cell: Cell) -> Path:
+def get_target_file(cell: Cell) -> Path:
     """Return the file that says where backups go; it exists once they are set up."""
     return cell.folder / "offsite.json"
 
 
-def record(cell: Cell) -> Path:
+def get_record_file(cell: Cell) -> Path:
     """Return the file with the time of the last off-site backup."""
     return cell.backup_record.with_name(backup_records.OFFSITE)
 
 
 def is_older(path: Path, age: timedelta, *, now: datetime) -> bool:
-    """Return whether a recorded time is that old, unknown, or in the future after a wrong clock."""
+    """Return whether the time in a file is older than `age`, missing, or in the future."""
     at = backup_records.read(path)
     return at is None or not at <= now < at + age
 
 
-def program(cell: Cell) -> Program:
+def build_program(cell: Cell) -> Program:
     """Return the program, which every cell has, and which is started once backups are set up."""
     return Program(
         name=NAME,
@@ -53,7 +53,7 @@ def run(cell: Cell) -> None:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with suppress(KeyboardInterrupt):
         while True:
-            if is_older(record(cell), EVERY, now=datetime.now(UTC)):
+            if is_older(get_record_file(cell), EVERY, now=datetime.now(UTC)):
                 _back_up(cell)
                 time.sleep(_REST_S)
             time.sleep(_PAUSE_S)
@@ -66,7 +66,7 @@ def _back_up(cell: Cell) -> None:
     command = [sys.executable, "-W", "ignore", "-m", "ops", NAME, "backup", "--cell", str(cell.folder)]
     with subprocess.Popen(command) as backup, suppress(subprocess.TimeoutExpired):
         try:
-            backup.wait(_LONGEST_S)
+            backup.wait(_MAX_RUN_S)
         finally:
             backup.terminate()
             backup.wait()

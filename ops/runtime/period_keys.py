@@ -11,14 +11,14 @@ from ops.cell import Cell, LostSecretsError
 _VARIABLE = "QIAOTOU_PERIOD_KEYS"
 
 
-def path_of(cell: Cell) -> Path:
+def get_path(cell: Cell) -> Path:
     """Return the path of the key file; in containers an environment variable sets it."""
     return Path(os.environ.get(_VARIABLE) or cell.shared / "period-keys.json")
 
 
 def ensure_file(cell: Cell) -> Path:
     """Return the key file's path, creating it on first use. Raises: LostSecretsError if it was lost."""
-    path, was_made = path_of(cell), cell.shared / "period-keys-made"
+    path, was_made = get_path(cell), cell.shared / "period-keys-made"
     with cell.locked("period-keys"):
         if not path.exists():
             if was_made.exists():
@@ -33,7 +33,7 @@ def ensure_file(cell: Cell) -> Path:
 
 def read_if_exists(cell: Cell) -> KeyFile | None:
     """Return the content of the file, None if there is none yet."""
-    path = path_of(cell)
+    path = get_path(cell)
     return read(path) if path.exists() else None
 
 
@@ -46,11 +46,11 @@ def restore_from(cell: Cell, copy: KeyFile | None) -> None:
         copy = msgspec.structs.replace(
             copy, deleted=copy.deleted | known.deleted, erased=copy.erased | known.erased
         )
-    replace(path_of(cell), copy)
+    replace(get_path(cell), copy)
 
 
 def allow_earlier_periods(cell: Cell) -> None:
     """Make lookups try earlier periods too, since a restored database may use their keys."""
     known = read_if_exists(cell)
     if known is not None:
-        replace(path_of(cell), msgspec.structs.replace(known, settled=0))
+        replace(get_path(cell), msgspec.structs.replace(known, settled=0))

@@ -10,13 +10,13 @@ from pathlib import Path
 from deploy.prometheus import targets
 from ops.cell import HOSTS, REPOSITORY, SERVICES, Cell
 from ops.ports import LOOPBACK
-from ops.process_counts import GATEWAY, kind_of
+from ops.process_counts import GATEWAY, get_kind
 from ops.program import CELL_VARIABLE, Program
 from ops.runtime import hosts, period_keys
-from ops.runtime.delivery import alert_variables, delivery_variables
-from ops.runtime.identity import provider_variables
+from ops.runtime.delivery import read_alert_variables, read_delivery_variables
+from ops.runtime.identity import read_provider_variables
 from ops.servers import prometheus
-from ops.servers.broker_tls import certificate_path
+from ops.servers.broker_tls import get_certificate_path
 from ops.servers.composed import is_composed
 from ops.servers.servers import Servers
 from ops.settings import PASSED_ON
@@ -38,7 +38,7 @@ _KEEPING = "registry"
 _PASSED_ON = (*PASSED_ON, "QIAOTOU_DUE_POLL_S")
 
 
-def _direct_url(_process: str, url: str) -> str:
+def _keep_url(_process: str, url: str) -> str:
     """Return a server's URL unchanged: the default wiring, without a proxy."""
     return url
 
@@ -50,7 +50,7 @@ class Wiring:
     Fault tests use it to put proxies between them, and to add handlers that fail.
     """
 
-    url_through: Callable[[str, str], str] = _direct_url
+    url_through: Callable[[str, str], str] = _keep_url
     modules: Mapping[str, str] = field(default_factory=dict)
     # The address on which the gateway listens.
     host: str = LOOPBACK
@@ -61,23 +61,29 @@ class Wiring:
 DIRECT = Wiring()
 
 
-def applications(cell: Cell, servers: Servers, *, mode: str, wiring: Wiring = DIRECT) -> list[Program]:
+def build_applications(cell: Cell, servers: Servers, *, mode: str, wiring: Wiring = DIRECT) -> list[Program]:
     """Return the programs of the services, the relay, live changes and the gateways."""
-    services = [_service_program(cell, servers, name, mode, wiring) for name in cell.named(SERVICES)]
-    gateways = [_gateway_program(cell, servers, name, mode, wiring) for name in cell.named([GATEWAY])]
+    services = [
+        _build_service_program(cell, servers, name, mode, wiring)
+        for name in cell.list_process_names(SERVICES)
+    ]
+    gateways = [
+        _build_gateway_program(cell, servers, name, mode, wiring)
+        for name in cell.list_process_names([GATEWAY])
+    ]
     return [
         *services,
-        _relay_program(cell, servers, mode, wiring),
-        _live_program(cell, servers, mode, wiring),
+        _build_relay_program(cell, servers, mode, wiring),
+        _build_live_program(cell, servers, mode, wiring),
         *gateways,
     ]
 
 
-def environment(
+def build_environment(
     cell: Cell, servers: Servers, name: str, *, mode: str, wiring: Wiring = DIRECT
 ) -> dict[str, str]:
     """Return the environment of a process. The relay has access to every outbox, but has no database."""
-    process = kind_of(name)
+    process = get_kind(name)
     variables = {
         CELL_VARIABLE: str(cell.folder),
         # Libraries write files to the home directory, e.g. gunicorn its control socket.
@@ -88,20 +94,20 @@ def environment(
         "QIAOTOU_MODE": mode,
     } | {variable: os.environ[variable] for variable in _PASSED_ON if os.environ.get(variable)}
     if cell.host_address:
-        variables["QIAOTOU_HOST_NUMBER"] = str(hosts.this_host(cell).number)
+        variables["QIAOTOU_HOST_NUMBER"] = str(hosts.find_this_host(cell).number)
         variables["QIAOTOU_HOSTS_FILE"] = str(cell.shared / HOSTS)
-    alike = cell.named([process])
+    alike = cell.list_process_names([process])
     if len(alike) > 1:
         variables |= {"QIAOTOU_PROCESS": str(alike.index(name)), "QIAOTOU_PROCESSES": str(len(alike))}
     if process in _SIGNING:
-        variables["QIAOTOU_SIGNING_KEY"] = signing_key(cell)
+        variables["QIAOTOU_SIGNING_KEY"] = derive_signing_key(cell)
     if process == _KEEPING:
-        variables |= delivery_variables(os.environ) | keys_for_persons(cell)
+        variables |= read_delivery_variables(os.environ) | build_person_key_variables(cell)
         variables["QIAOTOU_CODES_FILE"] = str(cell.run / "codes.jsonl")
     if process == _SENDING:
         urls = {
             service: wiring.url_through(process, url)
-            for service, url in servers.databases.relay_urls().items()
+            for service, url in servers.databases.get_relay_urls().items()
         }
         joined = ",".join(f"{service}={url}" for service, url in urls.items())
         return variables | {"QIAOTOU_DATABASES": joined, "QIAOTOU_LOGS": str(cell.logs)}
@@ -110,21 +116,21 @@ def environment(
     return variables | {"QIAOTOU_DATABASE_URL": wiring.url_through(process, servers.databases.url(process))}
 
 
-def signing_key(cell: Cell) -> str:
+def derive_signing_key(cell: Cell) -> str:
     """Return the seed (hex) of the key that signs publications."""
     return _derive_key(cell, "signing key")
 
 
-def keys_for_persons(cell: Cell) -> dict[str, str]:
+def build_person_key_variables(cell: Cell) -> dict[str, str]:
     """Return the variables with the keys for personal data."""
     return {
-        "QIAOTOU_SEALING_KEYS": sealing_keys(cell),
+        "QIAOTOU_SEALING_KEYS": format_sealing_keys(cell),
         "QIAOTOU_INDEX_KEY": _derive_key(cell, "index key"),
         "QIAOTOU_PERIOD_KEYS": str(period_keys.ensure_file(cell)),
     }
 
 
-def sealing_keys(cell: Cell) -> str:
+def format_sealing_keys(cell: Cell) -> str:
     """Return every key for personal data of the cell, as `1:<hex>,2:<hex>`."""
     versions = range(1, cell.sealing_version + 1)
     return ",".join(f"{version}:{_derive_key(cell, f'sealing key {version}')}" for version in versions)
@@ -134,55 +140,57 @@ def _derive_key(cell: Cell, name: str) -> str:
     return hashlib.sha256(cell.secret(name).encode()).hexdigest()
 
 
-def _service_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
-    service = kind_of(name)
+def _build_service_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
+    service = get_kind(name)
     module = (wiring.modules.get(service, "chassis.run"), _CLASSES[service])
-    return _python_module_program(name, module, environment(cell, servers, name, mode=mode, wiring=wiring))
+    return _build_python_program(
+        name, module, build_environment(cell, servers, name, mode=mode, wiring=wiring)
+    )
 
 
-def _relay_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
-    variables = environment(cell, servers, _SENDING, mode=mode, wiring=wiring)
+def _build_relay_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
+    variables = build_environment(cell, servers, _SENDING, mode=mode, wiring=wiring)
     if wiring.processes is not None:
         counts = cell.process_counts
         most = max(counts.get(service, 1) for service in SERVICES)
         variables["QIAOTOU_PROCESSES"] = str(max(wiring.processes, most))
-    return _python_module_program(_SENDING, ("chassis.relay",), variables)
+    return _build_python_program(_SENDING, ("chassis.relay",), variables)
 
 
-def _live_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
-    variables = environment(cell, servers, "live", mode=mode, wiring=wiring)
-    return _python_module_program(
+def _build_live_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
+    variables = build_environment(cell, servers, "live", mode=mode, wiring=wiring)
+    return _build_python_program(
         "live", ("gateway.live",), variables | {"QIAOTOU_LIVE_SOCKET": str(cell.live_socket)}
     )
 
 
-def _gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
-    return _python_module_program(
+def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
+    return _build_python_program(
         name,
         ("gunicorn", "--no-control-socket", "--config", "gateway/gunicorn_conf.py", "gateway.wsgi:app"),
-        environment(cell, servers, name, mode=mode, wiring=wiring)
-        | provider_variables(os.environ, mode=mode)
-        | prometheus.external_variables()
+        build_environment(cell, servers, name, mode=mode, wiring=wiring)
+        | read_provider_variables(os.environ, mode=mode)
+        | prometheus.read_external_variables()
         # One gateway tells people of alerts, or they would be told several times.
-        | (alert_variables(os.environ) if name == GATEWAY else {})
+        | (read_alert_variables(os.environ) if name == GATEWAY else {})
         | {
             "QIAOTOU_HTTP_BIND": f"{cell.host_address or wiring.host}:{cell.ports['gateway']}",
             "QIAOTOU_MEDIA_DIR": str(cell.media),
             "QIAOTOU_METRICS_DIR": str(cell.run),
             "QIAOTOU_FILE_KEY": cell.secret("file links"),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
-            "QIAOTOU_OBSERVED": format_scrape_targets(_metrics_addresses(cell, servers)),
-            "QIAOTOU_OWN_PROMETHEUS": prometheus.address(cell),
+            "QIAOTOU_OBSERVED": format_scrape_targets(_list_metrics_addresses(cell, servers)),
+            "QIAOTOU_OWN_PROMETHEUS": prometheus.get_url(cell),
             "QIAOTOU_SAMPLES_JOURNAL": str(cell.samples_journal),
             "QIAOTOU_ALERTS_RECORD": str(cell.run / "alerts-told.json"),
-            "QIAOTOU_BROKER_CERTIFICATE": str(certificate_path(cell)) if servers.rabbitmq else "",
+            "QIAOTOU_BROKER_CERTIFICATE": str(get_certificate_path(cell)) if servers.rabbitmq else "",
             # Others back up a database server that the cell does not manage.
             "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if servers.postgres or is_composed() else "",
         },
     )
 
 
-def _metrics_addresses(cell: Cell, servers: Servers) -> dict[str, str]:
+def _list_metrics_addresses(cell: Cell, servers: Servers) -> dict[str, str]:
     """Return the metrics address of each process, except that of an external broker."""
     known = targets.addresses(cell.ports)
     return known if servers.rabbitmq else {name: known[name] for name in cell.processes}
@@ -193,6 +201,6 @@ def format_scrape_targets(addresses: Mapping[str, str]) -> str:
     return ",".join(f"{process}={address}" for process, address in addresses.items())
 
 
-def _python_module_program(name: str, module: tuple[str, ...], variables: dict[str, str]) -> Program:
+def _build_python_program(name: str, module: tuple[str, ...], variables: dict[str, str]) -> Program:
     command = (sys.executable, "-W", "ignore::DeprecationWarning", "-m", *module)
     return Program(name=name, command=command, environment=variables, directory=Path(REPOSITORY))

@@ -17,10 +17,10 @@ _WELL_KNOWN = frozenset(
 )
 
 
-def check_passwords(given: Mapping[str, str]) -> None:
+def check_passwords(urls: Mapping[str, str]) -> None:
     """Refuse well-known passwords in server URLs, given by variable name. Raises: OperatorError."""
-    urls = [(variable, url) for variable, value in given.items() for url in split_node_urls(value)]
-    for variable, url in urls:
+    nodes = [(variable, url) for variable, value in urls.items() for url in split_node_urls(value)]
+    for variable, url in nodes:
         parts = urlsplit(url)
         # Without a login, RabbitMQ's clients use guest.
         password = unquote(parts.password or ("guest" if variable == "AMQP_URI" else ""))
@@ -33,7 +33,7 @@ def check_passwords(given: Mapping[str, str]) -> None:
 
 def check_public_port(cell: Cell) -> None:
     """Check that the port to which the proxy forwards is free. Raises: OperatorError."""
-    if "gateway" in cell.taken_ports():
+    if "gateway" in cell.list_taken_ports():
         port = cell.ports["gateway"]
         raise OperatorError(
             f"Another program uses port {port}, at which people reach this cell. Find it with "
@@ -43,7 +43,7 @@ def check_public_port(cell: Cell) -> None:
 
 def check_administrator(servers: Servers) -> None:
     """Check that the cell has an administrator. Raises: OperatorError."""
-    with registry_database(servers) as database:
+    with open_registry_database(servers) as database:
         if not has_administrator(database):
             raise OperatorError(
                 "This production cell has no administrator yet. Create the first one with ./qiaotou init."
@@ -51,7 +51,7 @@ def check_administrator(servers: Servers) -> None:
 
 
 @contextmanager
-def registry_database(servers: Servers) -> Iterator[Database]:
+def open_registry_database(servers: Servers) -> Iterator[Database]:
     """Yield registry's database, which holds the accounts."""
     database = Database(servers.databases.url("registry"), source="registry", pool_size=1)
     try:

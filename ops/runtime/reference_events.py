@@ -27,17 +27,17 @@ def wait_for_reference_data(databases: Databases, *, seconds: float) -> None:
     Raises: OperatorError after `seconds` without progress.
     """
     urls = {service: databases.url(service) for service in SERVICES}
-    before, until = missing(urls), time.monotonic() + seconds
+    before, until = count_missing(urls), time.monotonic() + seconds
     while any(before.values()):
         time.sleep(_PAUSE_S)
-        if (behind := missing(urls)) != before:
+        if (behind := count_missing(urls)) != before:
             before, until = behind, time.monotonic() + seconds
         elif time.monotonic() > until:
             late = ", ".join(f"{service} misses {number}" for service, number in behind.items() if number)
             raise OperatorError(f"Reference data have not reached every service yet: {late}. Try again.")
 
 
-def missing(urls: Mapping[str, str]) -> dict[str, int]:
+def count_missing(urls: Mapping[str, str]) -> dict[str, int]:
     """Return, for each service, how many of registry's events it has neither applied nor parked."""
     with psycopg.connect(urls[SOURCE]) as connection:
         emitted = [row[0] for row in connection.execute(_SENT)]

@@ -14,7 +14,14 @@ from ops.runtime import hosts, offsite_schedule, production
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION, record_mode
-from ops.runtime.processes import DIRECT, SERVER_PROGRAMS, STOP_STAGES, Wiring, applications, environment
+from ops.runtime.processes import (
+    DIRECT,
+    SERVER_PROGRAMS,
+    STOP_STAGES,
+    Wiring,
+    build_applications,
+    build_environment,
+)
 from ops.runtime.reference_events import wait_for_reference_data
 from ops.runtime.startup_timeout import StartupTimeout
 from ops.runtime.status import is_healthy
@@ -22,7 +29,7 @@ from ops.runtime.supervision import Supervisor
 from ops.servers import broker_tls, debian
 from ops.servers.department_queues import retire_shared_replies
 from ops.servers.postgres import PostgresServer
-from ops.servers.servers import Servers, save_servers, servers_from_environment
+from ops.servers.servers import Servers, read_servers_from_environment, save_servers
 
 REFERENCE_S = 60
 _PAUSE_S = 0.2
@@ -53,16 +60,16 @@ class Startup:
         """Start every process. Raises: OperatorError; the processes started so far keep running."""
         check_restore_complete(self._cell)
         if self._mode == PRODUCTION:
-            production.check_passwords(servers_from_environment())
+            production.check_passwords(read_servers_from_environment())
         self._clean_up()
         record_mode(self._cell, self._mode)
         hosts.register_start(self._cell)
-        given = save_servers(self._cell)
-        install_packages(self._cell, self._display, given)
+        configured = save_servers(self._cell)
+        install_packages(self._cell, self._display, configured)
         servers = Servers(self._cell)
         with self._display.stage("Configuring servers"):
-            ours = applications(self._cell, servers, mode=self._mode, wiring=self._wiring)
-            programs = [*servers.programs(), *ours, offsite_schedule.program(self._cell)]
+            ours = build_applications(self._cell, servers, mode=self._mode, wiring=self._wiring)
+            programs = [*servers.programs(), *ours, offsite_schedule.build_program(self._cell)]
             self._supervisor.start(programs)
             self._supervisor.launch([program.name for program in programs if program.name in SERVER_PROGRAMS])
         self._start_databases(servers)
@@ -70,7 +77,7 @@ class Startup:
         self._start_processes()
         with self._display.stage("Sending reference data to every service"):
             wait_for_reference_data(servers.databases, seconds=REFERENCE_S)
-        if offsite_schedule.target_file(self._cell).exists():
+        if offsite_schedule.get_target_file(self._cell).exists():
             self._supervisor.launch([offsite_schedule.NAME])
 
     def _clean_up(self) -> None:
@@ -79,7 +86,7 @@ class Startup:
             self._display.warning(f"Ended {len(left)} processes that had survived a crash.")
         if self._mode == PRODUCTION:
             production.check_public_port(self._cell)
-        if listener := broker_tls.listener_of(os.environ):
+        if listener := broker_tls.read_listener(os.environ):
             listener.check_port()
         if taken := self._cell.replace_taken_ports():
             self._display.warning(f"Chose new ports for {', '.join(taken)}: other programs use the old ones.")
@@ -87,7 +94,7 @@ class Startup:
     def _start_databases(self, servers: Servers) -> None:
         with self._display.stage("Starting PostgreSQL"):
             if servers.postgres is not None:
-                servers.postgres.wait(self._starting("postgres"))
+                servers.postgres.wait(self._make_startup_check("postgres"))
         self.prepare_databases(servers)
         write_settings(self._cell, servers)
 
@@ -105,13 +112,13 @@ class Startup:
     def wait_for_broker(self, servers: Servers) -> None:
         """Wait until a broker that was launched is ready. Raises: OperatorError."""
         with self._display.stage("Starting RabbitMQ"):
-            servers.broker.wait(self._starting("rabbitmq") if servers.rabbitmq else _keep_waiting)
+            servers.broker.wait(self._make_startup_check("rabbitmq") if servers.rabbitmq else _keep_waiting)
             servers.broker.check_departments()
             retire_shared_replies(servers.broker.url("operator"))
 
     def _start_processes(self) -> None:
         """Start all at once: the gateway takes longest, and alone it would use only one core."""
-        names = self._cell.named((*SERVICES, "relay", "live", "gateway"))
+        names = self._cell.list_process_names((*SERVICES, "relay", "live", "gateway"))
         with self._display.stage("Starting services, relay and gateway"):
             self._supervisor.launch(names)
             self._wait_until_healthy(names)
@@ -122,7 +129,7 @@ class Startup:
             self._check_starting(failing, timeout)
             time.sleep(_PAUSE_S)
 
-    def _starting(self, name: str) -> Callable[[], None]:
+    def _make_startup_check(self, name: str) -> Callable[[], None]:
         """Return a function that raises OperatorError once a server has ended or hangs."""
         timeout = StartupTimeout(self._supervisor, self._display)
         return lambda: self._check_starting([name], timeout)
@@ -136,11 +143,11 @@ class Startup:
         known = self._supervisor.processes()
         for name in names:
             if name not in known or known[name].statename in ("BACKOFF", "FATAL", "EXITED"):
-                raise OperatorError(f"{name} exits again and again.\n{self._log_tail(name)}")
+                raise OperatorError(f"{name} exits again and again.\n{self._read_log_tail(name)}")
         if timeout.is_over(names):
-            raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_tail(names[0])}")
+            raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._read_log_tail(names[0])}")
 
-    def _log_tail(self, name: str) -> str:
+    def _read_log_tail(self, name: str) -> str:
         path = self._cell.logs / f"{name}.log"
         lines = path.read_text(errors="replace").splitlines()[-25:] if path.exists() else []
         return "\n".join([*lines, f"(from {path})"])
@@ -150,28 +157,28 @@ def _keep_waiting() -> None:
     """Do nothing: the startup check for an external server, whose process cannot be inspected."""
 
 
-def install_packages(cell: Cell, display: Display, given: Mapping[str, str]) -> None:
-    """Install missing Debian packages, but no servers of which `given` names others.
+def install_packages(cell: Cell, display: Display, configured: Mapping[str, str]) -> None:
+    """Install missing Debian packages, but no servers of which `configured` names others.
 
     Raises: OperatorError if a required one cannot be installed.
     """
-    broker = "AMQP_URI" not in given
-    database = "DATABASE_URL" not in given and PostgresServer(cell).find_programs() is None
-    if debian.missing(broker=broker, database=database):
+    broker = "AMQP_URI" not in configured
+    database = "DATABASE_URL" not in configured and PostgresServer(cell).find_programs() is None
+    if debian.find_missing(broker=broker, database=database):
         with display.stage("Installing Debian packages"):
             debian.install_missing(broker=broker, database=database)
 
 
 def install_optional_packages(display: Display) -> None:
     """Install what videos and recordings need, or say how to. A running cell uses it at once."""
-    if debian.missing_optional():
+    if debian.find_missing_optional():
         with display.stage("Installing ffmpeg for videos and voice reports"):
             absent = debian.install_optional()
         for advice in absent.values():
             display.warning(advice)
 
 
-def data_folders(cell: Cell) -> list[Path]:
+def list_data_folders(cell: Cell) -> list[Path]:
     """Return the folders that `delete_data` deletes; some may not exist, one may be a link."""
     return [cell.folder / name for name in _DATA]
 
@@ -181,7 +188,7 @@ def delete_data(cell: Cell, *, keep_graphs: bool = False) -> None:
     if cell.host_address:
         raise OperatorError(f"Other hosts may use the data in {cell.shared}. Name a new folder with --cell.")
     Supervisor(cell).shut_down(STOP_STAGES)
-    for path in data_folders(cell):
+    for path in list_data_folders(cell):
         if keep_graphs and path.name == "prometheus":
             continue
         if path.is_symlink():
@@ -193,14 +200,14 @@ def delete_data(cell: Cell, *, keep_graphs: bool = False) -> None:
     cell.present_journal.unlink(missing_ok=True)
 
 
-def restore_marker(cell: Cell) -> Path:
+def get_restore_marker(cell: Cell) -> Path:
     """Return the file that exists while a backup is being restored."""
     return cell.shared / "restoring"
 
 
 def check_restore_complete(cell: Cell) -> None:
     """Refuse to start after an interrupted restore, as events may be missing. Raises: OperatorError."""
-    if restore_marker(cell).exists():
+    if get_restore_marker(cell).exists():
         raise OperatorError(
             "A restore into this cell was interrupted. Repeat it with --replace: ./qiaotou restore OUT "
             "--keys FILE --replace; if DATABASE_URL was restored, ./qiaotou restore --after-database."
@@ -217,4 +224,4 @@ def seed(cell: Cell, servers: Servers, *, mode: str) -> None:
     """Load the reference data into the registry, with the cell's own departments. Raises: OperatorError."""
     loader = "services.registry.seed" if mode == PRODUCTION else "demo.district.seed"
     module = (loader, "--amendments", str(DepartmentList(cell).path))
-    run_module(module, environment(cell, servers, "registry", mode=mode), log=cell.logs / "seed.log")
+    run_module(module, build_environment(cell, servers, "registry", mode=mode), log=cell.logs / "seed.log")

@@ -10,9 +10,9 @@ import psutil
 from ops.runtime.display import Display
 from ops.runtime.supervision import Supervisor
 
-LONGEST_S = 1800
+MAX_STARTUP_S = 1800
 # A program that hangs, or waits for something in vain, computes for less than this.
-_IDLE_S, _LEAST_EFFORT_S = 60, 2.0
+_IDLE_S, _MIN_EFFORT_S = 60, 2.0
 _TOLD_EVERY_S = 30
 _PAUSE_S = 1.0
 
@@ -33,21 +33,21 @@ class StartupTimeout:
         if now - self._seen < _PAUSE_S:
             return False
         self._seen = now
-        effort_s = self._effort_of(names)
-        if abs(effort_s - self._effort_s) > _LEAST_EFFORT_S:
+        effort_s = self._sum_effort_s(names)
+        if abs(effort_s - self._effort_s) > _MIN_EFFORT_S:
             self._effort_s, self._active = effort_s, now
         if now - self._began > self._told * _TOLD_EVERY_S:
             self._told += 1
             self._display.warning(f"Still starting after {now - self._began:.0f} s: {', '.join(names)}.")
-        return now - self._active > _IDLE_S or now - self._began > LONGEST_S
+        return now - self._active > _IDLE_S or now - self._began > MAX_STARTUP_S
 
-    def _effort_of(self, names: Iterable[str]) -> float:
+    def _sum_effort_s(self, names: Iterable[str]) -> float:
         """Return the seconds that these programs have spent on a CPU or waiting for one."""
         known = self._supervisor.processes()
-        return sum(effort_s(known[name].pid) for name in names if name in known)
+        return sum(measure_effort_s(known[name].pid) for name in names if name in known)
 
 
-def effort_s(pid: int) -> float:
+def measure_effort_s(pid: int) -> float:
     """Return the seconds that a process and its children have spent on a CPU or waiting for one."""
     try:
         process = psutil.Process(pid)
@@ -56,10 +56,10 @@ def effort_s(pid: int) -> float:
     except psutil.Error:
         return 0.0
     used_s = float(sum(each.user + each.system for each in computed))
-    return used_s + sum(_run_queue_s(each.pid) for each in members)
+    return used_s + sum(_read_run_queue_s(each.pid) for each in members)
 
 
-def _run_queue_s(pid: int) -> float:
+def _read_run_queue_s(pid: int) -> float:
     """Return the seconds that a process's threads have waited for a CPU, according to schedstat."""
     waited_ns = 0
     for each in Path(f"/proc/{pid}/task").glob("*/schedstat"):

@@ -14,8 +14,8 @@ from chassis.bus.nodes import split_node_urls
 from ops.cell import Cell
 from ops.failures import describe
 from ops.ports import LOOPBACK, is_listening
-from ops.process_counts import GATEWAY, kind_of
-from ops.runtime.department_settings import api_url
+from ops.process_counts import GATEWAY, get_kind
+from ops.runtime.department_settings import get_api_url
 from ops.runtime.supervision import ProcessInfo, Supervisor
 from ops.servers import prometheus
 from ops.servers.servers import Servers
@@ -45,30 +45,30 @@ class Component(msgspec.Struct, frozen=True, kw_only=True):
     detail: str = ""
 
 
-def components(cell: Cell) -> list[Component]:
+def list_components(cell: Cell) -> list[Component]:
     """Return the components of a cell, the servers first. Raises: OperatorError if its secrets are lost."""
     cell.secrets()
     servers = Servers(cell)
     known = Supervisor(cell).processes()
     found = [
         _build_component(
-            "postgres", known, _database_address(cell, servers), lambda: _probe_database(servers)
+            "postgres", known, _get_database_address(cell, servers), lambda: _probe_database(servers)
         ),
         _build_component(
-            "rabbitmq", known, _broker_address(cell, servers), lambda: _probe_broker(cell, servers)
+            "rabbitmq", known, _get_broker_address(cell, servers), lambda: _probe_broker(cell, servers)
         ),
         *(
-            _build_component(name, known, _process_url(cell, name), _health_probe(cell, name))
+            _build_component(name, known, _get_process_url(cell, name), _make_health_probe(cell, name))
             for name in cell.processes
         ),
     ]
     if prometheus.NAME in known:
-        where = prometheus.address(cell)
+        where = prometheus.get_url(cell)
         found.append(_build_component(prometheus.NAME, known, where, lambda: _probe_prometheus(cell)))
     return found
 
 
-def health(port: int) -> tuple[bool, str]:
+def check_health(port: int) -> tuple[bool, str]:
     """Return whether an application process is healthy, and the names of its failing checks."""
     answer = _fetch_health_report(port)
     if answer is None:
@@ -77,9 +77,9 @@ def health(port: int) -> tuple[bool, str]:
     return answer.get("status") == "ok", ", ".join(failing)
 
 
-def version(cell: Cell, name: str) -> str:
+def fetch_version(cell: Cell, name: str) -> str:
     """Return the version that an application process reports, or an empty string."""
-    return str((_fetch_health_report(_health_port(cell, name)) or {}).get("version", ""))
+    return str((_fetch_health_report(_get_health_port(cell, name)) or {}).get("version", ""))
 
 
 def _fetch_health_report(port: int) -> dict[str, Any] | None:
@@ -92,7 +92,7 @@ def _fetch_health_report(port: int) -> dict[str, Any] | None:
     return answer
 
 
-def alarms(port: int) -> tuple[bool, str]:
+def check_alarms(port: int) -> tuple[bool, str]:
     """Return whether a broker accepts messages, and if not, why.
 
     A broker that hangs accepts connections and does not respond. One whose log has failed, for example on a
@@ -104,13 +104,13 @@ def alarms(port: int) -> tuple[bool, str]:
             lines = connection.getresponse().read().decode().splitlines()
     except (OSError, http.client.HTTPException):
         return False, "no answer"
-    if _NO_QUEUES in lines and _uptime_s(lines) >= _COUNTED_AFTER_S:
+    if _NO_QUEUES in lines and _read_uptime_s(lines) >= _COUNTED_AFTER_S:
         return False, "its queues have stopped: restart it, see docs/runbook/broker-queues-stopped.md"
     ringing = [name for metric, name in _ALARMS.items() if f"{metric} 1" in lines]
     return not ringing, f"takes no messages: {', '.join(ringing)}" if ringing else ""
 
 
-def _uptime_s(metrics: Sequence[str]) -> float:
+def _read_uptime_s(metrics: Sequence[str]) -> float:
     """Return a broker's uptime; one that does not report it is treated as long-running."""
     told = (line.removeprefix(_UPTIME) for line in metrics if line.startswith(_UPTIME))
     return float(next(told, "inf"))
@@ -118,7 +118,7 @@ def _uptime_s(metrics: Sequence[str]) -> float:
 
 def is_healthy(cell: Cell, name: str) -> bool:
     """Return whether an application process reports that it is healthy."""
-    return health(_health_port(cell, name))[0]
+    return check_health(_get_health_port(cell, name))[0]
 
 
 def _build_component(
@@ -159,7 +159,7 @@ def _probe_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
     nodes = map(urlsplit, split_node_urls(servers.broker.url("operator")))
     if not any(is_listening(node.port or _AMQP_PORT, host=node.hostname or LOOPBACK) for node in nodes):
         return False, "no answer"
-    return alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")
+    return check_alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")
 
 
 def _probe_prometheus(cell: Cell) -> tuple[bool, str]:
@@ -167,21 +167,25 @@ def _probe_prometheus(cell: Cell) -> tuple[bool, str]:
     return well, "" if well else "no answer"
 
 
-def _health_probe(cell: Cell, name: str) -> Callable[[], tuple[bool, str]]:
-    return lambda: health(_health_port(cell, name))
+def _make_health_probe(cell: Cell, name: str) -> Callable[[], tuple[bool, str]]:
+    return lambda: check_health(_get_health_port(cell, name))
 
 
-def _health_port(cell: Cell, name: str) -> int:
+def _get_health_port(cell: Cell, name: str) -> int:
     return cell.ports[f"{name}-metrics"]
 
 
-def _process_url(cell: Cell, name: str) -> str:
-    return api_url(cell) if kind_of(name) == GATEWAY else f"http://{LOOPBACK}:{_health_port(cell, name)}"
+def _get_process_url(cell: Cell, name: str) -> str:
+    return (
+        get_api_url(cell)
+        if get_kind(name) == GATEWAY
+        else f"http://{LOOPBACK}:{_get_health_port(cell, name)}"
+    )
 
 
-def _database_address(cell: Cell, servers: Servers) -> str:
+def _get_database_address(cell: Cell, servers: Servers) -> str:
     return f"{LOOPBACK}:{cell.ports['postgres']}" if servers.postgres else "DATABASE_URL"
 
 
-def _broker_address(cell: Cell, servers: Servers) -> str:
+def _get_broker_address(cell: Cell, servers: Servers) -> str:
     return f"{LOOPBACK}:{cell.ports['amqp']}" if servers.rabbitmq else "AMQP_URI"

@@ -15,8 +15,8 @@ from supervisor.xmlrpc import SupervisorTransport
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.process_counts import kind_of
-from ops.program import CELL_VARIABLE, Program, base_environment, end_processes, processes_of
+from ops.process_counts import get_kind
+from ops.program import CELL_VARIABLE, Program, end_processes, find_processes, get_base_environment
 from ops.runtime.scheduling import schedule_as_batch
 from ops.waiting import wait_until
 
@@ -86,7 +86,7 @@ class Supervisor:
         # supervisord becomes a daemon.
         started = subprocess.run(
             [sys.executable, "-W", "ignore", "-m", "supervisor.supervisord", "-c", str(path)],
-            env=base_environment() | {CELL_VARIABLE: str(self._cell.folder)},
+            env=get_base_environment() | {CELL_VARIABLE: str(self._cell.folder)},
             cwd=self._cell.run,
             stdin=subprocess.DEVNULL,
             capture_output=True,
@@ -124,7 +124,7 @@ class Supervisor:
             except xmlrpc.client.Fault as fault:
                 if "NOT_RUNNING" not in fault.faultString and "BAD_NAME" not in fault.faultString:
                     raise
-        wait_until(lambda: not self._any_running(names), seconds=_STOP_S, pause_s=0.05)
+        wait_until(lambda: not self._is_any_running(names), seconds=_STOP_S, pause_s=0.05)
 
     def reconfigure(self, programs: Sequence[Program]) -> set[str]:
         """Write the settings of all programs, and return the names of those that are new or changed.
@@ -148,12 +148,12 @@ class Supervisor:
         path = self._cell.run / "supervisor.conf"
         sections = path.read_text(encoding="utf-8").split("\n[")
         others = "\n[".join(each for each in sections if not each.startswith(f"program:{program.name}]"))
-        replace_private(path, others + _program_section(program, ini_value(self._cell.logs)))
+        replace_private(path, others + _format_program_section(program, escape_ini_value(self._cell.logs)))
         self._call("reloadConfig")
         self._call("addProcessGroup", program.name)
 
     def remove(self, name: str) -> None:
-        """Stop and forget a program, if it is there."""
+        """Stop a program and remove it from supervisor, if it is there."""
         if name in self.processes():
             self.stop([name])
             self._call("removeProcessGroup", name)
@@ -174,16 +174,16 @@ class Supervisor:
         if self.is_running():
             known = self.processes()
             for kinds in stages:
-                self.stop([name for name in known if kind_of(name) in kinds])
+                self.stop([name for name in known if get_kind(name) in kinds])
             own = self._call("getPID")
             self._call("shutdown")
-            wait_until(lambda: own not in processes_of(self._cell.folder), seconds=_STOP_S, pause_s=0.05)
+            wait_until(lambda: own not in find_processes(self._cell.folder), seconds=_STOP_S, pause_s=0.05)
         left = end_processes(self._cell.folder)
         self._cell.socket.unlink(missing_ok=True)
         (self._cell.run / "supervisor.pid").unlink(missing_ok=True)
         return left
 
-    def _any_running(self, names: Sequence[str]) -> bool:
+    def _is_any_running(self, names: Sequence[str]) -> bool:
         known = self.processes()
         return any(known[name].statename not in _ENDED for name in names if name in known)
 
@@ -196,29 +196,29 @@ class Supervisor:
     def _write(self, programs: Sequence[Program]) -> Path:
         """Write the configuration, which contains secrets."""
         path = self._cell.run / "supervisor.conf"
-        replace_private(path, configuration(self._cell, programs))
+        replace_private(path, build_configuration(self._cell, programs))
         return path
 
 
-def configuration(cell: Cell, programs: Sequence[Program]) -> str:
+def build_configuration(cell: Cell, programs: Sequence[Program]) -> str:
     """Return supervisor's configuration for these programs. Raises: OperatorError."""
-    logs = ini_value(cell.logs)
+    logs = escape_ini_value(cell.logs)
     head = _DAEMON.format(
-        socket=ini_value(cell.socket),
+        socket=escape_ini_value(cell.socket),
         logs=logs,
-        run=ini_value(cell.run),
+        run=escape_ini_value(cell.run),
         user="user=root\n" if os.geteuid() == 0 else "",
     )
-    return head + "".join(_program_section(program, logs) for program in programs)
+    return head + "".join(_format_program_section(program, logs) for program in programs)
 
 
-def _program_section(program: Program, logs: str) -> str:
+def _format_program_section(program: Program, logs: str) -> str:
     variables = sorted(program.environment.items())
     return _PROGRAM.format(
         name=program.name,
-        command=ini_value(shlex.join(program.command)),
-        directory=ini_value(program.directory),
-        environment=",".join(f'{name}="{ini_value(value)}"' for name, value in variables),
+        command=escape_ini_value(shlex.join(program.command)),
+        directory=escape_ini_value(program.directory),
+        environment=",".join(f'{name}="{escape_ini_value(value)}"' for name, value in variables),
         user=f"user={program.user}\n" if program.user else "",
         signal=program.stop_signal,
         wait=program.stop_wait_s,
@@ -228,7 +228,7 @@ def _program_section(program: Program, logs: str) -> str:
     )
 
 
-def ini_value(value: object) -> str:
+def escape_ini_value(value: object) -> str:
     """Return a value in the syntax of supervisor's configuration. Raises: OperatorError."""
     text = str(value)
     if any(sign in text for sign in ('"', "\\", "\n", " ;")):

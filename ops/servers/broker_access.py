@@ -41,7 +41,7 @@ class BrokerAccess:
         """Change the password of a department's user and close its connections. Raises: OperatorError."""
         user = department_user(code)
         old = self._broker.url(user)
-        self._cell.delete_secret(_password_secret_name(user))
+        self._cell.delete_secret(_get_secret_name(user))
         self._broker.import_definitions()
         self._close(user)
         if accepts_login(old) or not accepts_login(self._broker.url(user)):
@@ -56,7 +56,7 @@ class BrokerAccess:
         self._close(user)
         if accepts_login(old):
             raise OperatorError(f"The broker still accepts {user}. Try again.")
-        self._cell.delete_secret(_password_secret_name(user))
+        self._cell.delete_secret(_get_secret_name(user))
 
     def _close(self, user: str) -> None:
         """Close a user's connections, by force where the client does not respond. Raises: OperatorError."""
@@ -83,5 +83,5 @@ def accepts_login(url: str) -> bool:
     return True
 
 
-def _password_secret_name(user: str) -> str:
+def _get_secret_name(user: str) -> str:
     return f"broker:{user}"

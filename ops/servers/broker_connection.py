@@ -20,7 +20,7 @@ class QueueState(NamedTuple):
 
 
 @contextmanager
-def connected(url: str) -> Iterator[BusConnection]:
+def connect_to_broker(url: str) -> Iterator[BusConnection]:
     """Yield a connection to the broker. Raises: OperatorError."""
     with _translate_broker_errors():
         connection = connect(url, heartbeats=False)
@@ -31,7 +31,7 @@ def connected(url: str) -> Iterator[BusConnection]:
 
 
 @contextmanager
-def confirming_publisher(url: str) -> Iterator[Callable[[Message], None]]:
+def open_publisher(url: str) -> Iterator[Callable[[Message], None]]:
     """Yield a function that publishes a message and waits for its confirm. Raises: OperatorError."""
     with _translate_broker_errors(), closing(Publisher(url)) as publisher:
 
@@ -42,7 +42,7 @@ def confirming_publisher(url: str) -> Iterator[Callable[[Message], None]]:
         yield publish
 
 
-def queue_state(connection: BusConnection, queue: str) -> QueueState | None:
+def fetch_queue_state(connection: BusConnection, queue: str) -> QueueState | None:
     """Return the state of a queue, or None if it does not exist."""
     # A channel of its own, because the broker closes it if the queue does not exist.
     channel = connection.channel()

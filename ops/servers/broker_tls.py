@@ -58,19 +58,19 @@ class Listener:
         host = f"[{self.host}]" if ":" in self.host else self.host
         return f"amqps://{host}:{self.public_port}"
 
-    def configuration(self) -> str:
+    def format_configuration(self) -> str:
         """Return the lines for rabbitmq.conf, which admit only departments from other machines."""
         own = "".join(f"loopback_users.{user.name} = true\n" for user in topology.process_users())
         return _CONFIGURATION.format(interface=self.interface, port=self.port, file=KEY_FILE) + own
 
-    def key_and_chain(self, cell: Cell) -> str:
+    def provide_key_and_chain(self, cell: Cell) -> str:
         """Return the operator's key and certificates, or else new ones from the cell's authority."""
-        return self.supplied or authority_of(cell).issue(self.host, now=datetime.now(UTC))
+        return self.supplied or load_authority(cell).issue(self.host, now=datetime.now(UTC))
 
-    def authorities(self, cell: Cell) -> str:
+    def get_authorities(self, cell: Cell) -> str:
         """Return the certificates that departments have to trust; none if the issuer is a public one."""
         if not self.supplied:
-            return authority_of(cell).certificate()
+            return load_authority(cell).build_certificate()
         issuers = {each.issuer for each in certificates.read(self.supplied)}
         private = self.district_authorities
         return private if private and issuers & {each.subject for each in certificates.read(private)} else ""
@@ -84,7 +84,7 @@ class Listener:
         try:
             socket.create_server((self.interface, self.port), family=family).close()
         except OSError as error:
-            holders = _listening_pids(self.port)
+            holders = _find_listening_pids(self.port)
             if error.errno == errno.EADDRINUSE and holders and holders.issubset(held_by):
                 return
             raise OperatorError(
@@ -96,7 +96,7 @@ class Listener:
     def probe(self, cell: Cell) -> datetime:
         """Verify the running listener as a department does; return the expiry. Raises: OSError."""
         local = {"0.0.0.0": LOOPBACK, "::": "::1"}.get(self.interface, self.interface)  # noqa: S104 - compared
-        context = ssl.create_default_context(cadata=self.authorities(cell) or None)
+        context = ssl.create_default_context(cadata=self.get_authorities(cell) or None)
         with (
             socket.create_connection((local, self.port), timeout=_TIMEOUT_S) as plain,
             context.wrap_socket(plain, server_hostname=self.host) as secured,
@@ -105,7 +105,7 @@ class Listener:
         return certificates.read(served)[0].not_valid_after_utc
 
 
-def listener_of(values: Mapping[str, str]) -> Listener | None:
+def read_listener(values: Mapping[str, str]) -> Listener | None:
     """Return the listener that some settings ask for, if any. Raises: OperatorError."""
     if not values.get(BIND) or values.get("AMQP_URI"):
         return None
@@ -117,32 +117,32 @@ def listener_of(values: Mapping[str, str]) -> Listener | None:
         host=host,
         public_port=public_port or port,
         supplied=_read_pem(values, KEY),
-        district_authorities=district_authorities(values),
+        district_authorities=read_district_authorities(values),
     )
 
 
-def district_authorities(values: Mapping[str, str]) -> str:
+def read_district_authorities(values: Mapping[str, str]) -> str:
     """Return the private authorities that some settings name, if any. Raises: OperatorError."""
     pem = _read_pem(values, DEPARTMENTS_CA)
-    return pem and certificates.without_keys(pem)
+    return pem and certificates.extract_certificates(pem)
 
 
-def authority_of(cell: Cell) -> certificates.Authority:
+def load_authority(cell: Cell) -> certificates.Authority:
     """Return the cell's authority, whose secret is created on first use."""
     return certificates.Authority(cell.secret("broker authority"))
 
 
-def certificate_path(cell: Cell) -> Path:
+def get_certificate_path(cell: Cell) -> Path:
     """Return the file from which the gateway learns when the listener's certificate expires."""
     return cell.run / "broker-certificate.pem"
 
 
-def as_setting(pem: str) -> str:
+def encode_as_setting(pem: str) -> str:
     """Return PEM as one word, which needs no quotes in any kind of settings file."""
     return b64encode(pem.encode()).decode()
 
 
-def _listening_pids(port: int) -> set[int | None]:
+def _find_listening_pids(port: int) -> set[int | None]:
     sockets = psutil.net_connections("tcp")
     return {each.pid for each in sockets if each.status == psutil.CONN_LISTEN and each.laddr[1:] == (port,)}
 

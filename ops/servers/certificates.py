@@ -39,17 +39,17 @@ _SIGNS_CERTIFICATES = x509.KeyUsage(
 
 
 class Authority:
-    """An authority that follows from a random secret alone, so that a restored cell has the same one."""
+    """A certificate authority that is derived from a secret, so that a restored cell has the same one."""
 
     def __init__(self, secret: str) -> None:
         # 31 bytes are always below the order of the curve.
         number = int.from_bytes(sha256(secret.encode()).digest()[:31])
         self._key = ec.derive_private_key(number, ec.SECP256R1())
         self._id = x509.SubjectKeyIdentifier.from_public_key(self._key.public_key())
-        self._name = _name(f"Qiaotou broker authority {self._id.digest[:4].hex()}")
+        self._name = _build_name(f"Qiaotou broker authority {self._id.digest[:4].hex()}")
 
-    def certificate(self) -> str:
-        """Return what clients have to trust; it never changes."""
+    def build_certificate(self) -> str:
+        """Return the authority's own certificate, which clients have to trust. It never changes."""
         return self._sign(
             x509.CertificateBuilder(self._name, self._name, self._key.public_key(), 1)
             .not_valid_after(_NEVER)
@@ -63,10 +63,10 @@ class Authority:
         key = ec.generate_private_key(ec.SECP256R1())
         issuer = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(self._id)
         certificate = self._sign(
-            x509.CertificateBuilder(self._name, _name("Qiaotou broker"), key.public_key())
+            x509.CertificateBuilder(self._name, _build_name("Qiaotou broker"), key.public_key())
             .serial_number(x509.random_serial_number())
             .not_valid_after(now + LIFETIME)
-            .add_extension(x509.SubjectAlternativeName([_alternative_name(host)]), critical=False)
+            .add_extension(x509.SubjectAlternativeName([_build_alternative_name(host)]), critical=False)
             .add_extension(x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]), critical=False)
             .add_extension(issuer, critical=False)
         )
@@ -79,11 +79,11 @@ class Authority:
         return signed.public_bytes(Encoding.PEM).decode()
 
 
-def _name(text: str) -> x509.Name:
+def _build_name(text: str) -> x509.Name:
     return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)])
 
 
-def _alternative_name(host: str) -> x509.GeneralName:
+def _build_alternative_name(host: str) -> x509.GeneralName:
     try:
         return x509.IPAddress(ipaddress.ip_address(host))
     except ValueError:
@@ -95,12 +95,12 @@ def read(pem: str) -> list[x509.Certificate]:
     return x509.load_pem_x509_certificates(pem.encode())
 
 
-def without_keys(pem: str) -> str:
+def extract_certificates(pem: str) -> str:
     """Return only the certificates of a text. Raises: ValueError if it has none."""
     return "".join(each.public_bytes(Encoding.PEM).decode() for each in read(pem))
 
 
-def key_in(file: bytes) -> str:
+def extract_key(file: bytes) -> str:
     """Return only the key of a file. Raises: OperatorError."""
     try:
         key = load_pem_private_key(file, password=None)
@@ -115,7 +115,7 @@ def check(key_and_chain: str, *, host: str, authorities: str) -> None:
     Raises: OperatorError.
     """
     to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
-    server = _server_context(key_and_chain).wrap_bio(to_server, to_client, server_side=True)
+    server = _build_server_context(key_and_chain).wrap_bio(to_server, to_client, server_side=True)
     trusting = ssl.create_default_context(cadata=authorities or None)
     client = trusting.wrap_bio(to_client, to_server, server_hostname=host)
     try:
@@ -131,7 +131,7 @@ def check(key_and_chain: str, *, host: str, authorities: str) -> None:
         ) from error
 
 
-def _server_context(key_and_chain: str) -> ssl.SSLContext:
+def _build_server_context(key_and_chain: str) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     # The ssl module reads keys from files only.
     with tempfile.NamedTemporaryFile(buffering=0) as file:

@@ -23,12 +23,12 @@ def is_composed() -> bool:
     return bool(os.environ.get(VARIABLE) and os.environ.get("DATABASE_URL"))
 
 
-def server_of(cell: Cell) -> ComposedPostgres | None:
+def find_server(cell: Cell) -> ComposedPostgres | None:
     """Return the server of docker-compose.yml, or None outside of its containers."""
     return ComposedPostgres(cell) if is_composed() else None
 
 
-def password() -> str:
+def read_password() -> str:
     """Return the superuser's password in `DATABASE_URL`."""
     return unquote(urlsplit(os.environ["DATABASE_URL"]).password or "")
 
@@ -36,4 +36,6 @@ def password() -> str:
 def save_password(cell: Cell) -> None:
     """Keep the superuser's password among the secrets, so that the keys open a backup without `.env`."""
     if is_composed():
-        cell.restore_secrets(cell.secrets() | {"postgres": password()}, sealing_version=cell.sealing_version)
+        cell.restore_secrets(
+            cell.secrets() | {"postgres": read_password()}, sealing_version=cell.sealing_version
+        )

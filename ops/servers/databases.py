@@ -40,19 +40,19 @@ class Databases:
 
     def url(self, service: str) -> str:
         """Return the URL of a service's own database."""
-        return self._url(service, service)
+        return self._build_service_url(service, service)
 
-    def relay_urls(self) -> dict[str, str]:
+    def get_relay_urls(self) -> dict[str, str]:
         """Return the URLs that the relay uses for the services' databases."""
-        return {service: self._url(service, _RELAY) for service in SERVICES}
+        return {service: self._build_service_url(service, _RELAY) for service in SERVICES}
 
     def create(self) -> None:
         """Create missing roles and databases; nobody may connect to another's database.
 
         Raises: OperatorError.
         """
-        with self._connected() as connection:
-            with self._connected() as other:
+        with self._connect() as connection:
+            with self._connect() as other:
                 check_sessions(connection, other)
             for role in (*DATABASES, _RELAY):
                 self._ensure_role(connection, role)
@@ -62,7 +62,7 @@ class Databases:
     def migrate(self, service: str) -> None:
         """Migrate a database, and grant the relay access to its outbox. Raises: OperatorError."""
         try:
-            migrate(self.url(service), migrations_of(service))
+            migrate(self.url(service), get_migrations_package(service))
         except MigrationBlockedError as error:
             raise OperatorError(
                 f"{error}. Try again once those transactions have ended; pg_stat_activity shows them."
@@ -72,16 +72,16 @@ class Databases:
         if service in SERVICES:
             self.grant_outbox(self.name(service))
 
-    def pending(self, service: str) -> list[str]:
+    def list_pending(self, service: str) -> list[str]:
         """Return the descriptions of a database's pending migrations. Raises: OperatorError."""
         try:
-            return list_pending(self.url(service), migrations_of(service))
+            return list_pending(self.url(service), get_migrations_package(service))
         except SchemaTooNewError as error:
             raise OperatorError(_NEWER.format(service=service)) from error
 
     def exist(self) -> bool:
         """Return whether the server has databases under this cell's name."""
-        with self._connected() as connection:
+        with self._connect() as connection:
             found = connection.execute(
                 "SELECT 1 FROM pg_database WHERE datname = %s", (self.name("registry"),)
             )
@@ -89,39 +89,39 @@ class Databases:
 
     def size(self, service: str) -> int:
         """Return the size of a database in bytes."""
-        with self._connected() as connection:
+        with self._connect() as connection:
             row = connection.execute("SELECT pg_database_size(%s)", (self.name(service),)).fetchone()
         return int(row[0]) if row else 0
 
     def create_empty(self, name: str, *, owner: str) -> str:
         """Create an empty database; return its owner's URL."""
         create = sql.SQL("CREATE DATABASE {} OWNER {} ENCODING 'UTF8' TEMPLATE template0")
-        with self._connected() as connection:
-            connection.execute(create.format(_sql_identifier(name), _sql_identifier(self.name(owner))))
+        with self._connect() as connection:
+            connection.execute(create.format(_to_identifier(name), _to_identifier(self.name(owner))))
             connection.execute(
-                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name))
+                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_to_identifier(name))
             )
-        return self._address(name, owner)
+        return self._build_url(name, owner)
 
     def rename(self, cell: str) -> None:
         """Rename databases and roles that were copied from another cell."""
         if cell == self._cell.name:
             return
-        with self._connected() as connection:
+        with self._connect() as connection:
             for kind, named in (("DATABASE", DATABASES), ("ROLE", (*DATABASES, _RELAY))):
                 for each in named:
                     connection.execute(
                         sql.SQL("ALTER {} {} RENAME TO {}").format(
-                            sql.SQL(kind), _sql_identifier(f"{cell}_{each}"), _sql_identifier(self.name(each))
+                            sql.SQL(kind), _to_identifier(f"{cell}_{each}"), _to_identifier(self.name(each))
                         )
                     )
 
     def grant_outbox(self, database: str) -> None:
         """Grant the relay access to a database's outbox and to its record of applied events."""
         relay = sql.Identifier(self.name(_RELAY))
-        with self._connected(database) as connection:
+        with self._connect(database) as connection:
             connection.execute(
-                sql.SQL("GRANT CONNECT ON DATABASE {} TO {}").format(_sql_identifier(database), relay)
+                sql.SQL("GRANT CONNECT ON DATABASE {} TO {}").format(_to_identifier(database), relay)
             )
             connection.execute(sql.SQL("GRANT USAGE ON SCHEMA public TO {}").format(relay))
             for rights in (
@@ -135,31 +135,31 @@ class Databases:
         """Create a copy of a database; return its owner's URL."""
         # Copying files takes a third less work than the log for a small database.
         create = sql.SQL("CREATE DATABASE {} TEMPLATE {} OWNER {} STRATEGY FILE_COPY")
-        with self._connected() as connection:
+        with self._connect() as connection:
             connection.execute(
                 create.format(
-                    _sql_identifier(name), _sql_identifier(template), _sql_identifier(self.name(owner))
+                    _to_identifier(name), _to_identifier(template), _to_identifier(self.name(owner))
                 )
             )
             connection.execute(
-                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name))
+                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_to_identifier(name))
             )
-        return self._address(name, owner)
+        return self._build_url(name, owner)
 
     def drop(self, name: str) -> None:
         """Drop a database even if it has connections."""
-        with self._connected() as connection:
+        with self._connect() as connection:
             connection.execute(
-                sql.SQL("DROP DATABASE IF EXISTS {} WITH (FORCE)").format(_sql_identifier(name))
+                sql.SQL("DROP DATABASE IF EXISTS {} WITH (FORCE)").format(_to_identifier(name))
             )
 
-    def _url(self, service: str, role: str) -> str:
+    def _build_service_url(self, service: str, role: str) -> str:
         """Return the URL with which a role connects to a service's database."""
-        return self._address(self.name(service), role)
+        return self._build_url(self.name(service), role)
 
-    def _address(self, database: str, role: str) -> str:
+    def _build_url(self, database: str, role: str) -> str:
         """Return the URL with which a role connects to the database of this name."""
-        host = _host_and_port(self._admin_url)
+        host = _read_host_and_port(self._admin_url)
         password = quote(self._cell.secret(f"database:{role}"), safe="")
         given = parse_qsl(urlsplit(self._admin_url).query, keep_blank_values=True)
         # Encoded also because a comma separates the relay's databases.
@@ -167,7 +167,7 @@ class Databases:
         return f"postgresql://{self.name(role)}:{password}@{host}/{database}{'?' * bool(query)}{query}"
 
     @contextmanager
-    def _connected(self, database: str | None = None) -> Iterator[psycopg.Connection]:
+    def _connect(self, database: str | None = None) -> Iterator[psycopg.Connection]:
         """Yield an administrator's autocommit connection. Raises: OperatorError."""
         url = self._admin_url
         if database is not None:
@@ -178,13 +178,13 @@ class Databases:
                 url,
                 autocommit=True,
                 connect_timeout=10,
-                options=f"{_server_options(url)}-c statement_timeout=0",
+                options=f"{_read_server_options(url)}-c statement_timeout=0",
             )
         except psycopg.OperationalError as error:
             if "unsupported startup parameter" in str(error):
                 raise OperatorError(_POOLER) from error
             raise OperatorError(
-                f"PostgreSQL at {_host_and_port(url)} refuses the connection: {error}"
+                f"PostgreSQL at {_read_host_and_port(url)} refuses the connection: {error}"
             ) from error
         with connection:
             yield connection
@@ -199,12 +199,12 @@ class Databases:
             else "CREATE ROLE {} LOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE PASSWORD {}"
         )
         connection.execute(
-            ensured.format(_sql_identifier(name), sql.Literal(self._cell.secret(f"database:{role}")))
+            ensured.format(_to_identifier(name), sql.Literal(self._cell.secret(f"database:{role}")))
         )
         for setting, value in _PLANNING.items():
             change = sql.SQL("ALTER ROLE {} SET {} = {}")
             connection.execute(
-                change.format(_sql_identifier(name), _sql_identifier(setting), sql.Literal(value))
+                change.format(_to_identifier(name), _to_identifier(setting), sql.Literal(value))
             )
 
     def _ensure_database(self, connection: psycopg.Connection, service: str) -> None:
@@ -212,16 +212,16 @@ class Databases:
         known = connection.execute("SELECT 1 FROM pg_database WHERE datname = %s", (name,)).fetchone()
         if not known:
             # The creator of a database must be a member of the role that owns it.
-            connection.execute(sql.SQL("GRANT {} TO CURRENT_USER").format(_sql_identifier(name)))
+            connection.execute(sql.SQL("GRANT {} TO CURRENT_USER").format(_to_identifier(name)))
             connection.execute(
                 sql.SQL("CREATE DATABASE {} OWNER {} ENCODING 'UTF8' TEMPLATE template0").format(
-                    _sql_identifier(name), _sql_identifier(name)
+                    _to_identifier(name), _to_identifier(name)
                 )
             )
-        connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name)))
+        connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_to_identifier(name)))
 
 
-def migrations_of(service: str) -> str:
+def get_migrations_package(service: str) -> str:
     """Return the package with the migrations of a database."""
     return "gateway.migrations" if service == "gateway" else f"services.{service}.migrations"
 
@@ -233,14 +233,14 @@ def check_sessions(one: psycopg.Connection, other: psycopg.Connection) -> None:
         raise OperatorError(_POOLER)
 
 
-def _server_options(url: str) -> str:
+def _read_server_options(url: str) -> str:
     """Return the server parameters that a URL sets, each followed by a space."""
     return "".join(f"{value} " for name, value in parse_qsl(urlsplit(url).query) if name == "options")
 
 
-def _host_and_port(url: str) -> str:
+def _read_host_and_port(url: str) -> str:
     return urlsplit(url).netloc.rpartition("@")[2]
 
 
-def _sql_identifier(name: str) -> sql.Identifier:
+def _to_identifier(name: str) -> sql.Identifier:
     return sql.Identifier(name)

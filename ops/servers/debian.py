@@ -11,8 +11,8 @@ from pathlib import Path
 
 from ops.errors import OperatorError
 from ops.servers import postgres_programs
-from ops.servers.preflight import check_offered, root_command_prefix
-from ops.servers.rabbitmq_programs import server_script
+from ops.servers.preflight import check_offered, find_root_prefix
+from ops.servers.rabbitmq_programs import find_server_script
 
 RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "prometheus", "ffmpeg"
 POSTGRESQL, FAKETIME, NGINX = "postgresql", "faketime", "nginx-light"
@@ -52,29 +52,29 @@ _NO_FFMPEG = (
 )
 
 
-def missing(*, broker: bool, database: bool = False) -> dict[str, str]:
+def find_missing(*, broker: bool, database: bool = False) -> dict[str, str]:
     """Return the required packages that are not installed, each with advice."""
     absent = {}
-    if database and not postgres_programs.installed():
+    if database and not postgres_programs.list_installations():
         absent[POSTGRESQL] = NO_POSTGRESQL
-    if broker and server_script() is None:
+    if broker and find_server_script() is None:
         absent[RABBITMQ] = _NO_RABBITMQ
     if ctypes.util.find_library("magic") is None:
         absent[LIBMAGIC] = _NO_LIBMAGIC
     return absent
 
 
-def missing_optional() -> dict[str, str]:
+def find_missing_optional() -> dict[str, str]:
     """Return optional packages that are not installed; the cell then accepts fewer kinds of files."""
     return {} if all(map(shutil.which, ("ffmpeg", "ffprobe"))) else {FFMPEG: _NO_FFMPEG}
 
 
-def missing_prometheus() -> dict[str, str]:
+def find_missing_prometheus() -> dict[str, str]:
     """Return Prometheus with advice if it is not installed."""
     return {} if all(map(shutil.which, ("prometheus", "promtool"))) else {PROMETHEUS: _NO_PROMETHEUS}
 
 
-def missing_restic() -> dict[str, str]:
+def find_missing_restic() -> dict[str, str]:
     """Return the packages for off-site backups that are not installed, each with advice."""
     return {
         package: f"{program}, which off-site backups need, is not installed: sudo apt-get install {package}"
@@ -83,43 +83,43 @@ def missing_restic() -> dict[str, str]:
     }
 
 
-def missing_for_tests() -> dict[str, str]:
+def find_missing_for_tests() -> dict[str, str]:
     """Return the packages that tests of videos, dashboards, alerts, wrong clocks and the web client need."""
-    absent = missing_prometheus()
+    absent = find_missing_prometheus()
     if not shutil.which("chromium"):
         absent |= {CHROMIUM: _NO_CHROMIUM, FONTS: _NO_CHROMIUM}
     if not shutil.which("git"):
         absent["git"] = "git, which some tests run, is not installed: sudo apt-get install git"
-    if not nginx():
+    if not find_nginx():
         absent[NGINX] = _NO_NGINX
-    return missing_optional() | absent | ({} if shutil.which("faketime") else {FAKETIME: _NO_FAKETIME})
+    return find_missing_optional() | absent | ({} if shutil.which("faketime") else {FAKETIME: _NO_FAKETIME})
 
 
-def nginx() -> str | None:
+def find_nginx() -> str | None:
     """Return nginx's program, None if it is not installed."""
     return shutil.which("nginx") or shutil.which("nginx", path=SERVERS)
 
 
 def install_missing(*, broker: bool, database: bool = False) -> None:
     """Install the required packages. Raises: OperatorError."""
-    _install(lambda: missing(broker=broker, database=database))
+    _install(lambda: find_missing(broker=broker, database=database))
 
 
 def install_optional() -> dict[str, str]:
     """Install the optional packages if possible; return those that are still missing."""
     with suppress(OperatorError):
-        _install(missing_optional)
-    return missing_optional()
+        _install(find_missing_optional)
+    return find_missing_optional()
 
 
 def install_prometheus() -> None:
     """Install Prometheus unless it is there. Raises: OperatorError."""
-    _install(missing_prometheus)
+    _install(find_missing_prometheus)
 
 
 def install_restic() -> None:
     """Install what off-site backups need, unless it is there. Raises: OperatorError."""
-    _install(missing_restic)
+    _install(find_missing_restic)
 
 
 def install_sshd() -> str:
@@ -132,7 +132,7 @@ def install_sshd() -> str:
 
 def install_for_tests() -> None:
     """Install the packages that only tests need. Raises: OperatorError."""
-    _install(missing_for_tests)
+    _install(find_missing_for_tests)
 
 
 def install_headless_shell() -> None:
@@ -141,26 +141,26 @@ def install_headless_shell() -> None:
         _install(lambda: {} if shutil.which(HEADLESS_SHELL) else {HEADLESS_SHELL: ""})
 
 
-def _install(look: Callable[[], dict[str, str]]) -> None:
-    """Install the packages that `look` reports as missing. Raises: OperatorError."""
-    if not (absent := look()):
+def _install(find_packages: Callable[[], dict[str, str]]) -> None:
+    """Install the packages that `find_packages` reports as missing. Raises: OperatorError."""
+    if not (absent := find_packages()):
         return
-    root = root_command_prefix()
+    root = find_root_prefix()
     if root is None or shutil.which("apt-get") is None:
         raise OperatorError("\n".join(absent.values()))
     try:
-        with _no_service_starts(root), _no_server_is_enabled(root):
+        with _prevent_service_starts(root), _disable_new_servers(root):
             _run([*root, "apt-get", "update", "-q"])
             check_offered(absent)
             _run([*root, "apt-get", "install", "-q", "-y", "--no-install-recommends", *absent])
     except OperatorError as error:
         raise OperatorError("\n".join([f"{error}\n", *absent.values()])) from error
-    if still := look():
+    if still := find_packages():
         raise OperatorError("\n".join(still.values()))
 
 
 @contextmanager
-def _no_service_starts(root: list[str]) -> Iterator[None]:
+def _prevent_service_starts(root: list[str]) -> Iterator[None]:
     """Keep Debian from starting services during an installation, unless the machine has its own policy."""
     if _POLICY.exists():
         yield
@@ -173,18 +173,18 @@ def _no_service_starts(root: list[str]) -> Iterator[None]:
 
 
 @contextmanager
-def _no_server_is_enabled(root: list[str]) -> Iterator[None]:
+def _disable_new_servers(root: list[str]) -> Iterator[None]:
     """Disable the servers that an installation enables at boot; those that were enabled before stay so."""
-    before = _enabled_servers()
+    before = _list_enabled_servers()
     try:
         yield
     finally:
-        if links := sorted(_enabled_servers() - before):
+        if links := sorted(_list_enabled_servers() - before):
             # What `systemctl disable` does; a container has the links but not that program.
             _run([*root, "rm", "-f", *map(str, links)])
 
 
-def _enabled_servers() -> set[Path]:
+def _list_enabled_servers() -> set[Path]:
     """Return the links by which systemd starts servers at boot."""
     return {link for link in _UNITS.glob("*.wants/*") if link.stem in _SERVER_UNITS}
 

@@ -8,7 +8,7 @@ import kombu
 from contracts.naming import SHARED_REPLIES_QUEUE, department_queue
 from contracts.topology import REPLIES, department_bindings, department_queues
 from ops.errors import OperatorError
-from ops.servers.broker_connection import QueueState, connected, queue_state
+from ops.servers.broker_connection import QueueState, connect_to_broker, fetch_queue_state
 from ops.waiting import wait_until
 
 _CONSUMERS_GONE_S = 5.0
@@ -20,17 +20,17 @@ class DepartmentQueues:
     def __init__(self, url: str) -> None:
         self._url = url
 
-    def states(self, codes: list[str]) -> dict[str, QueueState | None]:
+    def fetch_states(self, codes: list[str]) -> dict[str, QueueState | None]:
         """Return the state of each department's queue, None where it has none. Raises: OperatorError."""
-        with connected(self._url) as connection:
-            return {code: queue_state(connection, department_queue(code)) for code in codes}
+        with connect_to_broker(self._url) as connection:
+            return {code: fetch_queue_state(connection, department_queue(code)) for code in codes}
 
     def remove(self, code: str, *, drop: bool = False) -> int:
         """Delete a department's queues, unless they hold messages that are not to be dropped.
 
         Returns how many messages are kept. Raises: OperatorError.
         """
-        with connected(self._url) as connection, ExitStack() as undo:
+        with connect_to_broker(self._url) as connection, ExitStack() as undo:
             channel = connection.channel()
             # First, so that no message arrives before the deletion: the relay keeps those without a queue.
             for each in department_bindings(code):
@@ -51,8 +51,8 @@ def retire_shared_replies(url: str) -> None:
 
     `url` is the operator's broker URL. Raises: OperatorError.
     """
-    with connected(url) as connection:
-        if (state := queue_state(connection, SHARED_REPLIES_QUEUE)) is None:
+    with connect_to_broker(url) as connection:
+        if (state := fetch_queue_state(connection, SHARED_REPLIES_QUEUE)) is None:
             return
         queue = kombu.Queue(SHARED_REPLIES_QUEUE, channel=connection.channel())
         queue.unbind_from(kombu.Exchange(REPLIES), "#")
@@ -66,7 +66,7 @@ def _count_remaining_messages(connection: Any, queue: str) -> int:
 
     def has_no_consumer() -> bool:
         nonlocal state
-        state = queue_state(connection, queue)
+        state = fetch_queue_state(connection, queue)
         return not (state and state.consumers)
 
     if not wait_until(has_no_consumer, seconds=_CONSUMERS_GONE_S):

@@ -45,7 +45,7 @@ SET_TOPIC_PERMISSIONS = """
 """
 
 
-def options(*, alone: bool = True) -> str:
+def build_options(*, alone: bool = True) -> str:
     """Return the options for this machine, for a node that is `alone` or in a cluster."""
     few = _ONE_SCHEDULER if (os.cpu_count() or 1) <= _FEW_CORES else ""
     return f"{_ON_LOOPBACK} {_ALONE if alone else ''} {_TABLES} {_NO_SPINNING} {few}"

@@ -32,12 +32,12 @@ class ExternalBroker:
         self._nodes = [urlsplit(url) for url in split_node_urls(uri)]
         first = self._nodes[0]
         self._login = (unquote(first.username or "guest"), unquote(first.password or "guest"))
-        apis = os.environ.get("RABBITMQ_API") or ";".join(map(_default_api_url, self._nodes))
+        apis = os.environ.get("RABBITMQ_API") or ";".join(map(_build_default_api_url, self._nodes))
         self._apis = [api.strip().rstrip("/") for api in apis.split(";") if api.strip()]
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell; with several nodes, one for each."""
-        login, vhost = f"{user}:{self._password(user)}", self._cell.name
+        login, vhost = f"{user}:{self._get_password(user)}", self._cell.name
         return ";".join(
             f"{node.scheme}://{login}@{node.netloc.rpartition('@')[2]}/{vhost}" for node in self._nodes
         )
@@ -45,16 +45,16 @@ class ExternalBroker:
     def wait(self, check: Callable[[], None]) -> None:
         """Prepare the broker by importing the cell's definitions. Raises: OperatorError."""
         check()
-        check_version(self._version())
+        check_version(self._fetch_version())
         self.import_definitions()
 
     def import_definitions(self) -> None:
         """Send the cell's current definitions. Raises: OperatorError."""
-        content = definitions.of_cell(self._cell, self._departments)
+        content = definitions.build_for_cell(self._cell, self._departments)
         if len(self._request("GET", "/api/nodes").json()) > 1:
-            content = definitions.replicated(content)
-        is_whole = imports_topic_permissions(self._version())
-        importable = content if is_whole else definitions.without_topic_permissions(content)
+            content = definitions.replicate_queues(content)
+        is_whole = imports_topic_permissions(self._fetch_version())
+        importable = content if is_whole else definitions.remove_topic_permissions(content)
         self._request("POST", "/api/definitions", importable)
         if not is_whole:
             self._admit_restricted_users(content)
@@ -62,11 +62,11 @@ class ExternalBroker:
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
-        self._request("DELETE", f"/api/users/{_url_quote(user)}", or_absent=True)
+        self._request("DELETE", f"/api/users/{_quote(user)}", or_absent=True)
 
     def close_connections(self, user: str) -> None:
         """Try to close the connections of a user."""
-        self._request("DELETE", f"/api/connections/username/{_url_quote(user)}", or_absent=True)
+        self._request("DELETE", f"/api/connections/username/{_quote(user)}", or_absent=True)
 
     def has_connections(self, user: str) -> bool:
         """Return whether a user has connections; new ones appear with a delay of some seconds."""
@@ -74,22 +74,22 @@ class ExternalBroker:
 
     def check_departments(self) -> None:
         """Check the topic permissions and limits of each department user. Raises: OperatorError."""
-        rights = self._request("GET", f"/api/vhosts/{_url_quote(self._cell.name)}/topic-permissions").json()
+        rights = self._request("GET", f"/api/vhosts/{_quote(self._cell.name)}/topic-permissions").json()
         limits = {row["user"]: row["value"] for row in self._request("GET", "/api/user-limits").json()}
         check_permissions(self._departments, rights, limits)
 
-    def _version(self) -> str:
+    def _fetch_version(self) -> str:
         return str(self._request("GET", "/api/overview").json()["rabbitmq_version"])
 
     def _admit_restricted_users(self, content: definitions.Entry) -> None:
         """Set and check the topic permissions, and only then let their users in. Raises: OperatorError."""
-        for row in definitions.rows(content, "topic_permissions"):
-            path = f"/api/topic-permissions/{_url_quote(row['vhost'])}/{_url_quote(row['user'])}"
+        for row in definitions.list_permissions(content, "topic_permissions"):
+            path = f"/api/topic-permissions/{_quote(row['vhost'])}/{_quote(row['user'])}"
             self._request("PUT", path, {name: row[name] for name in ("exchange", "write", "read")})
         self.check_departments()
         self._request("POST", "/api/definitions", {"permissions": content["permissions"]})
 
-    def _password(self, user: str) -> str:
+    def _get_password(self, user: str) -> str:
         return self._cell.secret(f"broker:{user}")
 
     def _request(
@@ -123,12 +123,12 @@ class ExternalBroker:
         return requests.request(method, url, json=content, auth=self._login, timeout=_TIMEOUTS_S)
 
 
-def _default_api_url(node: SplitResult) -> str:
+def _build_default_api_url(node: SplitResult) -> str:
     scheme, port = ("https", 15671) if node.scheme == "amqps" else ("http", 15672)
     return f"{scheme}://{node.hostname}:{port}"
 
 
-def _url_quote(name: str) -> str:
+def _quote(name: str) -> str:
     return quote(name, safe="")
 
 

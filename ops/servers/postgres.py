@@ -13,9 +13,16 @@ import psycopg
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment, is_alive
+from ops.program import (
+    CELL_VARIABLE,
+    CONFIGURATION_VARIABLE,
+    Program,
+    build_user_arguments,
+    get_base_environment,
+    is_alive,
+)
 from ops.servers import debian, postgres_programs, postgres_wheel, system_user
-from ops.servers.postgres_programs import Installation, installation_advice
+from ops.servers.postgres_programs import Installation, explain_installation
 
 SUPERUSER = "postgres"
 # A server that hangs is found earlier, by `check`. After a crash it first reads its log.
@@ -55,11 +62,11 @@ class PostgresServer:
         self._cell = cell
         self._durable = durable
         self._major = major
-        user = system_user.unprivileged_user("qiaotou", "postgres")
-        self._home = system_user.server_folder(cell, user) / "postgres"
+        user = system_user.choose_unprivileged_user("qiaotou", "postgres")
+        self._home = system_user.choose_server_folder(cell, user) / "postgres"
         self.data = self._home / "data"
         # Installing PostgreSQL adds the user postgres, who cannot read the data of an older cell.
-        self._user = system_user.owner(self.data) or user
+        self._user = system_user.find_owner(self.data) or user
         # For commands that run with another environment than the start did, as a nightly backup may.
         self._last_programs = cell.run / "postgresql-programs"
 
@@ -76,7 +83,7 @@ class PostgresServer:
 
     def tool(self, name: str) -> Path:
         """Return the path of a program that comes with the server. Raises: OperatorError."""
-        path = self._installation().folder / name
+        path = self._require_programs().folder / name
         if not path.exists():
             raise OperatorError(f"The installed PostgreSQL lacks the program {name}.")
         return path
@@ -89,12 +96,12 @@ class PostgresServer:
 
     def major(self) -> int:
         """Return the major version of the server's programs. Raises: OperatorError."""
-        return self._installation().major
+        return self._require_programs().major
 
     def prepare(self) -> Program:
         """Create the cluster if necessary, write the configuration, and return the program to run."""
         self.make_home()
-        binaries = self._installation().folder
+        binaries = self._require_programs().folder
         if self.data_major is None:
             self.create(self.data)
         self._last_programs.write_bytes(bytes(binaries))
@@ -173,8 +180,8 @@ class PostgresServer:
             text=True,
             check=False,
             cwd=self._home,
-            env=base_environment(),
-            **as_user(self._user),  # type: ignore[call-overload]
+            env=get_base_environment(),
+            **build_user_arguments(self._user),  # type: ignore[call-overload]
         )
         password.unlink()
         if made.returncode != 0:
@@ -186,13 +193,13 @@ class PostgresServer:
         Raises: OperatorError if the setting is wrong or the download fails.
         """
         wanted = self._major or self.data_major
-        found = postgres_programs.installed(self._user)
+        found = postgres_programs.list_installations(self._user)
         if wanted is None:
             return next(iter(found), None)
         if fitting := next((each for each in found if each.major == wanted), None):
             return fitting
         if self._last_programs.exists():
-            last = postgres_programs.in_folder(
+            last = postgres_programs.find_in_folder(
                 Path(os.fsdecode(self._last_programs.read_bytes())), self._user
             )
             if last is not None and last.major == wanted:
@@ -201,7 +208,7 @@ class PostgresServer:
             return Installation(postgres_wheel.provide(self._home.parent / "postgresql", self._user), wanted)
         return None
 
-    def _installation(self) -> Installation:
+    def _require_programs(self) -> Installation:
         """Return the server's programs. Raises: OperatorError."""
         if found := self.find_programs():
             return found
@@ -209,5 +216,5 @@ class PostgresServer:
             raise OperatorError(debian.NO_POSTGRESQL)
         raise OperatorError(
             f"The cell's data is of PostgreSQL {wanted}, which is not installed; "
-            f"./qiaotou upgrade --postgresql needs it too. {installation_advice(wanted)}"
+            f"./qiaotou upgrade --postgresql needs it too. {explain_installation(wanted)}"
         )

@@ -27,18 +27,18 @@ class Installation(NamedTuple):
     major: int
 
 
-def installed(user: str | None = None) -> list[Installation]:
+def list_installations(user: str | None = None) -> list[Installation]:
     """Return the supported installations that a user can run: the one that is named, then the newest.
 
     Raises: OperatorError if the named one is of no use.
     """
     on_path = filter(None, (shutil.which("initdb", path=each) for each in os.get_exec_path()))
     folders = [*sorted(_DEBIAN.glob("*/bin")), *(Path(each).resolve().parent for each in on_path)]
-    found = filter(None, (in_folder(folder, user) for folder in dict.fromkeys(folders)))
-    return [*_named(user), *sorted(found, key=lambda each: -each.major)]
+    found = filter(None, (find_in_folder(folder, user) for folder in dict.fromkeys(folders)))
+    return [*_find_named(user), *sorted(found, key=lambda each: -each.major)]
 
 
-def installation_advice(major: int) -> str:
+def explain_installation(major: int) -> str:
     """Say how to get one major version; each release of Debian offers only one."""
     folder = f"/opt/postgresql-{major}"
     return (
@@ -48,18 +48,19 @@ def installation_advice(major: int) -> str:
     )
 
 
-def in_folder(folder: Path, user: str | None) -> Installation | None:
+def find_in_folder(folder: Path, user: str | None) -> Installation | None:
     """Return the installation in a folder, None unless it is supported and the user can run it."""
     if not all(system_user.can_access(user, folder / name) for name in ("postgres", "initdb")):
         return None
-    major = _major(folder / "postgres")
+    major = _read_major(folder / "postgres")
     return Installation(folder, major) if major >= OLDEST else None
 
 
-def _named(user: str | None) -> list[Installation]:
+def _find_named(user: str | None) -> list[Installation]:
+    """Return the installation that the environment names, if it names one. Raises: OperatorError."""
     if not (named := os.environ.get(VARIABLE)):
         return []
-    if found := in_folder(Path(named).resolve(), user):
+    if found := find_in_folder(Path(named).resolve(), user):
         return [found]
     raise OperatorError(
         f"{VARIABLE} names {named}, which has no postgres and initdb of PostgreSQL {OLDEST} or later that "
@@ -68,7 +69,7 @@ def _named(user: str | None) -> list[Installation]:
 
 
 @cache
-def _major(server: Path) -> int:
+def _read_major(server: Path) -> int:
     """Return the major version of a server, 0 if it does not run on this machine."""
     try:
         said = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from ops.errors import OperatorError
 from ops.servers import broker_version
-from ops.servers.rabbitmq_programs import server_script, version_of
+from ops.servers.rabbitmq_programs import find_server_script, read_version
 
 POSTGRESQL_VARIABLE, OLDEST_POSTGRESQL = "QIAOTOU_POSTGRESQL", 15
 DEBIAN_POSTGRESQL = Path("/usr/lib/postgresql")
@@ -24,17 +24,17 @@ def check_servers() -> None:
     """Check that each server is named, installed or installable. Raises: OperatorError."""
     absent = [] if _has_postgresql() else ["postgresql"]
     if not os.environ.get("AMQP_URI"):
-        if (script := server_script()) is None:
+        if (script := find_server_script()) is None:
             absent.append("rabbitmq-server")
-        elif version := version_of(script):
+        elif version := read_version(script):
             _check_age("rabbitmq-server", version, "Remove it. ")
     if not absent:
         return
     cause = f"Qiaotou needs {' and '.join(absent)}"
     if shutil.which("apt-get") is None:
-        raise OperatorError(f"{cause}, and this system has no apt. {_conda_advice()}")
+        raise OperatorError(f"{cause}, and this system has no apt. {_explain_conda_installation()}")
     check_offered(absent)
-    if root_command_prefix() is None:
+    if find_root_prefix() is None:
         raise OperatorError(
             f"{cause}, and this user may not install packages. Run\n"
             f"  sudo apt-get update && sudo apt-get install {' '.join(absent)} libmagic1 ffmpeg"
@@ -50,7 +50,7 @@ def check_offered(packages: Iterable[str]) -> None:
             _check_age(package, found[1])
 
 
-def root_command_prefix() -> list[str] | None:
+def find_root_prefix() -> list[str] | None:
     """Return the prefix that runs a command as root: empty for root itself, None if sudo is unavailable."""
     if os.geteuid() == 0:
         return []
@@ -66,19 +66,19 @@ def _check_age(package: str, version: str, first_step: str = "") -> None:
         oldest = ".".join(map(str, _OLDEST[package]))
         raise OperatorError(
             f"This system's {package} is version {version}; Qiaotou needs {oldest} or later. "
-            f"{first_step}{_conda_advice()}"
+            f"{first_step}{_explain_conda_installation()}"
         )
 
 
 def _has_postgresql() -> bool:
-    """Return whether there is a candidate, which the start examines more closely."""
+    """Return whether any PostgreSQL seems to be installed. Its version is checked at the start."""
     if os.environ.get("DATABASE_URL") or os.environ.get(POSTGRESQL_VARIABLE) or shutil.which("initdb"):
         return True
     versions = (each.parents[1].name for each in DEBIAN_POSTGRESQL.glob("*/bin/initdb"))
     return any(broker_version.parse_version(each) >= _OLDEST["postgresql"] for each in versions)
 
 
-def _conda_advice() -> str:
+def _explain_conda_installation() -> str:
     # The servers of root's cell run as other users, who cannot read its home.
     folder = "/opt/qiaotou-servers" if os.geteuid() == 0 else "~/qiaotou-servers"
     return (

@@ -17,17 +17,17 @@ _URL = "QIAOTOU_PROMETHEUS_URL"
 _KEPT, _KEPT_BYTES = "30d", "2GB"
 
 
-def address(cell: Cell) -> str:
+def get_url(cell: Cell) -> str:
     """Return the URL of Prometheus's web interface, which is only reachable from this machine."""
     return f"http://{LOOPBACK}:{cell.ports[NAME]}"
 
 
-def external_variables() -> dict[str, str]:
+def read_external_variables() -> dict[str, str]:
     """Return the variable that names a Prometheus which others manage, if it is set."""
     return {_URL: os.environ[_URL]} if os.environ.get(_URL) else {}
 
 
-def program(cell: Cell, servers: Servers) -> Program:
+def prepare_program(cell: Cell, servers: Servers) -> Program:
     """Write the configuration and return the program. Raises: OperatorError if it cannot be installed."""
     debian.install_prometheus()
     folder = cell.folder / NAME

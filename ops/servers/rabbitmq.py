@@ -15,12 +15,18 @@ from ops import definitions
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK, is_listening
-from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment
+from ops.program import (
+    CELL_VARIABLE,
+    CONFIGURATION_VARIABLE,
+    Program,
+    build_user_arguments,
+    get_base_environment,
+)
 from ops.servers import broker_tls, certificates, erlang, quorum_paths, system_user
-from ops.servers.broker_connection import connected, queue_state
+from ops.servers.broker_connection import connect_to_broker, fetch_queue_state
 from ops.servers.broker_version import check_version, imports_topic_permissions, opens_data
 from ops.servers.external_broker import check_permissions
-from ops.servers.rabbitmq_programs import server_script, version_of
+from ops.servers.rabbitmq_programs import find_server_script, read_version
 
 # A node that hangs is found earlier, by `check`.
 _START_S = 1800
@@ -56,17 +62,17 @@ class RabbitNode:
     def __init__(self, cell: Cell, departments: tuple[str, ...], *, plugins: tuple[str, ...] = ()) -> None:
         # For commands that run with another PATH than the start did, as a nightly backup may.
         self._last_start = cell.run / "rabbitmq-programs.json"
-        self._script, self._search_path = self._programs()
+        self._script, self._search_path = self._find_programs()
         self._cell = cell
         self._departments = departments
         self._plugins = (*_PLUGINS, *plugins)
-        self._user = system_user.unprivileged_user("rabbitmq")
-        self._home = system_user.server_folder(cell, self._user) / "rabbitmq"
+        self._user = system_user.choose_unprivileged_user("rabbitmq")
+        self._home = system_user.choose_server_folder(cell, self._user) / "rabbitmq"
         self.name = cell.file.node
 
-    def _programs(self) -> tuple[Path, str]:
+    def _find_programs(self) -> tuple[Path, str]:
         """Return the start script, and the PATH on which it finds Erlang. Raises: OperatorError."""
-        if script := server_script():
+        if script := find_server_script():
             return script, os.environ.get("PATH", os.defpath)
         if self._last_start.exists():
             last, search_path = json.loads(self._last_start.read_text())
@@ -76,7 +82,7 @@ class RabbitNode:
 
     @cached_property
     def _version(self) -> str:
-        return version_of(self._script)
+        return read_version(self._script)
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
@@ -97,12 +103,12 @@ class RabbitNode:
                 f"RabbitMQ {self._version} cannot open the queues that an earlier version has left. "
                 "./qiaotou upgrade --rabbitmq makes new ones and fills them from the databases."
             )
-        quorum_paths.relocate(self._home, self._environment()["HOME"])
+        quorum_paths.relocate(self._home, self._build_environment()["HOME"])
         unfinished = self._last_start.with_suffix(".unfinished")
         unfinished.write_text(json.dumps([str(self._script), self._search_path]))
         unfinished.replace(self._last_start)
         self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
-        plugins, configuration = f"[{','.join(self._plugins)}].\n", self._configuration()
+        plugins, configuration = f"[{','.join(self._plugins)}].\n", self._format_configuration()
         configuration += self._prepare_tls()
         self._write("enabled_plugins", plugins)
         self._write("rabbitmq-env.conf", "")
@@ -111,27 +117,27 @@ class RabbitNode:
         advanced = _ADVANCED.read_text("utf-8")
         self._write("advanced.config", advanced)
         self._write("preload", erlang.PRELOAD)
-        node = self._program("rabbitmq", str(self._script))
+        node = self._build_program("rabbitmq", str(self._script))
         node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
         written = f"{plugins}{configuration}{advanced}"
         node.environment[CONFIGURATION_VARIABLE] = sha256(written.encode()).hexdigest()
-        return self._epmd(), node
+        return self._build_epmd_program(), node
 
     def _prepare_tls(self) -> str:
         """Write or remove the certificate of the listener for departments; return its configuration."""
         # The authority exists before it is needed, so that restoring an earlier backup does not change it.
-        broker_tls.authority_of(self._cell)
+        broker_tls.load_authority(self._cell)
         # This node is in use, even if another broker is set for the next start.
-        listener = broker_tls.listener_of(os.environ | {"AMQP_URI": ""})
-        public = broker_tls.certificate_path(self._cell)
+        listener = broker_tls.read_listener(os.environ | {"AMQP_URI": ""})
+        public = broker_tls.get_certificate_path(self._cell)
         if listener is None:
             public.unlink(missing_ok=True)
             (self._home / broker_tls.KEY_FILE).unlink(missing_ok=True)
             return ""
-        key_and_chain = listener.key_and_chain(self._cell)
+        key_and_chain = listener.provide_key_and_chain(self._cell)
         self._write(broker_tls.KEY_FILE, key_and_chain)
-        public.write_text(certificates.without_keys(key_and_chain), encoding="ascii")
-        return listener.configuration()
+        public.write_text(certificates.extract_certificates(key_and_chain), encoding="ascii")
+        return listener.format_configuration()
 
     def has_outdated_data(self) -> bool:
         """Return whether the node's data is too old for the installed version."""
@@ -190,8 +196,8 @@ class RabbitNode:
             check=False,
             timeout=timeout_s,
             cwd=self._home,
-            env=base_environment() | self._environment() | {"PATH": self._search_path},
-            **as_user(self._user),  # type: ignore[call-overload]
+            env=get_base_environment() | self._build_environment() | {"PATH": self._search_path},
+            **build_user_arguments(self._user),  # type: ignore[call-overload]
         )
 
     def import_definitions(self) -> None:
@@ -240,10 +246,10 @@ class RabbitNode:
         return {row["user"] for row in json.loads(self.ctl("list_users", "--formatter=json"))}
 
     def _write_definitions(self) -> None:
-        content = definitions.of_cell(self._cell, self._departments)
+        content = definitions.build_for_cell(self._cell, self._departments)
         if not imports_topic_permissions(self._version):
-            content = definitions.without_topic_permissions(content)
-        self._write("definitions.json", definitions.text(content))
+            content = definitions.remove_topic_permissions(content)
+        self._write("definitions.json", definitions.to_text(content))
 
     def _admit_restricted_users(self) -> None:
         """Set and check the topic permissions that were not imported, and only then let their users in.
@@ -252,11 +258,11 @@ class RabbitNode:
         """
         if imports_topic_permissions(self._version):
             return
-        content = definitions.of_cell(self._cell, self._departments)
+        content = definitions.build_for_cell(self._cell, self._departments)
         self._write("topic-permissions.json", json.dumps(content["topic_permissions"]))
         self.ctl("eval", erlang.SET_TOPIC_PERMISSIONS)
         self.check_departments()
-        self._write("permissions.json", definitions.text({"permissions": content["permissions"]}))
+        self._write("permissions.json", definitions.to_text({"permissions": content["permissions"]}))
         self.ctl("import_definitions", "permissions.json")
 
     def _accepts_clients(self) -> bool:
@@ -265,14 +271,14 @@ class RabbitNode:
         # The last queue to be declared: clients may connect before all definitions are imported.
         last = topology.queues(self._departments)[-1].name
         try:
-            with connected(self.url("operator")) as connection:
-                exists = queue_state(connection, last) is not None
+            with connect_to_broker(self.url("operator")) as connection:
+                exists = fetch_queue_state(connection, last) is not None
                 connection.close()
         except OperatorError:
             return False
         return exists
 
-    def _configuration(self) -> str:
+    def _format_configuration(self) -> str:
         return _CONFIGURATION.format(
             host=LOOPBACK,
             port=self._cell.ports["amqp"],
@@ -286,24 +292,26 @@ class RabbitNode:
             without_collector=json.dumps("rabbitmq_management" not in self._plugins),
         )
 
-    def _epmd(self) -> Program:
+    def _build_epmd_program(self) -> Program:
         """Return the program for epmd, Erlang's port mapper."""
         found = shutil.which("epmd") or next(
             iter(map(str, Path("/usr/lib/erlang").glob("erts-*/bin/epmd"))), ""
         )
-        return self._program("epmd", found, "-address", LOOPBACK, "-port", str(self._cell.ports["epmd"]))
+        return self._build_program(
+            "epmd", found, "-address", LOOPBACK, "-port", str(self._cell.ports["epmd"])
+        )
 
-    def _program(self, name: str, *command: str) -> Program:
+    def _build_program(self, name: str, *command: str) -> Program:
         """Return a program that runs with the node's user, folder and environment."""
         return Program(
             name=name,
             command=command,
-            environment=self._environment(),
+            environment=self._build_environment(),
             directory=self._home,
             user=self._user,
         )
 
-    def _environment(self) -> dict[str, str]:
+    def _build_environment(self) -> dict[str, str]:
         # RabbitMQ fails on paths with Chinese characters. Its working directory is its home.
         home = str(self._home) if str(self._home).isascii() else "/proc/self/cwd"
         return {
@@ -315,7 +323,7 @@ class RabbitNode:
             "RABBITMQ_NODE_IP_ADDRESS": LOOPBACK,
             "RABBITMQ_NODE_PORT": str(self._cell.ports["amqp"]),
             "RABBITMQ_DIST_PORT": str(self._cell.ports["amqp-dist"]),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.options(),
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.build_options(),
             "RABBITMQ_CONF_ENV_FILE": f"{home}/rabbitmq-env.conf",
             "RABBITMQ_CONFIG_FILE": f"{home}/rabbitmq.conf",
             "RABBITMQ_ADVANCED_CONFIG_FILE": f"{home}/advanced.config",

@@ -6,7 +6,7 @@ from pathlib import Path
 _SCRIPTS = Path("/usr/lib/rabbitmq/bin")
 
 
-def server_script() -> Path | None:
+def find_server_script() -> Path | None:
     """Return the server's start script, None if the package is not installed.
 
     Debian's /usr/sbin/rabbitmq-server only works for root and the user rabbitmq.
@@ -22,7 +22,7 @@ def server_script() -> Path | None:
     return linked.with_name(script.name) if linked.with_name(script.name).exists() else linked
 
 
-def version_of(script: Path) -> str:
+def read_version(script: Path) -> str:
     """Return the version that a start script belongs to; empty if its folders do not tell."""
     found = (script.resolve().parents[1] / "plugins").glob("rabbit-[0-9]*")
     return next((each.name.removeprefix("rabbit-").removesuffix(".ez") for each in found), "")

@@ -47,9 +47,9 @@ class Servers:
     """The servers of one cell; `postgres` and `rabbitmq` are None if the cell does not manage them."""
 
     def __init__(self, cell: Cell) -> None:
-        given = saved_servers(cell)
+        configured = load_saved_servers(cell)
         departments = DepartmentList(cell).codes()
-        database_url, amqp_uri = given.get("DATABASE_URL", ""), given.get("AMQP_URI", "")
+        database_url, amqp_uri = configured.get("DATABASE_URL", ""), configured.get("AMQP_URI", "")
         self.postgres = None if database_url else PostgresServer(cell)
         self.rabbitmq = None if amqp_uri else RabbitNode(cell, departments)
         self.broker: Broker = self.rabbitmq or ExternalBroker(cell, departments, amqp_uri)
@@ -65,20 +65,20 @@ class Servers:
         return programs
 
 
-def servers_from_environment() -> dict[str, str]:
+def read_servers_from_environment() -> dict[str, str]:
     """Return the servers that the environment names, and the addresses that departments use."""
     return {name: os.environ[name] for name in _NAMED if os.environ.get(name)}
 
 
 def save_servers(cell: Cell) -> dict[str, str]:
     """Save and return the servers that the environment names, for later commands."""
-    given = servers_from_environment()
+    configured = read_servers_from_environment()
     path = cell.run / "servers.json"  # in a private folder
-    path.write_text(json.dumps(given))
-    return given
+    path.write_text(json.dumps(configured))
+    return configured
 
 
-def saved_servers(cell: Cell) -> dict[str, str]:
+def load_saved_servers(cell: Cell) -> dict[str, str]:
     """Return the servers that the environment named at the last start."""
     path = cell.run / "servers.json"
     return dict(json.loads(path.read_text())) if path.exists() else {}

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.program import as_user
+from ops.program import build_user_arguments
 
 _ELSEWHERE = Path("/var/lib/qiaotou")
 _CANDIDATES = ("qiaotou", "postgres", "rabbitmq", "nobody")
@@ -24,7 +24,7 @@ def is_root() -> bool:
     return os.geteuid() == 0
 
 
-def unprivileged_user(*preferred: str) -> str | None:
+def choose_unprivileged_user(*preferred: str) -> str | None:
     """Return the user that a server runs as, or None for the current user. Raises: OperatorError."""
     if not is_root():
         return None
@@ -38,7 +38,7 @@ def unprivileged_user(*preferred: str) -> str | None:
     )
 
 
-def owner(path: Path) -> str | None:
+def find_owner(path: Path) -> str | None:
     """Return the unprivileged user who owns a path, if it exists and this process can act as that user."""
     try:
         return path.owner() if is_root() and path.stat().st_uid != 0 else None
@@ -50,11 +50,11 @@ def can_access(user: str | None, path: Path) -> bool:
     """Return whether a user may enter a folder or run a file."""
     if user is None:
         return os.access(path, os.X_OK)
-    asked = subprocess.run(["test", "-x", str(path)], check=False, **as_user(user))  # type: ignore[call-overload]
+    asked = subprocess.run(["test", "-x", str(path)], check=False, **build_user_arguments(user))  # type: ignore[call-overload]
     return bool(asked.returncode == 0)
 
 
-def server_folder(cell: Cell, user: str | None) -> Path:
+def choose_server_folder(cell: Cell, user: str | None) -> Path:
     """Return the folder for the servers' data, which is the cell's own if the user can access it.
 
     Raises: OperatorError if the cell was moved so that the servers would start without their data.

@@ -12,10 +12,10 @@ from psycopg.conninfo import conninfo_to_dict
 from chassis.data.migrate import migrate
 from ops.cell import DATABASES, Cell
 from ops.errors import OperatorError
-from ops.program import base_environment
-from ops.recovery.backup import secret_votes
+from ops.program import get_base_environment
+from ops.recovery.backup import count_secret_votes
 from ops.runtime.display import Display
-from ops.servers.databases import Databases, migrations_of
+from ops.servers.databases import Databases, get_migrations_package
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 from ops.upgrade.rollout import UPGRADE_ORDER
@@ -45,7 +45,8 @@ def dry_run_migrations(cell: Cell, display: Display) -> list[MigrationTrial]:
     """Migrate a copy of each database that needs it, and change nothing else. Raises: OperatorError."""
     servers = Servers(cell)
     tried = [
-        _run_trial(cell, servers, service, steps, display) for service, steps in _pending_migrations(servers)
+        _run_trial(cell, servers, service, steps, display)
+        for service, steps in _list_pending_migrations(servers)
     ]
     rows = [
         (
@@ -61,13 +62,14 @@ def dry_run_migrations(cell: Cell, display: Display) -> list[MigrationTrial]:
     else:
         display.print("No database needs a migration.")
     display.print(
-        f"Then these processes are replaced, one after the other: {', '.join(cell.named(UPGRADE_ORDER))}."
+        "Then these processes are replaced, one after the other: "
+        f"{', '.join(cell.list_process_names(UPGRADE_ORDER))}."
     )
     return tried
 
 
-def _pending_migrations(servers: Servers) -> list[tuple[str, list[str]]]:
-    found = ((service, servers.databases.pending(service)) for service in DATABASES)
+def _list_pending_migrations(servers: Servers) -> list[tuple[str, list[str]]]:
+    found = ((service, servers.databases.list_pending(service)) for service in DATABASES)
     return [(service, steps) for service, steps in found if steps]
 
 
@@ -75,7 +77,7 @@ def _run_trial(
     cell: Cell, servers: Servers, service: str, steps: list[str], display: Display
 ) -> MigrationTrial:
     size_bytes = servers.databases.size(service)
-    if service == "governance" and secret_votes(servers):
+    if service == "governance" and count_secret_votes(servers):
         display.warning(
             "A secret vote is running: its ballots must not be copied, so governance is not tried."
         )
@@ -99,7 +101,7 @@ def try_on_a_copy(databases: Databases, service: str, program: Callable[[str], P
     try:
         _copy_database(program, databases.url(service), url)
         began = time.monotonic()
-        migrate(url, migrations_of(service))
+        migrate(url, get_migrations_package(service))
         return time.monotonic() - began
     finally:
         databases.drop(name)
@@ -110,10 +112,10 @@ def _copy_database(program: Callable[[str], Path], source: str, target: str) -> 
     read = [str(program("pg_dump")), "--no-password"]
     write = [str(program("psql")), "--no-psqlrc", "--quiet", "--no-password", "--set=ON_ERROR_STOP=1"]
     with (
-        subprocess.Popen(read, env=_libpq_environment(source), stdout=subprocess.PIPE) as reading,
+        subprocess.Popen(read, env=_build_libpq_environment(source), stdout=subprocess.PIPE) as reading,
         subprocess.Popen(
             write,
-            env=_libpq_environment(target),
+            env=_build_libpq_environment(target),
             stdin=reading.stdout,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.PIPE,
@@ -126,8 +128,8 @@ def _copy_database(program: Callable[[str], Path], source: str, target: str) -> 
         raise OperatorError(f"The database cannot be copied: {errors.decode(errors='replace')[-1500:]}")
 
 
-def _libpq_environment(url: str) -> dict[str, str]:
+def _build_libpq_environment(url: str) -> dict[str, str]:
     known = conninfo_to_dict(url)
-    return base_environment() | {
+    return get_base_environment() | {
         variable: str(known[name]) for name, variable in _VARIABLES.items() if known.get(name)
     }

@@ -9,12 +9,12 @@ from pathlib import Path
 
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.program import as_user, base_environment
+from ops.program import build_user_arguments, get_base_environment
 from ops.runtime.display import Display
 from ops.runtime.supervision import Supervisor
 from ops.servers import postgres_programs
 from ops.servers.postgres import SUPERUSER, PostgresServer
-from ops.servers.servers import saved_servers
+from ops.servers.servers import load_saved_servers
 
 # Both servers only listen on a socket in the cluster's own folder meanwhile.
 _ACCESS = "local all all trust\n"
@@ -29,25 +29,25 @@ def upgrade_postgresql(cell: Cell, display: Display, *, programs: Path | None = 
     """
     if Supervisor(cell).is_running():
         raise OperatorError("The cell is running. Stop it with ./qiaotou down.")
-    if "DATABASE_URL" in saved_servers(cell):
+    if "DATABASE_URL" in load_saved_servers(cell):
         raise OperatorError("This cell's PostgreSQL is the one that DATABASE_URL names. Use its own tools.")
     postgres = PostgresServer(cell)
     old = postgres.data_major
-    new = next((each.major for each in postgres_programs.installed(postgres.user)), 0)
+    new = next((each.major for each in postgres_programs.list_installations(postgres.user)), 0)
     if old is None or old >= new:
         display.print("There is nothing to do: no installed PostgreSQL is newer than the cell's data.")
         return
     with display.stage(f"Bringing the data from PostgreSQL {old} to {new}"):
         kept = convert(
-            PostgresServer(cell, major=new), old_programs(postgres, programs), kept_as=f"data-{old}"
+            PostgresServer(cell, major=new), find_old_programs(postgres, programs), kept_as=f"data-{old}"
         )
     display.print(f"./qiaotou up starts the cell. Delete {kept} once everything works.")
 
 
-def old_programs(postgres: PostgresServer, given: Path | None) -> Path:
+def find_old_programs(postgres: PostgresServer, folder_option: Path | None) -> Path:
     """Return the folder with the programs of the data's version. Raises: OperatorError if there is none."""
-    found = None if given else postgres.find_programs()
-    folder = found.folder if found else given
+    found = None if folder_option else postgres.find_programs()
+    folder = found.folder if found else folder_option
     if folder is None or not (folder / "pg_ctl").exists():
         major = postgres.data_major
         raise OperatorError(
@@ -80,8 +80,8 @@ def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
         text=True,
         check=False,
         cwd=home,
-        env=base_environment(),
-        **as_user(postgres.user),  # type: ignore[call-overload]
+        env=get_base_environment(),
+        **build_user_arguments(postgres.user),  # type: ignore[call-overload]
     )
     if done.returncode != 0:
         shutil.rmtree(fresh, ignore_errors=True)
@@ -98,8 +98,8 @@ def _has_checksums(program: Path, data: Path, postgres: PostgresServer) -> bool:
         capture_output=True,
         text=True,
         check=True,
-        env=base_environment(),
-        **as_user(postgres.user),  # type: ignore[call-overload]
+        env=get_base_environment(),
+        **build_user_arguments(postgres.user),  # type: ignore[call-overload]
     )
     line: str = next(line for line in said.stdout.splitlines() if line.startswith(_CHECKSUMS))
     return line.removeprefix(_CHECKSUMS).strip() != "0"

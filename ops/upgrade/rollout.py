@@ -10,13 +10,13 @@ from ops.cell import DATABASES, Cell
 from ops.errors import OperatorError
 from ops.program import Program
 from ops.runtime import hosts, offsite_schedule
-from ops.runtime.delivery import environment_of
+from ops.runtime.delivery import read_environment
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
-from ops.runtime.processes import SERVER_PROGRAMS, Wiring, applications
+from ops.runtime.processes import SERVER_PROGRAMS, Wiring, build_applications
 from ops.runtime.reference_events import wait_for_reference_data
 from ops.runtime.startup import REFERENCE_S, Startup, migrate, seed
-from ops.runtime.status import is_healthy, version
+from ops.runtime.status import fetch_version, is_healthy
 from ops.runtime.supervision import Supervisor
 from ops.servers import prometheus
 from ops.servers.department_queues import retire_shared_replies
@@ -35,7 +35,7 @@ def upgrade(cell: Cell, display: Display) -> None:
     if not supervisor.is_running():
         raise OperatorError("The cell is not running: ./qiaotou up starts it with the new code.")
     hosts.register_start(cell)
-    before = version(cell, "gateway")
+    before = fetch_version(cell, "gateway")
     servers = Servers(cell)
     with display.stage(f"Migrating {len(DATABASES)} databases"):
         migrate(servers)
@@ -43,9 +43,9 @@ def upgrade(cell: Cell, display: Display) -> None:
         servers.broker.import_definitions()
         servers.broker.check_departments()
         retire_shared_replies(servers.broker.url("operator"))
-    changed = supervisor.reconfigure(_programs(cell, servers, supervisor))
+    changed = supervisor.reconfigure(_build_programs(cell, servers, supervisor))
     for kind in UPGRADE_ORDER:
-        for name in cell.named([kind]):
+        for name in cell.list_process_names([kind]):
             _replace_process(cell, supervisor, display, name, is_changed=name in changed)
         if kind == "registry":
             with display.stage("Loading reference data"):
@@ -53,7 +53,7 @@ def upgrade(cell: Cell, display: Display) -> None:
                 write_settings(cell, servers)
     with display.stage("Sending reference data to every service"):
         wait_for_reference_data(servers.databases, seconds=REFERENCE_S)
-    if offsite_schedule.target_file(cell).exists():
+    if offsite_schedule.get_target_file(cell).exists():
         supervisor.replace(offsite_schedule.NAME, is_changed=offsite_schedule.NAME in changed)
     if later := changed.intersection({*SERVER_PROGRAMS, prometheus.NAME}):
         display.warning(
@@ -71,13 +71,13 @@ def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) 
     Raises: OperatorError, also if the cell runs older code: its processes must not be mixed with newer ones.
     """
     supervisor = Supervisor(cell)
-    if supervisor.is_running() and version(cell, "gateway") not in {read_version(), ""}:
+    if supervisor.is_running() and fetch_version(cell, "gateway") not in {read_version(), ""}:
         raise OperatorError("The cell runs another version of the code. Run ./qiaotou upgrade first.")
     cell.save_process_counts(counts)
     if not supervisor.is_running():
         return
-    changed = supervisor.reconfigure(_programs(cell, Servers(cell), supervisor))
-    for name in cell.named(UPGRADE_ORDER):
+    changed = supervisor.reconfigure(_build_programs(cell, Servers(cell), supervisor))
+    for name in cell.list_process_names(UPGRADE_ORDER):
         # One that does not run was left out by an earlier change that was broken off.
         if name in changed or not supervisor.processes()[name].pid:
             _replace_process(cell, supervisor, display, name, is_changed=name in changed)
@@ -91,7 +91,7 @@ def restart_broker(cell: Cell, display: Display) -> None:
     supervisor, servers = Supervisor(cell), Servers(cell)
     if servers.rabbitmq is not None:
         with display.stage("Stopping RabbitMQ"):
-            changed = supervisor.reconfigure(_programs(cell, servers, supervisor))
+            changed = supervisor.reconfigure(_build_programs(cell, servers, supervisor))
             supervisor.replace("rabbitmq", is_changed="rabbitmq" in changed)
         Startup(cell, display, mode=cell.mode).wait_for_broker(servers)
     write_settings(cell, servers)
@@ -112,16 +112,16 @@ def _replace_process(
             raise OperatorError(f"{name} is not healthy after {_HEALTHY_S} s; see {log}.")
 
 
-def _programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Program]:
+def _build_programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Program]:
     """Return the cell's programs, listening on the address of its last start."""
     processes = supervisor.processes()
     with _inherit_settings(processes[name].pid for name in cell.processes if name in processes) as started:
         host = started.get("QIAOTOU_HTTP_BIND", "").rpartition(":")[0]
         wiring = Wiring(host=host) if host else Wiring()
-        programs = [*servers.programs(), *applications(cell, servers, mode=cell.mode, wiring=wiring)]
+        programs = [*servers.programs(), *build_applications(cell, servers, mode=cell.mode, wiring=wiring)]
         if prometheus.NAME in processes:
-            programs.append(prometheus.program(cell, servers))
-    return [*programs, offsite_schedule.program(cell)]
+            programs.append(prometheus.prepare_program(cell, servers))
+    return [*programs, offsite_schedule.build_program(cell)]
 
 
 @contextmanager
@@ -132,7 +132,7 @@ def _inherit_settings(pids: Iterator[int]) -> Iterator[Mapping[str, str]]:
         name: value
         for pid in pids
         if pid
-        for name, value in environment_of(pid).items()
+        for name, value in read_environment(pid).items()
         if name.startswith(_OURS) and name not in settings.NAMES
     }
     os.environ.update(started | own)

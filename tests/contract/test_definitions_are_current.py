@@ -3,11 +3,11 @@ import re
 
 from contracts import naming, topology
 from ops.cell import REPOSITORY
-from ops.definitions import COMMITTED, department_codes, document, main, text
+from ops.definitions import COMMITTED, build_document, main, read_department_codes, to_text
 
 
 def test_the_committed_definitions_are_made_from_the_topology() -> None:
-    assert COMMITTED.read_text(encoding="utf-8") == text(document(department_codes()))
+    assert COMMITTED.read_text(encoding="utf-8") == to_text(build_document(read_department_codes()))
     assert main(["--check"]) == 0
 
 
@@ -21,7 +21,7 @@ def test_every_department_has_topic_permissions_beside_its_permissions() -> None
     content = json.loads(COMMITTED.read_text(encoding="utf-8"))
     with_topics = {row["user"] for row in content["topic_permissions"]}
     departments = {user["name"] for user in content["users"] if user["name"].startswith("department.")}
-    assert departments == {f"department.{code}" for code in department_codes()}
+    assert departments == {f"department.{code}" for code in read_department_codes()}
     assert departments <= with_topics
 
 
@@ -49,5 +49,5 @@ def test_departments_queues_alone_have_a_limit_of_deliveries() -> None:
     quorum = [queue for queue in content["queues"] if queue["arguments"].get("x-queue-type") == "quorum"]
     unlimited = {queue["name"] for queue in quorum if re.search(policy["pattern"], queue["name"])}
     limited = {queue["name"] for queue in quorum if "x-delivery-limit" in queue["arguments"]}
-    assert limited == {f"department.{code}" for code in department_codes()}
+    assert limited == {f"department.{code}" for code in read_department_codes()}
     assert unlimited == {queue["name"] for queue in quorum} - limited

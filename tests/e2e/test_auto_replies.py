@@ -10,7 +10,7 @@ import pytest
 
 from contracts.naming import department_queue
 from demo.auto_replies import DELAY_S, AutoReplies
-from ops.servers.broker_connection import connected
+from ops.servers.broker_connection import connect_to_broker
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import PASSWORD, a_report, a_word, eventually, new_session
@@ -82,7 +82,7 @@ def test_an_order_waits_while_an_officer_or_the_tour_attends_to_it(district: Dis
 
 
 def test_an_order_waits_while_a_program_consumes_the_queue(district: District, visit: Visit) -> None:
-    with connected(district.department(LEAD)["QIAOTOU_AMQP_URI"]) as connection:
+    with connect_to_broker(district.department(LEAD)["QIAOTOU_AMQP_URI"]) as connection:
         connection.channel().basic_consume(department_queue(LEAD), callback=lambda _: None)
         assert visit.states(2) == ["offered", "offered"]
 

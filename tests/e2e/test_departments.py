@@ -11,7 +11,7 @@ from click.testing import CliRunner, Result
 from ops.admin.departments import DepartmentAdmin
 from ops.cli import main
 from ops.errors import OperatorError
-from ops.runtime.department_settings import settings_path
+from ops.runtime.department_settings import get_settings_path
 from ops.runtime.display import Display
 from ops.servers.broker_access import accepts_login
 from tests.e2e import http_client
@@ -34,7 +34,7 @@ def added(district: Any) -> Iterator[Any]:
     """The district with a department more, as an operator adds and removes one."""
     ran = _run(district, "add", CODE, "--zh", ZH, "--en", EN)
     assert ran.exit_code == 0, ran.output
-    assert str(settings_path(district.cell, CODE)) in ran.output.replace("\n", "")
+    assert str(get_settings_path(district.cell, CODE)) in ran.output.replace("\n", "")
     yield district
     clock.drain(district)
     ran = _run(district, "remove", CODE, "--drop-queue")
@@ -65,7 +65,7 @@ def test_after_a_rotation_only_the_new_settings_are_good_for_anything(
     assert _orders(old) == 401
     assert not accepts_login(old["QIAOTOU_AMQP_URI"])
     added.handle(CODE, case_id)
-    assert settings_path(added.cell, CODE).stat().st_mode & 0o777 == 0o600
+    assert get_settings_path(added.cell, CODE).stat().st_mode & 0o777 == 0o600
 
 
 def test_it_is_removed_once_its_orders_are_elsewhere_and_then_nobody_of_it_gets_in(
@@ -87,7 +87,7 @@ def test_it_is_removed_once_its_orders_are_elsewhere_and_then_nobody_of_it_gets_
     assert not accepts_login(old["QIAOTOU_AMQP_URI"])
     assert _orders({**old, "QIAOTOU_TOKEN": officer}) == 401
     assert _sign_in(added).status_code == 401
-    assert not settings_path(added.cell, CODE).exists()
+    assert not get_settings_path(added.cell, CODE).exists()
     assert (_listed(added)[CODE]["state"], _listed(added)[CODE]["waiting"]) == ("removed", kept)
     with pytest.raises(OperatorError, match="no department"):
         enrolment.rotate(CODE)

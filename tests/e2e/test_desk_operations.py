@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 
 from contracts.naming import department_queue, inbox_queue
 from ops.parked.message import MessageFilter
-from ops.parked.unhandled import UnhandledMessages, unhandled_messages_of
+from ops.parked.unhandled import UnhandledMessages, open_unhandled_messages
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, check
 from tests.e2e.district import a_report, eventually
@@ -40,7 +40,7 @@ def parked(district: District) -> Iterator[UnhandledMessages]:
     message = an_event(Unreadable(), subject="lamp 7", sequence=1, source="works")
     with connect(district.amqp()) as connection:
         connection.channel().basic_publish(amqp.Message(message.body), "", inbox_queue("intake", 0))
-    unhandled = unhandled_messages_of(district.cell)
+    unhandled = open_unhandled_messages(district.cell)
     [found] = eventually(lambda: unhandled.all(MessageFilter(aggregate="lamp 7")), bool)
     yield unhandled
     unhandled.skip(found.key, by="a test", because="it ends")

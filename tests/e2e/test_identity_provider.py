@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Page
 
 from ops.ports import pick_free
 from ops.program import RunningProgram
-from ops.runtime.processes import applications
+from ops.runtime.processes import build_applications
 from ops.waiting import wait_until
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER
@@ -34,7 +34,7 @@ def base(district: District, tmp_path_factory: pytest.TempPathFactory) -> Iterat
     people = {STAFF: WORKER, STRANGER: "nobody", CAREFUL: CAREFUL_LOGIN}
     claims = ({"sub": subject, "preferred_username": login} for subject, login in people.items())
     with identity_provider(*claims) as provider:
-        programs = applications(district.cell, district.servers, mode="test")
+        programs = build_applications(district.cell, district.servers, mode="test")
         gateway = next(each for each in programs if each.name == "gateway")
         told = {f"QIAOTOU_{name.upper()}": value for name, value in provider.settings.items()} | {
             "QIAOTOU_HTTP_BIND": f"127.0.0.1:{port}",

@@ -10,7 +10,7 @@ import pytest
 from chassis.data.engine import Database
 from contracts.registry.events import DepartmentDefined
 from ops.cell import REPOSITORY, Cell
-from ops.definitions import department_codes
+from ops.definitions import read_department_codes
 from ops.ports import pick_free
 from ops.program import CELL_VARIABLE, Program, RunningProgram
 from ops.servers.databases import Databases
@@ -33,7 +33,8 @@ def dispatch(server_cell: Cell, databases: Databases, rabbitmq_node: RabbitNode)
     url = databases.copy(databases.name("dispatch"), "test_dispatch_desk", owner="dispatch")
     database = Database(url, source="dispatch", pool_size=4)
     define(
-        database, *(DepartmentDefined(code=code, name_zh=code, name_en=code) for code in department_codes())
+        database,
+        *(DepartmentDefined(code=code, name_zh=code, name_en=code) for code in read_department_codes()),
     )
     running = []
     for name, module in _MODULES.items():

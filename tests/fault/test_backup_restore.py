@@ -21,7 +21,7 @@ from fault.history import RESTORES, Log, RestoreRecord, received_messages
 from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import received_file
-from ops.program import processes_of
+from ops.program import find_processes
 from ops.recovery import manifest
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
@@ -116,7 +116,7 @@ def run_and_destroy(kept: Path) -> BeforeLoss:
             enough = len(archived) + AFTER
             wait_for(lambda: len(archived) >= enough, "some are archived after")
             assert not loops.refusals()
-            for pid in processes_of(cell.folder):
+            for pid in find_processes(cell.folder):
                 with suppress(ProcessLookupError):
                     os.kill(pid, signal.SIGKILL)
         later = frozenset(loops.tally.accepted) - reported_before

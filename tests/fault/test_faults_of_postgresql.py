@@ -67,7 +67,10 @@ class Server(RestartablePostgres):
 def server() -> Iterator[Server]:
     """A PostgreSQL on a small disk of its own. Only root may mount one: run this file as root."""
     folder, cell = temporary_cell("faults")
-    disk = system_user.server_folder(cell, system_user.unprivileged_user("qiaotou", "postgres")) / "postgres"
+    disk = (
+        system_user.choose_server_folder(cell, system_user.choose_unprivileged_user("qiaotou", "postgres"))
+        / "postgres"
+    )
     disk.mkdir(parents=True)
     subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={DISK}", "qiaotou-test", str(disk)], check=True)
     made = Server(cell)

@@ -12,7 +12,7 @@ import pytest
 
 from fault.faults.fault import Fault
 from fault.faults.servers import BROKER, EndedServer, MemoryAlarm, StoppedServer, SuspendedBroker
-from ops.runtime.status import components
+from ops.runtime.status import list_components
 from tests.support.cells import RunningCell, fault_target
 from tests.support.gateway_reports import (
     CREATED,
@@ -121,7 +121,7 @@ def check_outage(reporter: Reporter, fault: Fault, prometheus: Prometheus, *, al
             time.sleep(max(0.0, min(PAUSE_S, until - time.monotonic())))
         eventually(lambda: alert in prometheus.alerts())
         assert seen in next(
-            each.detail for each in components(reporter.target.cell) if each.name == "rabbitmq"
+            each.detail for each in list_components(reporter.target.cell) if each.name == "rabbitmq"
         )
     finally:
         fault.heal(reporter.target)

@@ -19,7 +19,7 @@ from fault.links import SERVERS
 from fault.target import Target
 from ops.parked.repository import ParkedMessages
 from ops.ports import LOOPBACK
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
 from tests.support.cells import RunningCell, fault_target
@@ -101,7 +101,7 @@ def test_a_misbehaving_department_affects_only_itself(target: Target, fault: Fau
 
 def test_cases_are_archived_after_all_faults(target: Target) -> None:
     participants = sign_in_participants(
-        LOOPBACK, target.cell.ports["gateway"], PASSWORD, settings(target.cell, DEPARTMENT)
+        LOOPBACK, target.cell.ports["gateway"], PASSWORD, read_settings(target.cell, DEPARTMENT)
     )
     loops = Loops(
         LOOPBACK, target.cell.ports["gateway"], participants, total=20, in_flight=8, retry_for_s=60.0

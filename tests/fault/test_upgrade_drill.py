@@ -25,9 +25,9 @@ from demo.http_client import Client, RefusedError
 from ops.cell import REPOSITORY
 from ops.ports import LOOPBACK
 from ops.program import Program, RunningProgram
-from ops.runtime.delivery import environment_of
-from ops.runtime.department_settings import settings
-from ops.runtime.processes import environment
+from ops.runtime.delivery import read_environment
+from ops.runtime.department_settings import read_settings
+from ops.runtime.processes import build_environment
 from ops.runtime.status import is_healthy
 from ops.upgrade.rollout import UPGRADE_ORDER
 from tests.support.cells import RunningCell, own_cell, runner, start
@@ -59,7 +59,7 @@ class Rollout:
         self._newer: dict[str, RunningProgram] = {}
         ports = running.cell.ports
         self.participants = sign_in_participants(
-            LOOPBACK, ports["gateway"], PASSWORD, settings(running.cell, DEPARTMENT)
+            LOOPBACK, ports["gateway"], PASSWORD, read_settings(running.cell, DEPARTMENT)
         )
 
     def upgrade(self, service: str, does: str) -> None:
@@ -69,7 +69,7 @@ class Rollout:
         self._stop(service)
         path = f"services.{service}.service:{service.capitalize()}Service"
         command = (sys.executable, "-W", "ignore", "-m", "tests.support.next_release", does, path)
-        told = environment(self.cell.cell, self.cell.servers, service, mode="test")
+        told = build_environment(self.cell.cell, self.cell.servers, service, mode="test")
         program = Program(name=service, command=command, environment=told, directory=REPOSITORY)
         self._newer[service] = RunningProgram(program, self.cell.cell.logs / f"{service}.newer.log")
         self._wait(service)
@@ -125,7 +125,7 @@ def test_every_process_is_replaced_under_load(rollout: Rollout) -> None:
         runner(rollout.cell.cell, {})("upgrade")
     with connect(rollout.cell.amqp()) as connection:
         connection.channel().queue_declare(LIVE_QUEUE, passive=True)
-    assert environment_of(rollout.cell.pid("gateway"))["QIAOTOU_PUBLIC_URL"] == PUBLIC_URL
+    assert read_environment(rollout.cell.pid("gateway"))["QIAOTOU_PUBLIC_URL"] == PUBLIC_URL
     assert not before.items() & {name: rollout.cell.pid(name) for name in UPGRADE_ORDER}.items()
     for service in CONSUMERS:
         assert rollout.rows(service, "SELECT count(*) FROM inbox_parked") == [(0,)]

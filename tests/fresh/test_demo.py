@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from ops.program import processes_of
+from ops.program import find_processes
 from ops.waiting import wait_until
 from tests.support import released
 from tests.support.servers import remove, temporary_cell
@@ -37,12 +37,12 @@ def test_ctrl_c_stops_the_cell_of_the_demo(folder: Path) -> None:
         stdin=subprocess.DEVNULL,
         start_new_session=True,
     )
-    assert wait_until(lambda: len(processes_of(folder)) > STARTED, seconds=300)
+    assert wait_until(lambda: len(find_processes(folder)) > STARTED, seconds=300)
     for _ in range(2):  # the second by somebody impatient
         os.killpg(process.pid, signal.SIGINT)
         time.sleep(1)
     assert process.wait(120) != 0
-    assert not processes_of(folder)
+    assert not find_processes(folder)
 
 
 @pytest.mark.timeout(1800)

@@ -10,7 +10,7 @@ from ops.admin.departments import DepartmentAdmin
 from ops.admin.reference import ReferenceAdmin
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.runtime.department_settings import settings
+from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display
 from ops.runtime.processes import STOP_STAGES
 from ops.runtime.supervision import Supervisor
@@ -33,7 +33,7 @@ def cell() -> Iterator[Cell]:
 def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
     start(cell)
     enrolment = DepartmentAdmin(cell, Display(quiet=True))
-    old = {code: settings(cell, code)[URI] for code in (ROTATED, REMOVED)}
+    old = {code: read_settings(cell, code)[URI] for code in (ROTATED, REMOVED)}
     enrolment.add(ADDED, zh="林业局", en="Forestry")
     enrolment.rotate(ROTATED)
     ReferenceAdmin(Servers(cell).databases).load(b"code,dept\n0806,MZJ\n", on=None, dry_run=False)
@@ -49,7 +49,7 @@ def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
     assert not any(accepts_login(each) for each in old.values())
     assert not accepts_login(Servers(cell).broker.url(department_user(REMOVED)))
     for code in (ADDED, ROTATED, "GAF"):
-        assert accepts_login(settings(cell, code)[URI])
+        assert accepts_login(read_settings(cell, code)[URI])
     states = {each.code: each.state for each in enrolment.all()}
     assert (states[ADDED], states[ROTATED], states[REMOVED]) == ("added", "of the district", "removed")
 

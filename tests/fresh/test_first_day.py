@@ -16,7 +16,7 @@ from playwright.sync_api import Browser, Page, expect
 from bench.generated.roster import roster
 from chassis.local_time import SHANGHAI
 from ops.cell import REPOSITORY
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from tests.e2e.desk import DESK, check
 from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import handset
@@ -79,7 +79,7 @@ def new(browser: Browser, tmp_path: Path) -> Iterator[NewDistrict]:
         run = runner(cell, {})
         run("init", "--keys", str(tmp_path / "keys.json"), "--password-file", "-", typed=PASSWORD)
         run("up", "--detach")
-        yield NewDistrict(browser, api_url(cell), run, tmp_path, windows)
+        yield NewDistrict(browser, get_api_url(cell), run, tmp_path, windows)
 
 
 def press(page: Page, name: str | re.Pattern[str]) -> None:

@@ -13,7 +13,7 @@ import requests
 
 from chassis.local_time import SHANGHAI
 from ops.ports import pick_free
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from tests.e2e.district import Document, Person, a_report, eventually
 from tests.support.cells import runner
 from tests.support.mailbox import Mailbox, mailbox
@@ -96,7 +96,7 @@ def week(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Week]:
             (tmp_path / "places.csv").write_text(a_few_places("330106"), encoding="utf-8")
             run("reference", "import", str(tmp_path / "places.csv"))
             (tmp_path / "nginx").mkdir()
-            with nginx(tmp_path / "nginx", api_url(cell), port=port) as server:
+            with nginx(tmp_path / "nginx", get_api_url(cell), port=port) as server:
                 monkeypatch.setenv("REQUESTS_CA_BUNDLE", str(server.certificate))
                 yield Week(server.base, run, box, provider)
         finally:

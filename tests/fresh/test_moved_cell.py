@@ -6,7 +6,7 @@ import pytest
 
 from demo.departments import Departments
 from ops.cell import Cell
-from ops.runtime.department_settings import api_url
+from ops.runtime.department_settings import get_api_url
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report
 from tests.support import clock
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.extended
 
 def test_cases_queued_orders_and_settings_move_with_the_folder(tmp_path):
     with own_cell("eastside") as cell:
-        site = api_url(cell)
+        site = get_api_url(cell)
         run = runner(cell, {"QIAOTOU_PUBLIC_URL": site})
         run("settings", "set", "QIAOTOU_TRUSTED_PROXIES=1")
         run("up", "--detach", "--empty")

@@ -24,7 +24,7 @@ from ops.offsite import target
 from ops.ports import LOOPBACK
 from ops.recovery import keys
 from ops.runtime import offsite_schedule
-from ops.runtime.processes import keys_for_persons
+from ops.runtime.processes import build_person_key_variables
 from ops.servers import debian
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
@@ -67,7 +67,7 @@ def cast(cell: Cell, committee: Committee, numbers: range) -> list[Trace]:
 
 
 def names(running: RunningCell) -> dict[Any, str]:
-    vault = Vault.parse(*keys_for_persons(running.cell).values())
+    vault = Vault.parse(*build_person_key_variables(running.cell).values())
     with psycopg.connect(running.database("registry")) as connection:
         rows = connection.execute("SELECT person_id, name FROM person").fetchall()
     return {each: vault.open(bytes(name), ColumnRef("person", each, "name")) for each, name in rows}
@@ -78,7 +78,7 @@ def stamps(folder: Path) -> dict[Path, int]:
 
 
 def wait_for_scheduled_backup(running: RunningCell) -> None:
-    record, now = offsite_schedule.record(running.cell), datetime.now(UTC)
+    record, now = offsite_schedule.get_record_file(running.cell), datetime.now(UTC)
     record.write_text((now - offsite_schedule.EVERY).isoformat())
     is_made = wait_until(lambda: (backup_records.read(record) or now) > now, seconds=300)
     assert is_made, (running.cell.logs / "offsite.log").read_text()
@@ -86,11 +86,11 @@ def wait_for_scheduled_backup(running: RunningCell) -> None:
 
 def assert_no_ballot_or_key_in_repository(cell: Cell, ballots: list[Trace], *, present: bytes) -> None:
     """Search every decrypted byte of every backup; `present` shows that the search finds things."""
-    held, saved = keys.of_cell(cell), target.load(cell)
+    held, saved = keys.collect_from_cell(cell), target.load(cell)
     secrets = [*held.secrets.values(), held.periods.key, saved.password, saved.ssh_key.splitlines()[3]]
     with target.connect(saved) as connection:
-        repository = connection.repository()
-        for snapshot in repository.snapshots():
+        repository = connection.open_repository()
+        for snapshot in repository.list_snapshots():
             folder = connection.folder / snapshot.id
             repository.download(snapshot, folder)
             content = b"".join(each.read_bytes().replace(bytes(64), b"") for each in files_below(folder))
@@ -138,7 +138,7 @@ def test_a_cell_comes_back_with_photos_names_and_ballots(tmp_path: Path) -> None
             assert "Backups: 2" in offsite(cell, "list", *access)
             assert "makes no backups yet" in offsite(cell, "restore", *access)
             second = start(cell)
-            assert SETTINGS.items() <= settings.saved(cell).items()
+            assert SETTINGS.items() <= settings.load_saved(cell).items()
             assert get(second, "dispatcher", f"/cases/{case}").ok
             assert get(second, *photo).content == shown
             assert names(second) == known != {}

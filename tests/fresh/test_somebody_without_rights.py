@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from ops.cell import REPOSITORY
-from ops.program import processes_of
+from ops.program import find_processes
 
 pytestmark = pytest.mark.extended
 
@@ -122,12 +122,12 @@ def test_secrets_are_for_their_owner_alone(clone: Clone) -> None:
 
 def test_it_comes_back_after_everything_was_killed_and_ctrl_c_stops_all_of_it(clone: Clone) -> None:
     before = _own_ports(clone)
-    for pid in processes_of(clone.cell):
+    for pid in find_processes(clone.cell):
         with suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
     clone.run("status", expect=1)
     assert "Stopping the cell" in clone.run("down")
-    assert not processes_of(clone.cell)
+    assert not find_processes(clone.cell)
     with clone.start("up", "--empty") as process:
         assert process.stdout is not None
         printed = ""
@@ -137,11 +137,11 @@ def test_it_comes_back_after_everything_was_killed_and_ctrl_c_stops_all_of_it(cl
             printed += line
         assert _own_ports(clone) == before
         assert "Adding sample data" not in printed
-        assert len(processes_of(clone.cell)) > 9
+        assert len(find_processes(clone.cell)) > 9
         os.killpg(process.pid, signal.SIGINT)
         printed += process.communicate(timeout=300)[0]
     assert process.returncode == 0, printed
-    assert not processes_of(clone.cell)
+    assert not find_processes(clone.cell)
 
 
 def _own_ports(clone: Clone) -> dict[str, int]:

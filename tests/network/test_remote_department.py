@@ -17,7 +17,7 @@ from ops import settings
 from ops.admin.doctor import GOOD, check_broker_listener
 from ops.cell import REPOSITORY, Cell
 from ops.ports import is_listening, pick_free
-from ops.runtime.department_settings import settings_path
+from ops.runtime.department_settings import get_settings_path
 from ops.servers.certificates import Authority
 from tests.support.cells import own_cell, start
 from tests.support.namespaces import Host, network
@@ -41,7 +41,7 @@ class District:
         assert done.returncode == 0, done.stdout + done.stderr
 
     def hand_over_settings(self) -> None:
-        shutil.copy(settings_path(self.cell, "SBX"), self.folder)
+        shutil.copy(get_settings_path(self.cell, "SBX"), self.folder)
 
     def remotely(self, script: str, *, succeeds: bool = True) -> str:
         installed = (f"PYTHON={sys.executable}", f"PYTHONPATH={REPOSITORY}/clients/department/src")
@@ -83,7 +83,7 @@ def test_it_completes_an_order_over_tls(district: District) -> None:
     assert broker.startswith("amqps://")
     assert api.startswith(f"https://{district.address}")
     district.complete_an_order()
-    with settings.applied(district.cell.folder):
+    with settings.apply_saved(district.cell.folder):
         assert check_broker_listener(district.cell).verdict == GOOD
 
 
@@ -131,11 +131,13 @@ def test_the_operators_certificate_takes_over_and_closing_ends_all_access(
 ) -> None:
     authority, certificate, trusted = Authority("private"), tmp_path / "broker.pem", tmp_path / "trusted.pem"
     certificate.write_text(authority.issue(district.address, now=datetime.now(UTC)))
-    trusted.write_text(authority.certificate() + district.remotely('echo "$QIAOTOU_API_CA" | base64 -d'))
+    trusted.write_text(
+        authority.build_certificate() + district.remotely('echo "$QIAOTOU_API_CA" | base64 -d')
+    )
     district.operate("department", "open", "--certificate", str(certificate), "--authority", str(trusted))
     assert "CERTIFICATE_VERIFY_FAILED" in district.remotely(f"{KIT} reconcile", succeeds=False)
     district.hand_over_settings()
     district.complete_an_order()
     district.operate("department", "close")
     assert not is_listening(district.port, host=district.address)
-    assert "amqp://" in settings_path(district.cell, "SBX").read_text()
+    assert "amqp://" in get_settings_path(district.cell, "SBX").read_text()

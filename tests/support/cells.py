@@ -20,14 +20,14 @@ from fault.target import Target
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.program import is_alive
-from ops.runtime.department_settings import api_url, settings
+from ops.runtime.department_settings import get_api_url, read_settings
 from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION
 from ops.runtime.processes import DIRECT, Wiring
 from ops.runtime.startup import Startup
-from ops.runtime.status import OK, components, is_healthy
+from ops.runtime.status import OK, is_healthy, list_components
 from ops.runtime.supervision import Supervisor
-from ops.servers.servers import Servers, servers_from_environment
+from ops.servers.servers import Servers, read_servers_from_environment
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
 from tests.support.templates import TemplateStartup
@@ -46,7 +46,7 @@ class RunningCell:
     @property
     def base(self) -> str:
         """The gateway's address."""
-        return api_url(self.cell)
+        return get_api_url(self.cell)
 
     @property
     def departments(self) -> Path:
@@ -63,7 +63,7 @@ class RunningCell:
 
     def department(self, code: str) -> dict[str, str]:
         """Return the settings of a department's software."""
-        return settings(self.cell, code)
+        return read_settings(self.cell, code)
 
     def metrics(self, process: str) -> str:
         """Return the URL of a process's metrics."""
@@ -99,12 +99,12 @@ class RunningCell:
         """Return whether every component is healthy."""
         # Our own processes first: asking the servers takes much more CPU.
         return all(is_healthy(self.cell, name) for name in self.cell.processes) and all(
-            each.state == OK for each in components(self.cell)
+            each.state == OK for each in list_components(self.cell)
         )
 
     def wait_until_healthy(self, *, within_s: float = 180) -> None:
         """Wait until every component is healthy."""
-        assert wait_until(self.is_healthy, seconds=within_s, pause_s=0.25), components(self.cell)
+        assert wait_until(self.is_healthy, seconds=within_s, pause_s=0.25), list_components(self.cell)
 
     def count(self, service: str, table: str) -> int:
         """Return how many rows a table of a service has."""
@@ -173,7 +173,7 @@ def _start(cell: Cell, *, mode: str, wiring: Wiring) -> None:
     A cell with data gets the ordinary start and one attempt: that start is what its test is about.
     """
     display = Display(quiet=True)
-    if cell.secrets() or mode == PRODUCTION or servers_from_environment():
+    if cell.secrets() or mode == PRODUCTION or read_servers_from_environment():
         Startup(cell, display, mode=mode, wiring=wiring).run()
         return
     startup = TemplateStartup(cell, display, mode=mode, wiring=wiring)

@@ -22,7 +22,7 @@ def now(cell: RunningCell) -> datetime:
 
 def ahead(cell: RunningCell) -> timedelta:
     """Return how far the cell's time is ahead of real time."""
-    return clock.of(cell.cell).read().ahead
+    return clock.open_clock(cell.cell).read().ahead
 
 
 def advance(cell: RunningCell, by: timedelta) -> datetime:
@@ -32,14 +32,14 @@ def advance(cell: RunningCell, by: timedelta) -> datetime:
     effects. Other tests of the cell continue at the new time unless it is reset.
     """
     assert not cell.keeps_real_time, "Tests that move the clock belong in tests/e2e/clock."
-    moved = clock.of(cell.cell).advance(by).now
+    moved = clock.open_clock(cell.cell).advance(by).now
     time.sleep(READ_AGAIN_S)
     return moved
 
 
 def reset(cell: RunningCell) -> None:
     """Return the cell to real time, and wait until the gateway tells phones so."""
-    clock.of(cell.cell).reset(backwards=True)
+    clock.open_clock(cell.cell).reset(backwards=True)
     time.sleep(READ_AGAIN_S)
 
 

@@ -44,7 +44,9 @@ def nginx(
     paths = "".join(f"{kind}_temp_path {folder}/{kind};" for kind in _TEMPORARY)
     own = f"daemon off; pid {folder}/pid; error_log {folder}/error.log; events {{}}"
     (folder / "nginx.conf").write_text(f"{own} http {{ {paths}\n{preamble}\n{example} }}")
-    server = subprocess.Popen([debian.nginx() or "", "-p", str(folder), "-c", str(folder / "nginx.conf")])
+    server = subprocess.Popen(
+        [debian.find_nginx() or "", "-p", str(folder), "-c", str(folder / "nginx.conf")]
+    )
     try:
         assert wait_until(lambda: is_listening(port, host=host), seconds=20), "nginx does not start"
         yield Nginx(f"https://{host}:{port}", pem, log)

@@ -20,8 +20,8 @@ from alembic.operations import Operations
 from chassis.data.schema import create_chassis_tables, create_epochs, create_settled
 from contracts import topology
 from ops.cell import DATABASES, Cell
-from ops.definitions import department_codes
-from ops.program import RunningProgram, is_postgres, processes_of
+from ops.definitions import read_department_codes
+from ops.program import RunningProgram, find_processes, is_postgres
 from ops.servers.databases import Databases
 from ops.servers.postgres import PostgresServer
 from ops.servers.rabbitmq import RabbitNode
@@ -50,7 +50,7 @@ def remove(folder: Path) -> None:
 
 def _kill_processes(cell: Path) -> None:
     """Kill parents first, so that supervisor restarts nothing. An orderly stop would take ten seconds."""
-    while left := processes_of(cell):
+    while left := find_processes(cell):
         for pid in (pid for pid, parent in left.items() if parent not in left):
             with suppress(ProcessLookupError):
                 # On SIGQUIT, PostgreSQL still frees its shared memory.
@@ -162,7 +162,7 @@ def _create_chassis(url: str) -> None:
 @pytest.fixture(scope="session")
 def rabbitmq_node(server_cell: Cell) -> Iterator[RabbitNode]:
     """A private RabbitMQ with the whole topology; `url(user)` returns the URL of a user."""
-    node = RabbitNode(server_cell, department_codes())
+    node = RabbitNode(server_cell, read_department_codes())
     epmd, broker = node.prepare()
     running = [
         RunningProgram(epmd, server_cell.logs / "epmd.log"),
@@ -195,7 +195,7 @@ def purge(node: RabbitNode) -> None:
     """Empty every queue."""
     with connect(node.url("operator")) as connection:
         channel = connection.channel()
-        for queue in topology.queues(department_codes()):
+        for queue in topology.queues(read_department_codes()):
             channel.queue_purge(queue.name, nowait=True)
         channel.queue_declare(queue.name, passive=True)
 

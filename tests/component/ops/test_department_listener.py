@@ -20,8 +20,8 @@ from ops.commands.department import commands
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK, pick_free
 from ops.recovery import keys
-from ops.runtime.department_settings import api_url, public_api_url
-from ops.servers.broker_tls import PUBLIC_URL, Listener, as_setting, listener_of
+from ops.runtime.department_settings import get_api_url, get_public_api_url
+from ops.servers.broker_tls import PUBLIC_URL, Listener, encode_as_setting, read_listener
 from ops.servers.certificates import LIFETIME, Authority
 from tests.support.tls import serving
 
@@ -35,7 +35,7 @@ KIT = {"QIAOTOU_DEPARTMENT": "SBX", "QIAOTOU_API": "unused", "QIAOTOU_AMQP_URI":
 def cell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
     monkeypatch.chdir(tmp_path)
     for name, text in {
-        "authority": DISTRICT.certificate(),
+        "authority": DISTRICT.build_certificate(),
         "good": DISTRICT.issue(HOST, now=NOW),
         "other": DISTRICT.issue("other.example", now=NOW),
         "expired": DISTRICT.issue(HOST, now=NOW - LIFETIME - timedelta(days=1)),
@@ -53,7 +53,7 @@ def department(cell: Cell, line: str) -> Listener | None:
             commands, ["--cell", str(cell.folder), *line.split()], catch_exceptions=False
         )
     assert done.exit_code == 0, done.output
-    return listener_of(settings.saved(cell))
+    return read_listener(settings.load_saved(cell))
 
 
 def opened(cell: Cell, options: str = "") -> Listener:
@@ -63,19 +63,20 @@ def opened(cell: Cell, options: str = "") -> Listener:
 
 
 def test_both_addresses_follow_from_the_public_one_unless_they_are_given(cell: Cell) -> None:
-    listener, saved = opened(cell), settings.saved(cell)
+    listener, saved = opened(cell), settings.load_saved(cell)
     assert listener.url == f"amqps://{HOST}:{listener.port}"
     assert opened(cell, "--host mq.example:443").url == "amqps://mq.example:443"
-    assert public_api_url(cell, saved) == f"https://{HOST}:8443"
+    assert get_public_api_url(cell, saved) == f"https://{HOST}:8443"
     assert (
-        public_api_url(cell, saved | {"QIAOTOU_DEPARTMENTS_API": "https://a.example"}) == "https://a.example"
+        get_public_api_url(cell, saved | {"QIAOTOU_DEPARTMENTS_API": "https://a.example"})
+        == "https://a.example"
     )
-    assert public_api_url(cell, {}) == api_url(cell)
+    assert get_public_api_url(cell, {}) == get_api_url(cell)
 
 
 def test_options_are_remembered_until_it_is_closed(cell: Cell) -> None:
     first = opened(cell, "--certificate good --authority authority")
-    assert first.authorities(cell) == DISTRICT.certificate()
+    assert first.get_authorities(cell) == DISTRICT.build_certificate()
     assert department(cell, "open") == first
     assert department(cell, "close") is None
     assert not opened(cell).supplied
@@ -84,11 +85,11 @@ def test_options_are_remembered_until_it_is_closed(cell: Cell) -> None:
 @pytest.mark.parametrize("options", ["", "--certificate good --authority authority"])
 def test_a_restored_cell_is_trusted_as_before_and_its_backup_has_no_key(cell: Cell, options: str) -> None:
     listener, restored = opened(cell, options), Cell(Path("restored"))
-    assert b"TLS_KEY" not in settings.for_backup(cell)
-    keys.install(keys.of_cell(cell), restored)
-    settings.restore(restored, settings.for_backup(cell))
-    assert listener_of(settings.saved(restored)) == listener
-    assert listener.authorities(restored) == listener.authorities(cell)
+    assert b"TLS_KEY" not in settings.encode_for_backup(cell)
+    keys.install(keys.collect_from_cell(cell), restored)
+    settings.restore(restored, settings.encode_for_backup(cell))
+    assert read_listener(settings.load_saved(restored)) == listener
+    assert listener.get_authorities(restored) == listener.get_authorities(cell)
 
 
 def test_a_key_in_the_authoritys_file_is_not_handed_to_departments(cell: Cell) -> None:
@@ -113,7 +114,7 @@ def test_a_key_in_the_authoritys_file_is_not_handed_to_departments(cell: Cell) -
 def test_what_would_not_work_is_refused_and_not_saved(cell: Cell, options: str, reason: str) -> None:
     with pytest.raises(OperatorError, match=reason):
         opened(cell, options)
-    assert list(settings.saved(cell)) == [PUBLIC_URL]
+    assert list(settings.load_saved(cell)) == [PUBLIC_URL]
 
 
 def test_a_taken_port_is_refused(cell: Cell) -> None:
@@ -132,7 +133,7 @@ def test_the_kit_verifies_issuer_and_host(
     with serving(tmp_path / "pem") as server:
         given = {
             "QIAOTOU_AMQP_URI": f"amqps://u:p@{LOOPBACK}:{server.port}/",
-            "QIAOTOU_BROKER_CA": as_setting(DISTRICT.certificate()),
+            "QIAOTOU_BROKER_CA": encode_as_setting(DISTRICT.build_certificate()),
         }
         with pytest.raises(LinkLost) as lost:
             Link(Settings.from_env(KIT | given))
@@ -142,7 +143,7 @@ def test_the_kit_verifies_issuer_and_host(
 
 def test_the_kit_names_an_authority_that_was_cut_off() -> None:
     with pytest.raises(BadSettings, match="QIAOTOU_BROKER_CA"):
-        Settings.from_env(KIT | {"QIAOTOU_BROKER_CA": as_setting(DISTRICT.certificate())[:200]})
+        Settings.from_env(KIT | {"QIAOTOU_BROKER_CA": encode_as_setting(DISTRICT.build_certificate())[:200]})
 
 
 def test_the_gateway_watches_the_expiry_while_there_is_a_certificate(tmp_path: Path) -> None:

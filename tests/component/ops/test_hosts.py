@@ -16,7 +16,7 @@ from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.recovery import keys
 from ops.runtime import hosts, period_keys
-from ops.runtime.processes import applications
+from ops.runtime.processes import build_applications
 from ops.runtime.startup import delete_data
 from ops.servers.servers import Servers
 
@@ -55,14 +55,19 @@ def pair(single: Cell, storage: Path) -> Pair:
 
 
 def start(cell: Cell) -> socket.socket:
-    with settings.applied(cell.folder):
+    with settings.apply_saved(cell.folder):
         hosts.register_start(cell)
     return socket.create_server(cell.gateway)
 
 
 def test_both_hosts_are_the_cell_that_was_shared(single: Cell, storage: Path) -> None:
     def state(cell: Cell) -> tuple[object, ...]:
-        return keys.of_cell(cell), cell.file, DepartmentList(cell).codes(), (cell.media / "photo").read_text()
+        return (
+            keys.collect_from_cell(cell),
+            cell.file,
+            DepartmentList(cell).codes(),
+            (cell.media / "photo").read_text(),
+        )
 
     before = state(single)
     assert [state(each) for each in shared_pair(single, storage)] == [before, before]
@@ -72,16 +77,22 @@ def test_both_hosts_are_the_cell_that_was_shared(single: Cell, storage: Path) ->
 
 
 def test_a_password_that_one_host_revokes_is_not_brought_back_by_the_other(pair: Pair) -> None:
-    old = definitions.of_cell(pair[1], ("ZJJ",))
+    old = definitions.build_for_cell(pair[1], ("ZJJ",))
     pair[0].delete_secret("broker:department.ZJJ")
-    assert definitions.of_cell(pair[0], ("ZJJ",)) == definitions.of_cell(pair[1], ("ZJJ",)) != old
+    assert (
+        definitions.build_for_cell(pair[0], ("ZJJ",)) == definitions.build_for_cell(pair[1], ("ZJJ",)) != old
+    )
 
 
 def test_a_gateway_has_its_own_metrics_and_changes_and_watches_the_other(pair: Pair) -> None:
     second = pair[1]
-    gateway = GatewaySettings.from_env(applications(second, Servers(second), mode="test")[-1].environment)
+    gateway = GatewaySettings.from_env(
+        build_applications(second, Servers(second), mode="test")[-1].environment
+    )
     assert Path(gateway.metrics_dir).is_relative_to(second.folder)
-    assert f'"live.changes.{gateway.host_number}"' in definitions.text(definitions.of_cell(pair[0], ()))
+    assert f'"live.changes.{gateway.host_number}"' in definitions.to_text(
+        definitions.build_for_cell(pair[0], ())
+    )
     with socket.socket() as stopped:
         stopped.bind(pair[0].gateway)
         (sample,) = peer_samples(gateway)

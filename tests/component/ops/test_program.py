@@ -11,10 +11,10 @@ from ops.program import (
     CELL_VARIABLE,
     Program,
     RunningProgram,
-    base_environment,
     end_processes,
+    find_processes,
+    get_base_environment,
     is_alive,
-    processes_of,
 )
 
 SLEEP = ("sleep", "60")
@@ -34,7 +34,15 @@ def a_program(tmp_path: Path, *command: str, **changes: object) -> Program:
 def test_a_program_is_told_nothing_of_the_callers_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("DATABASE_URL", "postgresql://somebody")
     monkeypatch.setenv("PYTHONPATH", "/elsewhere")
-    assert base_environment().keys() <= {"PATH", "HOME", "LANG", "LC_ALL", "TZ", "TMPDIR", "SSL_CERT_FILE"}
+    assert get_base_environment().keys() <= {
+        "PATH",
+        "HOME",
+        "LANG",
+        "LC_ALL",
+        "TZ",
+        "TMPDIR",
+        "SSL_CERT_FILE",
+    }
 
 
 def test_a_program_that_ends_at_once_is_told_with_its_last_words(tmp_path: Path) -> None:
@@ -55,7 +63,7 @@ def test_the_processes_of_a_cell_are_told_from_all_others(tmp_path: Path) -> Non
     mine = RunningProgram(a_program(tmp_path, *SLEEP), tmp_path / "log")
     other = RunningProgram(a_program(tmp_path / "log", *SLEEP, directory=tmp_path), tmp_path / "log")
     try:
-        assert list(processes_of(tmp_path)) == [mine.process.pid]
+        assert list(find_processes(tmp_path)) == [mine.process.pid]
     finally:
         mine.stop()
         other.stop()
@@ -72,7 +80,7 @@ def test_a_process_that_has_only_just_begun_is_found(tmp_path: Path, monkeypatch
 
     monkeypatch.setattr(Path, "read_bytes", empty_at_first)
     try:
-        assert list(processes_of(tmp_path)) == [just_begun.process.pid]
+        assert list(find_processes(tmp_path)) == [just_begun.process.pid]
     finally:
         just_begun.stop()
 
@@ -92,7 +100,7 @@ def test_what_a_crash_left_is_ended_and_nothing_else(tmp_path: Path) -> None:
     bystander = RunningProgram(a_program(tmp_path / "log", *SLEEP, directory=tmp_path), tmp_path / "log")
     try:
         assert end_processes(tmp_path, within_s=5) == [pid]
-        assert not processes_of(tmp_path)
+        assert not find_processes(tmp_path)
         assert bystander.process.poll() is None
     finally:
         bystander.stop()
@@ -104,7 +112,7 @@ def test_a_process_that_ended_and_was_not_reaped_is_not_alive(tmp_path: Path) ->
     running.process.kill()
     os.waitid(os.P_PID, running.process.pid, os.WEXITED | os.WNOWAIT)
     assert not is_alive(running.process.pid)
-    assert not processes_of(tmp_path)
+    assert not find_processes(tmp_path)
     running.stop()
     assert not is_alive(running.process.pid)
 

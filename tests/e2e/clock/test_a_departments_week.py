@@ -45,7 +45,7 @@ class Week:
 
     def it_is(self, when: str, *, backwards: bool = False) -> None:
         """Let the cell's clock show a time of 2012, in Beijing."""
-        cell_clock.of(self._district.cell).set(beijing(when), backwards=backwards)
+        cell_clock.open_clock(self._district.cell).set(beijing(when), backwards=backwards)
 
     # The grid worker, the clerk and the dispatcher do their part.
 

@@ -134,7 +134,7 @@ def test_a_relay_that_lost_its_database_tells_nothing_of_it(own_toy: ToyCell) ->
 def test_a_relay_killed_between_confirm_and_mark_costs_duplicates_that_nobody_hears(
     own_toy: ToyCell,
 ) -> None:
-    """Seen failing: with repeats applied as if they were new in `Inbox.in_order`: they are parked."""
+    """Seen failing: with repeats applied as if they were new in `Inbox.select_ready`: they are parked."""
     thing = a_thing()
     tell(own_toy, thing, range(1, 11))
     process = own_toy.start().wait_until_healthy()

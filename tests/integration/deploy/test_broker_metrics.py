@@ -11,7 +11,7 @@ import yaml
 from contracts.naming import reply_queue
 from deploy.prometheus import targets
 from ops.cell import Cell
-from ops.runtime.status import alarms
+from ops.runtime.status import check_alarms
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
@@ -49,4 +49,4 @@ def test_a_broker_that_is_well_says_that_its_queues_run(server_cell: Cell) -> No
         lines = answer.read().decode().splitlines()
     [line] = [each for each in lines if each.startswith("rabbitmq_raft_term_total")]
     assert float(line.split()[1]) > 0
-    assert alarms(port) == (True, "")
+    assert check_alarms(port) == (True, "")

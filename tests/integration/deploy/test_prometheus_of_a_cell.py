@@ -23,11 +23,11 @@ def test_prometheus_knows_every_process_and_every_alert(
     """Seen failing: with the rules left out of the configuration."""
     monkeypatch.setenv("QIAOTOU_ALERTMANAGER", "127.0.0.1:1")
     cell = Cell(tmp_path / "cell")
-    started = RunningProgram(prometheus.program(cell, Servers(cell)), tmp_path / "log")
+    started = RunningProgram(prometheus.prepare_program(cell, Servers(cell)), tmp_path / "log")
 
     def told(what: str) -> dict[str, Any]:
         try:
-            answer = requests.get(f"{prometheus.address(cell)}/api/v1/{what}", timeout=10)
+            answer = requests.get(f"{prometheus.get_url(cell)}/api/v1/{what}", timeout=10)
         except requests.ConnectionError:
             started.check()
             return {}

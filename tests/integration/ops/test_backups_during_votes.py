@@ -88,7 +88,7 @@ def series() -> Iterator[Series]:
         servers.databases.create()
         for service in DATABASES:
             servers.databases.migrate(service)
-        copy = Backup._base_backup
+        copy = Backup._run_base_backup
 
         def copy_as_a_vote_opens(self: Backup, into: Path) -> None:
             voting.open_vote(database)
@@ -96,13 +96,13 @@ def series() -> Iterator[Series]:
             copy(self, into)
 
         with pytest.MonkeyPatch.context() as patched:
-            patched.setattr(Backup, "_base_backup", copy_as_a_vote_opens)
+            patched.setattr(Backup, "_run_base_backup", copy_as_a_vote_opens)
             Backup(cell, QUIET).make(folder / "first", keys)
         cast(database, range(FIRST, SECOND))
         leave_traces(cell, database)
         said = run(backup, cell, folder / "second", "--keys", keys, "--during-votes")
         then.parent.mkdir()
-        for each in (keys, ballot_file.path_beside(keys)):
+        for each in (keys, ballot_file.get_path(keys)):
             shutil.copy(each, then.parent)
         voting.pass_time(database, timedelta(days=2))
         timers.run_all(database)
@@ -164,8 +164,8 @@ def test_with_its_file_of_ballots_the_vote_goes_on_and_is_counted_whole(series: 
 
 def test_the_file_of_ballots_is_private_and_ends_with_the_vote(series: Series) -> None:
     assert "Keep no copy of it" in series.said
-    assert stat.S_IMODE(ballot_file.path_beside(series.keys_then).stat().st_mode) == 0o600
-    assert not ballot_file.path_beside(series.keys).exists()
+    assert stat.S_IMODE(ballot_file.get_path(series.keys_then).stat().st_mode) == 0o600
+    assert not ballot_file.get_path(series.keys).exists()
     assert manifest.read(series.folder / "third").ballots_apart is msgspec.UNSET
     assert list(series.folder.rglob("postgres-copy")) == []
     said = run(
@@ -181,6 +181,6 @@ def test_a_file_of_ballots_that_was_changed_is_not_used(
     found = manifest.read(series.folder / "second")
     keys = shutil.copytree(series.keys_then.parent, tmp_path / "keys") / series.keys_then.name
     assert len(ballot_file.read(keys, found)) == found.ballots_apart == SECOND
-    path = ballot_file.path_beside(keys)
+    path = ballot_file.get_path(keys)
     path.write_bytes(path.read_bytes().replace(old, new, 1))
     assert ballot_file.read(keys, found) == []

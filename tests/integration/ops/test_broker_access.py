@@ -208,21 +208,21 @@ def test_a_queue_with_orders_stays_until_it_is_said_to_go(station: Station, queu
     _publish(station, b"two")
     assert queues.remove(NEW) == 2
     _publish(station, b"three")
-    assert queues.states([NEW]) == {NEW: QueueState(messages=3, consumers=0)}
+    assert queues.fetch_states([NEW]) == {NEW: QueueState(messages=3, consumers=0)}
     assert queues.remove(NEW, drop=True) == 0
-    assert queues.states([NEW]) == {NEW: None}
+    assert queues.fetch_states([NEW]) == {NEW: None}
 
 
 def test_an_empty_queue_goes_with_its_dead_letters(queues: DepartmentQueues) -> None:
     assert queues.remove(NEW) == 0
-    assert queues.states([NEW]) == {NEW: None}
+    assert queues.fetch_states([NEW]) == {NEW: None}
     assert queues.remove(NEW) == 0
 
 
 def test_a_dead_letter_keeps_both_queues(station: Station, queues: DepartmentQueues) -> None:
     _publish(station, b"dead", exchange="", key=f"{USER}.dead")
     assert queues.remove(NEW) == 1
-    assert queues.states([NEW]) == {NEW: QueueState(messages=0, consumers=0)}
+    assert queues.fetch_states([NEW]) == {NEW: QueueState(messages=0, consumers=0)}
 
 
 def test_a_queue_that_is_consumed_still_is_not_removed(

@@ -256,7 +256,7 @@ def test_a_clock_that_is_kept_open_moves_over_the_connections_that_it_has(
 
     clock = district.clock()
     with clock.connected():
-        for name in ("monitored_traffic", "Database"):
+        for name in ("monitor_traffic", "Database"):
             monkeypatch.setattr(f"ops.admin.clock.{name}", none_more)
         clock.advance(DAY)
         assert clock.advance(DAY).ahead == 2 * DAY

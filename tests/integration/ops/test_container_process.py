@@ -12,8 +12,8 @@ import pytest
 from gateway.media.links import LEAST_KEY_CHARACTERS
 from ops import container
 from ops.cell import PROCESSES, REPOSITORY, Cell
-from ops.definitions import department_codes
-from ops.runtime.department_settings import settings
+from ops.definitions import read_department_codes
+from ops.runtime.department_settings import read_settings
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 
@@ -44,12 +44,12 @@ def test_preparing_makes_all_that_the_other_containers_need(told: dict[str, str]
     users = json.loads((tmp_path / "definitions.json").read_text())["users"]
     assert all(user["password_hash"] for user in users)
     assert {user["name"]: user["tags"] for user in users}["administrator"] == ["administrator"]
-    department = settings(cell, "CGJ")
+    department = read_settings(cell, "CGJ")
     assert department["QIAOTOU_API"] == "https://qiaotou.district.example"
     assert re.fullmatch(
         r"amqps://department\.CGJ:[\w-]+@broker\.district\.example:5671/\w+", department["QIAOTOU_AMQP_URI"]
     )
-    assert {path.stem for path in cell.departments.iterdir()} == set(department_codes())
+    assert {path.stem for path in cell.departments.iterdir()} == set(read_department_codes())
     with psycopg.connect(Servers(cell).databases.url("registry")) as connection:
         row = connection.execute("SELECT count(*) FROM outbox").fetchone()
     assert row is not None

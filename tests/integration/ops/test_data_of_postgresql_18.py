@@ -18,9 +18,9 @@ from tests.support.servers import remove, temporary_cell
 
 @pytest.fixture
 def cell(monkeypatch: pytest.MonkeyPatch) -> Iterator[Cell]:
-    others = [each for each in postgres_programs.installed() if each.major != 18]
-    monkeypatch.setattr(postgres_programs, "installed", lambda _user=None: others)
-    monkeypatch.setattr(postgres_wheel, "_left_by_an_earlier_version", lambda: None)
+    others = [each for each in postgres_programs.list_installations() if each.major != 18]
+    monkeypatch.setattr(postgres_programs, "list_installations", lambda _user=None: others)
+    monkeypatch.setattr(postgres_wheel, "_find_installed_package", lambda: None)
     folder, made = temporary_cell()
     yield made
     remove(folder)

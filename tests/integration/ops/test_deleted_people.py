@@ -23,7 +23,7 @@ from ops.recovery import keys, nameless
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
-from ops.runtime.processes import keys_for_persons
+from ops.runtime.processes import build_person_key_variables
 from ops.servers.servers import Servers
 from services.registry.privacy.deletion import delete_person, reapply_deletions
 from services.registry.privacy.key_rotation import reseal
@@ -49,7 +49,7 @@ HOME, PHONE = "c02-g01-s01-d1-h101", "19912340001"
 def registry_of(cell: Cell, servers: Servers) -> Iterator[Database]:
     """Be the registry of a cell, with the keys that it has now."""
     with pytest.MonkeyPatch.context() as patch:
-        for name, value in (keys_for_persons(cell) | {"QIAOTOU_MODE": "test"}).items():
+        for name, value in (build_person_key_variables(cell) | {"QIAOTOU_MODE": "test"}).items():
             patch.setitem(os.environ, name, value)
         person_settings.cache_clear()
         database = patient_database(servers.databases.url("registry"), source="registry")
@@ -100,7 +100,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
                 delete_person(uow, asked.person_id, at=uow.now)
             reapply_deletions(registry)
             let_pass(registry, PERIOD)
-            keys.write(keys.of_cell(cell), copy)
+            keys.write(keys.collect_from_cell(cell), copy)
 
             # The backup is 29 days old: it can be restored, and the person is deleted there too.
             Restore(other, QUIET).run(out, copy)
@@ -112,7 +112,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
 
         with registry_of(cell, servers) as registry:
             let_pass(registry, UNREADABLE_AFTER)
-            keys.write(keys.of_cell(cell), copy)
+            keys.write(keys.collect_from_cell(cell), copy)
 
     # Somebody who has the old backup and all keys there are cannot read the name, nor guess the phone.
     third_folder, third = temporary_cell("third")
@@ -145,7 +145,7 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
             assert reseal(registry) == 0
             Backup(cell, QUIET).make(out, copy)
             let_pass(registry, UNREADABLE_AFTER)
-            keys.write(keys.of_cell(cell), copy)
+            keys.write(keys.collect_from_cell(cell), copy)
 
     ran = CliRunner().invoke(main, ["restore", "--cell", str(other.folder), str(out), "--keys", str(copy)])
     # The resident and the caller.
@@ -161,7 +161,7 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
         # Nothing unreadable is left, and a younger backup would not lose these people.
         assert reseal(restored) == 0
         reapply_deletions(restored)
-        assert keys.of_cell(other).periods.deleted == {}
+        assert keys.collect_from_cell(other).periods.deleted == {}
 
         again = registering(HOME, name="欧阳小花", phone=PHONE)
         COMMANDS.process(restored, [a_command(again, CLERK)])

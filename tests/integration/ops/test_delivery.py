@@ -7,7 +7,7 @@ import psycopg
 import pytest
 
 from ops.errors import OperatorError
-from ops.runtime.delivery import delivery_variables, problems
+from ops.runtime.delivery import find_problems, read_delivery_variables
 from tests.support.mailbox import mailbox
 from tests.support.sms_provider import sms_provider
 from tests.support.tencent import tencent_server
@@ -22,14 +22,14 @@ def test_wrong_settings_are_named_although_nobody_has_been_sent_anything(
     file, url = certificate(tmp_path, "127.0.0.1"), database("registry")
     with sms_provider() as provider, mailbox(file) as box:
         right = provider.with_notices | box.variables() | {"SSL_CERT_FILE": str(file)}
-        assert list(problems(right, url)) == []
+        assert list(find_problems(right, url)) == []
         wrong = right | {"QIAOTOU_SMS_CODE_TEMPLATE": "SMS_0"} | box.variables(password="x")
-        assert list(problems(wrong, url)) == [
+        assert list(find_problems(wrong, url)) == [
             "the provider of text messages answers isv.SMS_TEMPLATE_ILLEGAL",
             "the mail server 127.0.0.1 answers smtp_535",
         ]
         assert provider.sent == box.letters == []
-    assert list(problems(right, url)) == [
+    assert list(find_problems(right, url)) == [
         "the provider of text messages answers ConnectionRefusedError",
         "the mail server 127.0.0.1 answers ConnectionRefusedError",
     ]
@@ -37,9 +37,9 @@ def test_wrong_settings_are_named_although_nobody_has_been_sent_anything(
 
 def test_a_template_with_a_variable_that_nobody_fills_in_is_named(database: Callable[[str], str]) -> None:
     with sms_provider() as provider:
-        assert list(problems(provider.with_notices, database("registry"))) == []
+        assert list(find_problems(provider.with_notices, database("registry"))) == []
         provider.content = "您反映的${what}，编号${number}，有了进展。"
-        assert list(problems(provider.with_notices, database("registry"))) == [
+        assert list(find_problems(provider.with_notices, database("registry"))) == [
             "the provider of text messages answers "
             + "; ".join(f"SMS_{number} with the unknown variable what" for number in (1, 2, 3))
         ]
@@ -56,14 +56,14 @@ def test_what_was_not_delivered_since_yesterday_is_counted_by_its_reason(
     with psycopg.connect(url) as connection:
         for reason, ago in (("isv.OUT_OF_SERVICE", "1 h"), ("isv.OUT_OF_SERVICE", "2 h"), ("old", "25 h")):
             connection.execute(add, (reason, ago))
-    assert list(problems({}, url)) == ["2 sms failed since yesterday: isv.OUT_OF_SERVICE"]
+    assert list(find_problems({}, url)) == ["2 sms failed since yesterday: isv.OUT_OF_SERVICE"]
 
 
 def test_a_cell_does_not_start_with_half_of_the_settings() -> None:
     given = {"QIAOTOU_SMS_ACCESS_KEY_ID": "LTAI", "PATH": "/bin", "QIAOTOU_SMTP_URL": ""}
     with pytest.raises(OperatorError, match="QIAOTOU_SMS_ACCESS_KEY_SECRET"):
-        delivery_variables(given)
-    assert delivery_variables({"PATH": "/bin", "QIAOTOU_SMTP_URL": ""}) == {}
+        read_delivery_variables(given)
+    assert read_delivery_variables({"PATH": "/bin", "QIAOTOU_SMTP_URL": ""}) == {}
 
 
 @pytest.mark.parametrize(
@@ -75,5 +75,7 @@ def test_a_cell_does_not_start_with_half_of_the_settings() -> None:
 )
 def test_a_channel_that_cannot_warn_is_named(database, templates, said):
     with tencent_server() as server:
-        (found,) = problems(server.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}, database("registry"))
+        (found,) = find_problems(
+            server.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}, database("registry")
+        )
     assert said in found

@@ -64,7 +64,7 @@ def places_in(folder: Path) -> Target:
 
 def back_up_at(cell: Cell, at: datetime) -> None:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Backup, "_now", lambda _: at)
+        patch.setattr(Backup, "_read_time", lambda _: at)
         back_up(cell, QUIET)
 
 
@@ -101,13 +101,13 @@ def test_an_earlier_day_is_restored_and_an_expired_one_leaves_no_photo(cell: Cel
         run(other, "restore", "--keys", tmp_path / "keys", "--at", day, "--replace", "--yes")
         assert (other.media / "photo").read_bytes() == b"then"
         assert not (other.media / "later").exists()
-        assert settings.saved(other) == {"QIAOTOU_MEDIA_DAYS": "365"}
+        assert settings.load_saved(other) == {"QIAOTOU_MEDIA_DAYS": "365"}
         (other.folder / "prometheus").mkdir()
         settings.keep_only(other, [])
         other.delete_secret("broker:department.GSS")
         other.secret("broker:department.GSS")
         assert "access of GSS was" in run(other, "restore", "--keys", tmp_path / "keys", "--replace", "--yes")
-        assert settings.saved(other) == {}
+        assert settings.load_saved(other) == {}
         assert (other.folder / "prometheus").exists()
 
 
@@ -121,17 +121,17 @@ def test_a_full_target_is_no_success_and_recovers(cell: Cell, tmp_path: Path) ->
         pruned.append("prune" in arguments)
         return call(self, *arguments, **options)
 
-    before = offsite_schedule.record(cell).read_text()
+    before = offsite_schedule.get_record_file(cell).read_text()
     cell.secret("made since")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Repository, "_call", on_a_full_disk)
         with pytest.raises(OperatorError, match="seems to be full"):
             back_up(cell, QUIET)
     assert any(pruned)
-    assert offsite_schedule.record(cell).read_text() == before
+    assert offsite_schedule.get_record_file(cell).read_text() == before
     assert "made since" in keys.read(tmp_path / "keys" / target.KEYS).secrets
     back_up(cell, QUIET)
-    assert offsite_schedule.record(cell).read_text() != before
+    assert offsite_schedule.get_record_file(cell).read_text() != before
 
 
 def test_a_check_ignores_the_live_servers_and_finds_a_missing_photo(
@@ -149,12 +149,12 @@ def test_only_the_copy_that_took_over_writes(cell: Cell, tmp_path: Path) -> None
     other = Cell(tmp_path / "other")
     with pytest.raises(OperatorError, match="not this cell's"):
         set_up(other, places_in(tmp_path), take_over=True)
-    keys.install(keys.of_cell(cell), other)
+    keys.install(keys.collect_from_cell(cell), other)
     set_up(other, places_in(tmp_path), take_over=True)
     with pytest.raises(OperatorError, match="has taken over"):
         back_up(cell, QUIET)
     run(cell, "stop")
-    assert not offsite_schedule.record(cell).exists()
+    assert not offsite_schedule.get_record_file(cell).exists()
 
 
 def test_keys_are_not_written_to_an_empty_mount_point(cell: Cell, tmp_path: Path) -> None:

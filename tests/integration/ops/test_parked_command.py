@@ -15,7 +15,7 @@ from contracts.streams import STREAMS
 from ops.admin import doctor
 from ops.cell import Cell
 from ops.cli import main
-from ops.parked.unhandled import unhandled_messages_of
+from ops.parked.unhandled import open_unhandled_messages
 from ops.parked.view import show_open
 from ops.runtime.display import Display
 from ops.servers.databases import Databases
@@ -38,7 +38,7 @@ def cell(server_cell: Cell, databases: Databases, rabbitmq: RabbitNode) -> Itera
     database.close()
     with connect(rabbitmq.url("operator")) as connection:
         connection.channel().basic_publish(amqp.Message(b"noise"), "", NOISE)
-    eventually(lambda: unhandled_messages_of(server_cell).dead() == {"GAF": 1})
+    eventually(lambda: open_unhandled_messages(server_cell).count_dead_letters() == {"GAF": 1})
     yield server_cell
     for service in (SERVICE, "dispatch"):
         _empty(databases.url(service))
@@ -47,9 +47,9 @@ def cell(server_cell: Cell, databases: Databases, rabbitmq: RabbitNode) -> Itera
 def test_all_that_waits_for_a_person_is_shown_settled_and_on_record(
     cell: Cell, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    show_open(Display(), unhandled_messages_of(cell))
+    show_open(Display(), open_unhandled_messages(cell))
     assert "2 parked, 1 dead letters: ./qiaotou parked list" in capsys.readouterr().out
-    found = doctor.check_dead_letters(unhandled_messages_of(cell).dead())
+    found = doctor.check_dead_letters(open_unhandled_messages(cell).count_dead_letters())
     assert (found.verdict, found.text) == (doctor.WARN, "1 of GAF; ./qiaotou parked list")
     said = _said(cell, "list")
     assert "2 parked    死信 · 1 dead letters" in said

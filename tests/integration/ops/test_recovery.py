@@ -29,13 +29,13 @@ from ops.recovery import keys, manifest
 from ops.recovery.backup import Backup, verify
 from ops.recovery.manifest import Manifest
 from ops.recovery.restore import Restore, check_backup, resume_databases
-from ops.recovery.rollback import last_skipped_number, next_epoch
+from ops.recovery.rollback import compute_last_skipped_number, compute_next_epoch
 from ops.runtime.display import Display
-from ops.runtime.processes import sealing_keys, signing_key
-from ops.runtime.startup import check_restore_complete, restore_marker
+from ops.runtime.processes import derive_signing_key, format_sealing_keys
+from ops.runtime.startup import check_restore_complete, get_restore_marker
 from ops.runtime.supervision import Supervisor
 from ops.servers.postgres import PostgresServer
-from ops.servers.servers import Servers, saved_servers
+from ops.servers.servers import Servers, load_saved_servers
 from tests.support.patience import patient_database
 from tests.support.servers import remove, temporary_cell
 
@@ -224,10 +224,10 @@ def test_whatever_is_still_to_be_told_or_taken_is_of_a_new_epoch(restored: tuple
 
 
 def test_two_restores_of_one_backup_never_begin_the_same_epoch() -> None:
-    first = next_epoch(1, now=datetime(2026, 11, 28, 17, 0, 0, tzinfo=UTC))
-    second = next_epoch(1, now=datetime(2026, 11, 28, 17, 0, 1, tzinfo=UTC))
+    first = compute_next_epoch(1, now=datetime(2026, 11, 28, 17, 0, 0, tzinfo=UTC))
+    second = compute_next_epoch(1, now=datetime(2026, 11, 28, 17, 0, 1, tzinfo=UTC))
     assert first < second < envelope.LAST_EPOCH
-    assert next_epoch(second, now=datetime(2026, 11, 28, tzinfo=UTC)) == second + 1
+    assert compute_next_epoch(second, now=datetime(2026, 11, 28, tzinfo=UTC)) == second + 1
 
 
 def test_case_numbers_go_on_above_those_that_the_lost_time_may_have_given_out(
@@ -237,7 +237,11 @@ def test_case_numbers_go_on_above_those_that_the_lost_time_may_have_given_out(
     ((last,),) = rows(servers, "intake", "SELECT last FROM case_number ORDER BY day DESC LIMIT 1")
     assert last > 0
     ends = ("2026-11-28T00:01:00+08:00", "2026-11-28T00:02:00+08:00", "2026-11-28T23:59:59+08:00")
-    assert [last_skipped_number(datetime.fromisoformat(each)) for each in ends] == [600, 1200, 863_990]
+    assert [compute_last_skipped_number(datetime.fromisoformat(each)) for each in ends] == [
+        600,
+        1200,
+        863_990,
+    ]
 
 
 def test_every_department_is_told_before_its_orders_come(made: Made, restored: tuple[Cell, Servers]) -> None:
@@ -261,18 +265,21 @@ def test_nobody_is_suspected_for_what_another_broker_delivered(restored: tuple[C
 
 def test_keys_settings_and_media_are_those_of_before(made: Made, restored: tuple[Cell, Servers]) -> None:
     cell, _ = restored
-    assert (sealing_keys(cell), signing_key(cell)) == (sealing_keys(made.cell), signing_key(made.cell))
+    assert (format_sealing_keys(cell), derive_signing_key(cell)) == (
+        format_sealing_keys(made.cell),
+        derive_signing_key(made.cell),
+    )
     assert (cell.departments / "CGJ.env").read_text() == "export QIAOTOU_TOKEN=known-to-them\n"
     assert (cell.media / PHOTO).read_bytes() == b"a photo"
     assert not (cell.media / "incoming").exists()
-    assert not restore_marker(cell).exists()
+    assert not get_restore_marker(cell).exists()
 
 
 def test_the_data_hold_no_secret_and_the_keys_are_for_their_owner_alone(made: Made) -> None:
     written = b"".join(path.read_bytes() for path in made.out.rglob("*") if path.is_file())
     for name, secret in made.cell.secrets().items():
         assert secret.encode() not in written, name
-    for derived in (signing_key(made.cell), sealing_keys(made.cell).removeprefix("1:")):
+    for derived in (derive_signing_key(made.cell), format_sealing_keys(made.cell).removeprefix("1:")):
         assert derived.encode() not in written
         assert bytes.fromhex(derived) not in written
     assert stat.S_IMODE(made.keys.stat().st_mode) == 0o600
@@ -317,7 +324,7 @@ def test_keys_that_cannot_be_written_are_refused_before_anything_is_copied(
     made: Made, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Seen failing: with the keys looked at where they are written, at the end."""
-    monkeypatch.setattr(Backup, "_base_backup", lambda *_: pytest.fail("it was copied"))
+    monkeypatch.setattr(Backup, "_run_base_backup", lambda *_: pytest.fail("it was copied"))
     other = tmp_path / "other"
     other.write_bytes(msgspec.json.encode(msgspec.structs.replace(keys.read(made.keys), secrets={})))
     with pytest.raises(OperatorError, match="other keys"):
@@ -377,9 +384,9 @@ def test_after_a_database_of_ones_own_was_restored_the_rest_is_done(
     assert ran.exit_code == 0, ran.output
     ((after,),) = rows(servers, "dispatch", query)
     assert after > before
-    assert saved_servers(cell).keys() == {"DATABASE_URL"}
+    assert load_saved_servers(cell).keys() == {"DATABASE_URL"}
     assert not held.exists()
-    assert not restore_marker(cell).exists()
+    assert not get_restore_marker(cell).exists()
 
 
 def test_a_cell_without_its_name_is_not_restored_as_an_empty_district(other, monkeypatch):
@@ -402,7 +409,7 @@ def test_what_is_broken_off_after_ones_own_database_was_restored_is_not_started(
         check_restore_complete(cell)
     monkeypatch.setenv("DATABASE_URL", servers.postgres.url if servers.postgres else "")
     assert CliRunner().invoke(restore, asked).exit_code == 0
-    assert not restore_marker(cell).exists()
+    assert not get_restore_marker(cell).exists()
 
 
 def test_the_rest_is_not_done_for_a_cell_that_runs_or_has_its_own_database(
@@ -418,14 +425,14 @@ def test_the_rest_is_not_done_for_a_cell_that_runs_or_has_its_own_database(
     monkeypatch.setattr(Supervisor, "is_running", lambda _: True)
     with pytest.raises(OperatorError, match="is running"):
         CliRunner().invoke(restore, asked, catch_exceptions=False)
-    assert saved_servers(elsewhere) == {"AMQP_URI": "amqp://somewhere"}
-    assert not restore_marker(elsewhere).exists()
+    assert load_saved_servers(elsewhere) == {"AMQP_URI": "amqp://somewhere"}
+    assert not get_restore_marker(elsewhere).exists()
 
 
 def test_a_restore_that_was_broken_off_is_not_started(elsewhere: Cell) -> None:
     from ops.runtime.startup import Startup  # noqa: PLC0415 - what it starts is a whole cell
 
-    restore_marker(elsewhere).touch()
+    get_restore_marker(elsewhere).touch()
     with pytest.raises(OperatorError, match="interrupted"):
         Startup(elsewhere, QUIET, mode="test").run()
 
@@ -435,7 +442,7 @@ def refused(elsewhere: Cell, out: Path, keys_file: Path, match: str) -> None:
         Restore(elsewhere, QUIET).run(out, keys_file)
     assert elsewhere.secrets() == {}
     assert not (elsewhere.folder / "postgres" / "data").exists()
-    assert not restore_marker(elsewhere).exists()
+    assert not get_restore_marker(elsewhere).exists()
 
 
 def test_nothing_is_restored_without_the_keys(made: Made, elsewhere: Cell, tmp_path: Path) -> None:
@@ -486,7 +493,7 @@ def test_a_newer_software_or_another_machine_is_refused(made: Made, elsewhere: C
 
 
 def forge(out: Path, known: Manifest, seal: str, changed: dict[str, Any]) -> None:
-    forged = msgspec.structs.replace(known, **changed).sealed(seal)
+    forged = msgspec.structs.replace(known, **changed).with_seal(seal)
     (out / manifest.NAME).write_bytes(forged.encode())
 
 

@@ -53,7 +53,7 @@ def test_an_administrator_who_is_no_superuser_starts_a_cell_twice_and_all_use_hi
     for _ in range(2):
         rented.create()
         rented.migrate("dispatch")
-    relay = databases_of_relay(",".join(f"{name}={url}" for name, url in rented.relay_urls().items()))
+    relay = databases_of_relay(",".join(f"{name}={url}" for name, url in rented.get_relay_urls().items()))
     for address in (rented.url("dispatch"), relay["dispatch"]):
         database = Database(address)
         with database.reading() as connection:
@@ -75,7 +75,7 @@ def test_the_relay_marks_and_deletes_messages_and_does_nothing_else(
     url = database("chassis")
     name = url.rpartition("/")[2]
     databases.grant_outbox(name)
-    relay = databases.relay_urls()["intake"].rpartition("/")[0] + f"/{name}"
+    relay = databases.get_relay_urls()["intake"].rpartition("/")[0] + f"/{name}"
     with psycopg.connect(relay, autocommit=True) as connection:
         connection.execute("SELECT count(*) FROM outbox")
         connection.execute("UPDATE outbox SET sent_at = clock_timestamp() WHERE position = 1")

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from ops.cell import Cell
-from ops.program import CELL_VARIABLE, Program, processes_of
+from ops.program import CELL_VARIABLE, Program, find_processes
 from ops.runtime.supervision import Supervisor
 
 STAGES = (("first",), ("second",))
@@ -24,7 +24,7 @@ def supervisor(cell: Cell) -> Iterator[Supervisor]:
     started.start([_sleeper(cell, name) for name in ("first", "second")])
     yield started
     started.shut_down(STAGES)
-    assert not processes_of(cell.folder)
+    assert not find_processes(cell.folder)
 
 
 def test_nothing_runs_before_it_is_launched(supervisor: Supervisor) -> None:
@@ -54,10 +54,10 @@ def test_a_socket_that_a_crash_left_is_no_supervisor(cell: Cell) -> None:
     os.kill(int((cell.run / "supervisor.pid").read_text()), signal.SIGKILL)
     _until(lambda: not supervisor.is_running(), within_s=30)
     assert cell.socket.exists()
-    assert list(processes_of(cell.folder)) == [orphan]
+    assert list(find_processes(cell.folder)) == [orphan]
 
     assert supervisor.shut_down(STAGES) == [orphan]
-    assert not processes_of(cell.folder)
+    assert not find_processes(cell.folder)
     supervisor.start([_sleeper(cell, "first")])
     supervisor.shut_down(STAGES)
 

@@ -9,10 +9,10 @@ from chassis.data.migrate import migrate
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import RunningProgram
-from ops.servers.databases import Databases, migrations_of
+from ops.servers.databases import Databases, get_migrations_package
 from ops.servers.postgres import PostgresServer
 from ops.upgrade.dry_run import try_on_a_copy
-from ops.upgrade.postgresql import convert, old_programs
+from ops.upgrade.postgresql import convert, find_old_programs
 from tests.support.servers import remove, temporary_cell
 
 pytestmark = pytest.mark.extended
@@ -32,7 +32,7 @@ def older(cell: Cell, postgres: PostgresServer) -> Iterator[Databases]:
     """The databases of a cell whose gateway is of an earlier version."""
     databases = Databases(cell, postgres.url)
     databases.create()
-    migrate(databases.url(SERVICE), migrations_of(SERVICE), to="0008")
+    migrate(databases.url(SERVICE), get_migrations_package(SERVICE), to="0008")
     yield databases
     databases.drop(databases.name(SERVICE))
 
@@ -45,22 +45,22 @@ def names(postgres: PostgresServer) -> set[str]:
 def test_migrations_are_tried_on_a_copy_of_a_database_in_use(
     older: Databases, postgres: PostgresServer
 ) -> None:
-    needed = older.pending(SERVICE)
+    needed = older.list_pending(SERVICE)
     assert len(needed) >= 3
     known = names(postgres)
     with psycopg.connect(older.url(SERVICE)) as user:
         user.execute("SELECT count(*) FROM sessions")
         assert try_on_a_copy(older, SERVICE, postgres.tool) > 0
-    assert older.pending(SERVICE) == needed
+    assert older.list_pending(SERVICE) == needed
     assert names(postgres) == known
     older.migrate(SERVICE)
-    assert older.pending(SERVICE) == []
+    assert older.list_pending(SERVICE) == []
 
 
 def test_a_database_of_a_newer_version_is_refused_in_a_sentence(older: Databases) -> None:
     with psycopg.connect(older.url(SERVICE)) as connection:
         connection.execute("UPDATE alembic_version SET version_num = '9999'")
-    for ask in (older.migrate, older.pending):
+    for ask in (older.migrate, older.list_pending):
         with pytest.raises(OperatorError, match="of gateway was migrated by a newer version"):
             ask(SERVICE)
 
@@ -96,4 +96,4 @@ def test_data_of_another_major_version_is_not_started(cell: Cell) -> None:
     with pytest.raises(OperatorError, match=r"is of PostgreSQL 12, .* upgrade --postgresql"):
         server.prepare()
     with pytest.raises(OperatorError, match="postgresql-12"):
-        old_programs(server, None)
+        find_old_programs(server, None)

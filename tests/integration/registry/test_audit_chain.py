@@ -81,7 +81,7 @@ def unguard(connection: psycopg.Connection) -> None:
 def missed(connection: psycopg.Connection, folder: Path) -> bool:
     found = list(audit.read(connection))
     return all(each.stands for each in found) and not find_unknown_hashes(
-        found, audit.logged_heads(connection, folder)
+        found, audit.read_logged_heads(connection, folder)
     )
 
 

@@ -31,7 +31,7 @@ def run(estate: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     keys = {"QIAOTOU_SEALING_KEYS": f"1:{'1' * 64}", "QIAOTOU_INDEX_KEY": "a" * 64, "QIAOTOU_MODE": "test"}
     for name, value in keys.items():
         monkeypatch.setenv(name, value)
-    monkeypatch.setattr(people, "keys_for_persons", lambda _: keys)
+    monkeypatch.setattr(people, "build_person_key_variables", lambda _: keys)
     monkeypatch.setattr(Cell, "mode", "test")
     (tmp_path / "run").mkdir()
     servers = type("Servers", (), {"databases": _Databases(estate)})

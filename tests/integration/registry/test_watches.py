@@ -11,7 +11,7 @@ from contracts.registry.commands.rounds import EndCommitment, FinishErrand, Hand
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches, RevealWatchContacts
-from ops.runtime.delivery import problems
+from ops.runtime.delivery import find_problems
 from services.registry.care.rounds.handlers import forget_left_homes
 from services.registry.care.rounds.queries import ledger, list_entries
 from services.registry.care.watches import contacts, handlers, queries
@@ -400,9 +400,9 @@ def test_the_first_case_keeps_its_address_on_the_second_day(town):
 
 def test_doctor_says_when_no_alarm_would_reach_a_phone(town):
     url = town.engine.url.set(drivername="postgresql").render_as_string(hide_password=False)
-    assert list(problems({}, url)) == []
+    assert list(find_problems({}, url)) == []
     agree(town)
-    assert "watch.missed" in next(problems({}, url))
+    assert "watch.missed" in next(find_problems({}, url))
 
 
 POLICE = Principal(subject=str(uuid4()), roles=frozenset({"department"}), scope={"department": "GA"})

@@ -31,9 +31,9 @@ def a_backup(folder: Path, *, days_old: int, seal: str = SEAL) -> Path:
         ports={},
         files=dict.fromkeys(manifest.NEEDED, manifest.FileDigest(0, "")),
     )
-    out = series.next_folder(folder, now=at)
+    out = series.name_next_folder(folder, now=at)
     out.mkdir(parents=True)
-    (out / manifest.NAME).write_bytes(found.sealed(seal).encode())
+    (out / manifest.NAME).write_bytes(found.with_seal(seal).encode())
     return out
 
 
@@ -42,7 +42,7 @@ def prune(folder: Path) -> list[Path]:
 
 
 def test_a_backup_is_named_in_the_time_of_the_district(tmp_path: Path) -> None:
-    assert series.next_folder(tmp_path, now=NOW) == tmp_path / "2026-11-28_023000"
+    assert series.name_next_folder(tmp_path, now=NOW) == tmp_path / "2026-11-28_023000"
 
 
 def test_backups_past_their_days_are_deleted(tmp_path: Path) -> None:

@@ -15,8 +15,8 @@ from ops.cell import REPOSITORY, SERVICES, Cell
 from ops.commands import nightly
 from ops.container import prepare
 from ops.errors import OperatorError
-from ops.process_counts import kind_of, names_of, read_counts
-from ops.runtime.startup import restore_marker
+from ops.process_counts import get_kind, list_names, read_counts
+from ops.runtime.startup import get_restore_marker
 
 COMPOSE = yaml.safe_load((REPOSITORY / "docker-compose.yml").read_text(encoding="utf-8"))
 MORE = yaml.safe_load(
@@ -68,12 +68,12 @@ def test_further_containers_are_those_that_are_prepared_and_observed() -> None:
     counts = read_counts(
         MORE["services"][RUN_ONCE]["environment"]["QIAOTOU_PROCESS_COUNTS"].split(","), services=SERVICES
     )
-    further = {name for kind, count in counts.items() for name in names_of(kind, count)[1:]}
+    further = {name for kind, count in counts.items() for name in list_names(kind, count)[1:]}
     assert {name for name, each in MORE["services"].items() if "extends" in each} == further
     for name in further:
         service = MORE["services"][name]
         assert service["command"] == f"python -m ops.container {name}"
-        assert service["extends"]["service"] == kind_of(name)
+        assert service["extends"]["service"] == get_kind(name)
     (mounted,) = MORE["services"]["prometheus"]["volumes"]
     observed = json.loads((REPOSITORY / mounted.split(":")[0]).read_text(encoding="utf-8"))
     assert {each["labels"]["process"] for each in observed} == {*OURS, *further}
@@ -188,7 +188,7 @@ def test_a_backup_is_due_once_after_two_at_night(
 def test_a_cell_whose_restore_was_broken_off_is_not_prepared(tmp_path: Path) -> None:
     cell = Cell(tmp_path / "cell")
     cell.folder.mkdir(parents=True, exist_ok=True)
-    restore_marker(cell).touch()
+    get_restore_marker(cell).touch()
     before = sorted(cell.folder.iterdir())
     with pytest.raises(OperatorError, match="--after-database"):
         prepare(cell, mode="demo")

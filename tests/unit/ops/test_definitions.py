@@ -4,30 +4,30 @@ from pathlib import Path
 
 from contracts import topology
 from ops.cell import Cell
-from ops.definitions import department_codes, document, of_cell, password_hash, text
+from ops.definitions import build_document, build_for_cell, hash_password, read_department_codes, to_text
 
 CODES = ("CGJ", "GAF")
 
 
 def test_a_hash_is_what_rabbitmq_checks() -> None:
-    known = base64.b64decode(password_hash("secret"))
+    known = base64.b64decode(hash_password("secret"))
     assert hashlib.sha256(known[:4] + b"secret").digest() == known[4:]
 
 
 def test_the_same_cell_gives_the_same_document(tmp_path: Path) -> None:
     cell = Cell(tmp_path / "cell")
-    assert text(of_cell(cell, CODES)) == text(of_cell(cell, CODES))
+    assert to_text(build_for_cell(cell, CODES)) == to_text(build_for_cell(cell, CODES))
 
 
 def test_every_user_of_a_cell_has_a_password_of_its_own(tmp_path: Path) -> None:
-    users = of_cell(Cell(tmp_path / "cell"), CODES)["users"]
+    users = build_for_cell(Cell(tmp_path / "cell"), CODES)["users"]
     assert isinstance(users, list)
     assert len({user["password_hash"] for user in users}) == len(users)
     assert "guest" not in {user["name"] for user in users}
 
 
 def test_the_document_declares_everything_that_the_topology_names() -> None:
-    content = document(CODES)
+    content = build_document(CODES)
     for kind, named in (
         ("exchanges", topology.exchanges()),
         ("queues", topology.queues(CODES)),
@@ -39,4 +39,4 @@ def test_the_document_declares_everything_that_the_topology_names() -> None:
 
 
 def test_departments_are_those_of_the_district() -> None:
-    assert {"CGJ", "COM", "GSS"} <= set(department_codes())
+    assert {"CGJ", "COM", "GSS"} <= set(read_department_codes())

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from ops.cell import Cell
-from ops.definitions import department_codes
+from ops.definitions import read_department_codes
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 
@@ -16,15 +16,15 @@ def roster(tmp_path: Path) -> DepartmentList:
 
 
 def test_a_fresh_cell_has_the_departments_of_the_repository(roster: DepartmentList) -> None:
-    assert roster.codes() == department_codes()
+    assert roster.codes() == read_department_codes()
 
 
 def test_what_was_added_and_removed_is_remembered(roster: DepartmentList, tmp_path: Path) -> None:
     roster.add("LYJ", zh="林业局", en="Forestry")
     roster.remove("TYJ")
     again = DepartmentList(Cell(tmp_path / "cell"))
-    assert set(again.codes()) == {*department_codes(), "LYJ"} - {"TYJ"}
-    assert [each.name_zh for each in again.amendments().added] == ["林业局"]
+    assert set(again.codes()) == {*read_department_codes(), "LYJ"} - {"TYJ"}
+    assert [each.name_zh for each in again.read_amendments().added] == ["林业局"]
 
 
 def test_a_removed_department_comes_back_under_its_names(roster: DepartmentList) -> None:
@@ -35,14 +35,14 @@ def test_a_removed_department_comes_back_under_its_names(roster: DepartmentList)
         assert code not in roster.codes()
         roster.add(code)
         assert code in roster.codes()
-    (added,) = roster.amendments().added
+    (added,) = roster.read_amendments().added
     assert (added.name_zh, added.name_en) == ("林业局", "Forestry")
 
 
 def test_a_department_can_be_named_anew(roster: DepartmentList) -> None:
     roster.add("LYJ", zh="林业局", en="Forestry")
     roster.add("LYJ", zh="林业和草原局")
-    (added,) = roster.amendments().added
+    (added,) = roster.read_amendments().added
     assert (added.name_zh, added.name_en) == ("林业和草原局", "Forestry")
 
 
@@ -61,7 +61,7 @@ def test_what_makes_no_sense_leaves_the_list_as_it_was(
 ) -> None:
     with pytest.raises(OperatorError, match=said):
         roster.add(code, zh=zh, en=en)
-    assert roster.codes() == department_codes()
+    assert roster.codes() == read_department_codes()
 
 
 def test_nobody_is_removed_who_was_never_there(roster: DepartmentList) -> None:

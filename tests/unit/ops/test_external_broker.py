@@ -13,7 +13,7 @@ import requests
 from contracts import topology
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.runtime.department_settings import _external_broker_url
+from ops.runtime.department_settings import _build_external_broker_url
 from ops.servers.broker_version import check_version, imports_topic_permissions, opens_data
 from ops.servers.external_broker import ExternalBroker
 
@@ -251,7 +251,7 @@ def test_processes_are_given_every_node_and_departments_the_first(tmp_path: Path
     login = f"intake:{cell.secret('broker:intake')}"
     first, second = f"amqp://{login}@one.test:5673/{cell.name}", f"amqps://{login}@two.test/{cell.name}"
     assert broker.url("intake") == f"{first};{second}"
-    assert _external_broker_url(broker.url("intake"), None) == first
+    assert _build_external_broker_url(broker.url("intake"), None) == first
 
 
 def test_topic_permissions_are_imported_by_all_versions_but_those_that_crash():

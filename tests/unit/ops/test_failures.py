@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from ops import cli
 from ops.admin import doctor
-from ops.admin.service_database import service_database
+from ops.admin.service_database import open_service_database
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.parked.unhandled import UnhandledMessages
@@ -52,8 +52,8 @@ def cell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
     monkeypatch.setattr(Supervisor, "is_running", lambda _self: True)
     monkeypatch.setattr(Supervisor, "processes", lambda _self: known)
     monkeypatch.setattr(psycopg, "connect", Raising(REFUSED))
-    monkeypatch.setattr(UnhandledMessages, "dead", lambda _self: {})
-    monkeypatch.setattr(rabbitmq, "server_script", lambda: tmp_path / "rabbitmq-server")
+    monkeypatch.setattr(UnhandledMessages, "count_dead_letters", lambda _self: {})
+    monkeypatch.setattr(rabbitmq, "find_server_script", lambda: tmp_path / "rabbitmq-server")
     monkeypatch.setattr("ops.servers.system_user.is_root", lambda: False)
     return made
 
@@ -129,5 +129,8 @@ def test_only_a_cell_without_a_server_is_called_not_running(
 
 
 def test_a_lock_in_the_database_of_a_service_is_called_a_lock() -> None:
-    with pytest.raises(OperatorError, match="are locked by other work"), service_database(Urls(), "registry"):
+    with (
+        pytest.raises(OperatorError, match="are locked by other work"),
+        open_service_database(Urls(), "registry"),
+    ):
         raise sqlalchemy.exc.OperationalError("SELECT", None, LOCKED)

@@ -51,13 +51,13 @@ def cell(tmp_path: Path) -> Cell:
 @pytest.fixture
 def file(cell: Cell, tmp_path: Path) -> Path:
     """The file as `init` leaves it."""
-    keys.write(keys.of_cell(cell), tmp_path / "keys.json")
+    keys.write(keys.collect_from_cell(cell), tmp_path / "keys.json")
     return tmp_path / "keys.json"
 
 
 def back_up(cell: Cell, file: Path) -> tuple[Manifest, keys.Keys]:
     """Return the manifest of a backup without data, and the cell's keys at that time."""
-    now, held = datetime.now(UTC), keys.of_cell(cell)
+    now, held = datetime.now(UTC), keys.collect_from_cell(cell)
     keys.write(held, file, at=now)
     manifest = Manifest(
         cell=cell.name,
@@ -73,7 +73,7 @@ def back_up(cell: Cell, file: Path) -> tuple[Manifest, keys.Keys]:
         ports={},
         files={},
     )
-    return manifest.sealed(held.secrets[keys.SEAL]), held
+    return manifest.with_seal(held.secrets[keys.SEAL]), held
 
 
 @pytest.mark.parametrize("change", CHANGES)
@@ -113,7 +113,7 @@ def test_a_file_that_is_up_to_date_is_not_written_again(cell: Cell, file: Path) 
 
 def test_a_cell_that_has_lost_its_period_keys_does_not_erase_their_copy(cell: Cell, file: Path) -> None:
     before = period_keys.read_if_exists(cell)
-    period_keys.path_of(cell).unlink()
+    period_keys.get_path(cell).unlink()
     back_up(cell, file)
     assert keys.read(file).periods == before
 

@@ -24,7 +24,7 @@ def cell(tmp_path: Path) -> Cell:
 @pytest.fixture
 def copy(cell: Cell) -> Path:
     path = cell.folder.parent / "keys.json"
-    keys.write(keys.of_cell(cell), path)
+    keys.write(keys.collect_from_cell(cell), path)
     return path
 
 

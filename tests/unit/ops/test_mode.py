@@ -12,10 +12,10 @@ from ops.cell import Cell
 from ops.cli import main
 from ops.errors import OperatorError
 from ops.runtime.display import Display
-from ops.runtime.mode import requested_mode, resolve_mode
+from ops.runtime.mode import read_requested_mode, resolve_mode
 from ops.runtime.production import check_passwords
 from ops.runtime.startup import Startup
-from ops.servers.servers import saved_servers
+from ops.servers.servers import load_saved_servers
 
 
 @pytest.fixture
@@ -46,7 +46,7 @@ def test_a_new_cell_is_a_demo_unless_somebody_asks_for_another_mode(cell: Cell) 
 
 def test_the_environment_is_obeyed(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("QIAOTOU_MODE", "production")
-    assert requested_mode() == requested_mode("production") == "production"
+    assert read_requested_mode() == read_requested_mode("production") == "production"
     assert "not prepared for production yet. ./qiaotou init" in refused(cell, "up")
 
 
@@ -122,7 +122,7 @@ def test_a_refused_server_is_not_remembered(cell: Cell, monkeypatch: pytest.Monk
     assert "DATABASE_URL contains a default password" in refused(
         cell, "init", "--keys", f"{cell.folder}.keys"
     )
-    assert saved_servers(cell) == {}
+    assert load_saved_servers(cell) == {}
 
 
 def test_a_random_password_is_accepted() -> None:

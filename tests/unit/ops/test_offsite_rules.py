@@ -15,9 +15,9 @@ from ops.errors import OperatorError
 from ops.offsite import places, target
 from ops.offsite.restic import RESERVE
 from ops.offsite.setup import set_up
-from ops.offsite.snapshots import Snapshot, expired, named
+from ops.offsite.snapshots import Snapshot, find_snapshot, select_expired
 from ops.offsite.target import Target
-from ops.runtime.offsite_schedule import EVERY, is_older, target_file
+from ops.runtime.offsite_schedule import EVERY, get_target_file, is_older
 
 # A Tuesday.
 NOW = datetime(2027, 3, 9, 7, 0, 20, tzinfo=SHANGHAI)
@@ -28,7 +28,7 @@ def test_repeated_thinning_keeps_every_day_and_nothing_that_outlives_its_key() -
     kept: set[Snapshot] = set()
     for start in range(0, len(MADE), 48):
         kept.update(MADE[start : start + 48])
-        kept.difference_update(expired(list(kept), now=max(kept).time))
+        kept.difference_update(select_expired(list(kept), now=max(kept).time))
     assert kept >= set(MADE[-96:])
     assert len({local_day(each.time) for each in kept}) == 29
     assert NOW - min(kept).time < PERIOD
@@ -36,7 +36,7 @@ def test_repeated_thinning_keeps_every_day_and_nothing_that_outlives_its_key() -
 
 
 def test_the_two_newest_stay_after_a_long_pause() -> None:
-    assert expired(MADE[:3], now=NOW) == MADE[:1]
+    assert select_expired(MADE[:3], now=NOW) == MADE[:1]
 
 
 @pytest.mark.parametrize(
@@ -50,13 +50,13 @@ def test_the_two_newest_stay_after_a_long_pause() -> None:
     ],
 )
 def test_a_day_means_its_last_backup(when: str, meant: str) -> None:
-    assert meant in str(named(MADE, when, now=NOW))
+    assert meant in str(find_snapshot(MADE, when, now=NOW))
 
 
 @pytest.mark.parametrize("when", ["2027-03-10", "2026-01-01", "soon", "", "today 25:00"])
 def test_no_other_day_is_restored_instead(when: str) -> None:
     with pytest.raises(OperatorError):
-        named(MADE, when, now=NOW)
+        find_snapshot(MADE, when, now=NOW)
 
 
 @pytest.mark.parametrize(("minutes", "is_due"), [(14, False), (15, True), (-600, True)])
@@ -83,13 +83,13 @@ def test_unfit_places_are_refused(tmp_path: Path, repository: str, keys: str, re
     cell = Cell(tmp_path / "cell")
     with pytest.raises(OperatorError, match=refusal):
         set_up(cell, Target(repository=repository.format(tmp_path), keys=keys.format(tmp_path)))
-    assert not target_file(cell).exists()
+    assert not get_target_file(cell).exists()
 
 
 def test_a_place_inside_the_repository_is_known_under_another_address(tmp_path: Path) -> None:
     repository = places.parse("sftp://a@nas:22/safe")
-    assert places.overlap(repository, places.parse("sftp:b@NAS:/other/../safe/keys"))
-    assert not places.overlap(repository, places.parse("sftp://a@office/safe/keys"))
+    assert places.is_overlapping(repository, places.parse("sftp:b@NAS:/other/../safe/keys"))
+    assert not places.is_overlapping(repository, places.parse("sftp://a@office/safe/keys"))
     (tmp_path / RESERVE).touch()
     assert places.Folder(tmp_path / "a" / "keys").is_below(RESERVE)
 

@@ -16,10 +16,10 @@ def machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
     monkeypatch.setattr(debian, "_POLICY", made.policy)
     monkeypatch.setattr(debian, "_UNITS", tmp_path)
     monkeypatch.setattr(debian, "_run", made.run)
-    monkeypatch.setattr("ops.servers.postgres_programs.installed", lambda: made.postgresql)
-    monkeypatch.setattr(debian, "root_command_prefix", lambda: made.root)
+    monkeypatch.setattr("ops.servers.postgres_programs.list_installations", lambda: made.postgresql)
+    monkeypatch.setattr(debian, "find_root_prefix", lambda: made.root)
     monkeypatch.setattr(debian, "check_offered", lambda _packages: None)
-    monkeypatch.setattr(debian, "server_script", lambda: made.script)
+    monkeypatch.setattr(debian, "find_server_script", lambda: made.script)
     monkeypatch.setattr("ctypes.util.find_library", lambda _name: "libmagic.so.1")
     monkeypatch.setattr("shutil.which", made.which)
     return made

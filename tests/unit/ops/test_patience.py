@@ -12,7 +12,7 @@ from ops.errors import OperatorError
 from ops.runtime import reference_events, startup_timeout
 from ops.runtime.display import Display
 from ops.runtime.reference_events import wait_for_reference_data
-from ops.runtime.startup_timeout import LONGEST_S, StartupTimeout, effort_s
+from ops.runtime.startup_timeout import MAX_STARTUP_S, StartupTimeout, measure_effort_s
 
 
 class Clock:
@@ -42,7 +42,7 @@ def ends_after(
     """Let a program start that never gets ready; return when patience ends, and what was said."""
     supervisor = SimpleNamespace(processes=lambda: {"intake": SimpleNamespace(pid=1)})
     began, display = clock.now, Display(record=True)
-    monkeypatch.setattr(startup_timeout, "effort_s", lambda _pid: effort(clock.now - began))
+    monkeypatch.setattr(startup_timeout, "measure_effort_s", lambda _pid: effort(clock.now - began))
     waiting = StartupTimeout(supervisor, display)  # type: ignore[arg-type]
     while not waiting.is_over(["intake"]):
         clock.sleep(0.5)
@@ -67,7 +67,7 @@ def test_a_program_that_is_busy_for_ever_is_given_up_too(
     clock: Clock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seconds, _ = ends_after(clock, monkeypatch, lambda s: s)
-    assert LONGEST_S < seconds < LONGEST_S + 2
+    assert MAX_STARTUP_S < seconds < MAX_STARTUP_S + 2
 
 
 @pytest.mark.slow
@@ -77,9 +77,9 @@ def test_a_program_that_gets_no_processor_is_not_idle() -> None:
     both = [subprocess.Popen(busy) for _ in range(2)]
     try:
         time.sleep(0.5)
-        before, began = sum(effort_s(each.pid) for each in both), time.monotonic()
+        before, began = sum(measure_effort_s(each.pid) for each in both), time.monotonic()
         time.sleep(1)
-        effort = sum(effort_s(each.pid) for each in both) - before
+        effort = sum(measure_effort_s(each.pid) for each in both) - before
         # Each either computes or waits for the other, where one core would give half of that.
         assert effort > 1.6 * (time.monotonic() - began)
     finally:
@@ -93,7 +93,7 @@ def test_reference_data_are_waited_for_while_some_arrive(
 ) -> None:
     began, databases = clock.now, SimpleNamespace(url=str)
     monkeypatch.setattr(
-        reference_events, "missing", lambda _urls: {"intake": max(3, 300 - int(clock.now - began))}
+        reference_events, "count_missing", lambda _urls: {"intake": max(3, 300 - int(clock.now - began))}
     )
     with pytest.raises(OperatorError, match="intake misses 3"):
         wait_for_reference_data(databases, seconds=60)  # type: ignore[arg-type]

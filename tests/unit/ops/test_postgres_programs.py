@@ -42,7 +42,7 @@ def store(cell: Cell, major: int) -> None:
 def test_a_new_cell_takes_the_named_version_or_else_the_newest(
     cell: Cell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert [each.major for each in postgres_programs.installed()] == [15]
+    assert [each.major for each in postgres_programs.list_installations()] == [15]
     install(tmp_path / "path", 17)
     assert PostgresServer(cell).major() == 17
     monkeypatch.setenv(postgres_programs.VARIABLE, str(install(tmp_path / "named", 16)))
@@ -96,7 +96,7 @@ def test_a_rabbitmq_on_the_path_is_started_by_its_own_script_and_not_by_a_wrappe
     (tmp_path / "rabbitmq-server").symlink_to(scripts / "rabbitmq-script-wrapper")
     monkeypatch.setattr(rabbitmq_programs, "_SCRIPTS", tmp_path / "none")
     monkeypatch.setenv("PATH", os.fspath(tmp_path))
-    assert rabbitmq_programs.server_script() == scripts / "rabbitmq-server"
+    assert rabbitmq_programs.find_server_script() == scripts / "rabbitmq-server"
 
 
 def test_a_nightly_backup_finds_the_rabbitmq_and_the_erlang_that_the_start_found(

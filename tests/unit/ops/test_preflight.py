@@ -14,8 +14,8 @@ def bare_machine(tmp_path, monkeypatch):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(preflight, "DEBIAN_POSTGRESQL", tmp_path)
-    monkeypatch.setattr(preflight, "server_script", lambda: None)
-    monkeypatch.setattr(preflight, "root_command_prefix", list)
+    monkeypatch.setattr(preflight, "find_server_script", lambda: None)
+    monkeypatch.setattr(preflight, "find_root_prefix", list)
 
 
 def add_apt(folder, postgresql="17+278", rabbitmq="4.0.5-6"):
@@ -46,6 +46,6 @@ def test_a_server_that_is_too_old_is_not_installed(tmp_path, old):
 def test_debian_13_is_accepted_unless_the_user_may_not_install(tmp_path, monkeypatch):
     add_apt(tmp_path)
     preflight.check_servers()
-    monkeypatch.setattr(preflight, "root_command_prefix", lambda: None)
+    monkeypatch.setattr(preflight, "find_root_prefix", lambda: None)
     with pytest.raises(OperatorError, match="apt-get install postgresql rabbitmq-server"):
         preflight.check_servers()

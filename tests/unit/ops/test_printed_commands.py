@@ -4,11 +4,11 @@ import subprocess
 from pathlib import Path
 
 from ops.cell import Cell
-from ops.runtime.department_settings import load_command, settings_path
+from ops.runtime.department_settings import format_load_command, get_settings_path
 
 
 def test_settings_are_loaded_from_a_folder_with_blanks(tmp_path: Path) -> None:
     cell = Cell(tmp_path / "我的 小区")
-    settings_path(cell, "CGJ").write_text("export QIAOTOU_DEPARTMENT=CGJ\n")
-    typed = f'{load_command(cell, "CGJ")} && echo "$QIAOTOU_DEPARTMENT"'
+    get_settings_path(cell, "CGJ").write_text("export QIAOTOU_DEPARTMENT=CGJ\n")
+    typed = f'{format_load_command(cell, "CGJ")} && echo "$QIAOTOU_DEPARTMENT"'
     assert subprocess.run(["sh", "-c", typed], capture_output=True, text=True, check=True).stdout == "CGJ\n"

@@ -6,11 +6,11 @@ from click.testing import CliRunner
 from contracts.naming import PARTITIONS, inbox_queue, is_queue_of, partitions_of, reply_queue
 from ops.cell import PROCESSES, SERVICES, Cell
 from ops.cli import main
-from ops.definitions import department_codes
+from ops.definitions import read_department_codes
 from ops.errors import OperatorError
 from ops.process_counts import read_counts
 from ops.program import Program
-from ops.runtime.processes import applications
+from ops.runtime.processes import build_applications
 from ops.servers.servers import Servers, save_servers
 
 
@@ -24,7 +24,7 @@ def cell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
 
 
 def programs(cell: Cell) -> dict[str, Program]:
-    return {each.name: each for each in applications(cell, Servers(cell), mode="test")}
+    return {each.name: each for each in build_applications(cell, Servers(cell), mode="test")}
 
 
 def test_the_processes_of_a_service_share_its_partitions_and_nothing_else_changes(cell: Cell) -> None:
@@ -80,7 +80,7 @@ def test_the_command_keeps_the_numbers_for_the_next_start(cell: Cell) -> None:
 
 @pytest.mark.parametrize("processes", [1, 2, 3, 4])
 def test_each_queue_of_a_department_is_consumed_by_one_process(processes: int) -> None:
-    queues = [reply_queue(code) for code in department_codes()] + [inbox_queue("dispatch", 0)]
+    queues = [reply_queue(code) for code in read_department_codes()] + [inbox_queue("dispatch", 0)]
     takers = [[k for k in range(processes) if is_queue_of(queue, k, processes)] for queue in queues]
     assert {len(each) for each in takers} == {1}
     assert {each[0] for each in takers} == set(range(processes))

@@ -8,8 +8,8 @@ from chassis.crypto.sealing import ColumnRef, Vault
 from ops.cell import Cell
 from ops.cli import people
 from ops.errors import OperatorError
-from ops.program import base_environment
-from ops.runtime.processes import Wiring, applications
+from ops.program import get_base_environment
+from ops.runtime.processes import Wiring, build_applications
 from ops.servers.servers import Servers, save_servers
 
 GIVEN = {
@@ -30,7 +30,7 @@ def cell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
 
 
 def told(cell: Cell, name: str) -> set[str | None]:
-    programs = applications(cell, Servers(cell), mode="test")
+    programs = build_applications(cell, Servers(cell), mode="test")
     return {each.environment.get(name) for each in programs}
 
 
@@ -55,7 +55,7 @@ def test_where_nobody_says_anything_no_process_is_told_any(
 
 def test_the_relay_knows_that_each_service_has_one_process_unless_others_decide_it(cell: Cell) -> None:
     def told_by(wiring: Wiring) -> dict[str, str]:
-        programs = applications(cell, Servers(cell), mode="test", wiring=wiring)
+        programs = build_applications(cell, Servers(cell), mode="test", wiring=wiring)
         named = {each.name: each.environment.get("QIAOTOU_PROCESSES") for each in programs}
         return {name: number for name, number in named.items() if number is not None}
 
@@ -67,7 +67,7 @@ def test_the_gateway_gets_the_mail_server_only_to_send_alerts(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def get_it() -> set[str]:
-        programs = applications(cell, Servers(cell), mode="test")
+        programs = build_applications(cell, Servers(cell), mode="test")
         return {each.name for each in programs if "QIAOTOU_SMTP_URL" in each.environment}
 
     monkeypatch.setenv("QIAOTOU_SMTP_URL", "smtps://127.0.0.1")
@@ -83,7 +83,7 @@ def test_the_gateway_gets_the_mail_server_only_to_send_alerts(
 
 def test_registry_alone_is_told_the_keys_of_persons_and_an_older_key_stays(cell: Cell) -> None:
     def keys() -> dict[str, str]:
-        programs = applications(cell, Servers(cell), mode="test")
+        programs = build_applications(cell, Servers(cell), mode="test")
         found = {each.name: each.environment.get("QIAOTOU_SEALING_KEYS") for each in programs}
         return {name: key for name, key in found.items() if key is not None}
 
@@ -98,7 +98,7 @@ def test_registry_alone_is_told_the_keys_of_persons_and_an_older_key_stays(cell:
 def test_registry_alone_is_told_how_to_send_messages(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("QIAOTOU_SMTP_URL", "smtps://user:secret@mail.example")
     monkeypatch.setenv("QIAOTOU_MAIL_FROM", "a@district.example")
-    programs = applications(cell, Servers(cell), mode="test")
+    programs = build_applications(cell, Servers(cell), mode="test")
     assert [each.name for each in programs if "QIAOTOU_SMTP_URL" in each.environment] == ["registry"]
 
 
@@ -106,14 +106,14 @@ def test_the_gateway_alone_is_told_the_identity_provider(cell: Cell, monkeypatch
     monkeypatch.setenv("QIAOTOU_OIDC_ISSUER", "http://127.0.0.1:9400")
     monkeypatch.setenv("QIAOTOU_OIDC_CLIENT_ID", "qiaotou")
     with pytest.raises(OperatorError, match="QIAOTOU_OIDC_CLIENT_SECRET missing"):
-        applications(cell, Servers(cell), mode="test")
+        build_applications(cell, Servers(cell), mode="test")
     monkeypatch.setenv("QIAOTOU_OIDC_CLIENT_SECRET", "secret")
-    programs = applications(cell, Servers(cell), mode="test")
+    programs = build_applications(cell, Servers(cell), mode="test")
     assert [each.name for each in programs if "QIAOTOU_OIDC_CLIENT_SECRET" in each.environment] == ["gateway"]
     with pytest.raises(OperatorError, match="https://"):
-        applications(cell, Servers(cell), mode="production")
+        build_applications(cell, Servers(cell), mode="production")
 
 
 def test_every_process_trusts_the_authorities_of_the_operator(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", "/etc/district.pem")
-    assert base_environment()["SSL_CERT_FILE"] == "/etc/district.pem"
+    assert get_base_environment()["SSL_CERT_FILE"] == "/etc/district.pem"

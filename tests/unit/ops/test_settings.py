@@ -17,7 +17,7 @@ from ops.recovery.restore import check_cell_is_empty
 from ops.runtime import mode
 from ops.runtime.display import Display
 from ops.runtime.startup import Startup
-from ops.runtime.supervision import configuration
+from ops.runtime.supervision import build_configuration
 from ops.servers import system_user
 
 URL, KEY = "QIAOTOU_PUBLIC_URL", "QIAOTOU_MAP_KEY"
@@ -41,7 +41,7 @@ def move(cell):
 
 def leave_earlier_start(cell, cell_mode, **variables):
     program = Program(name="gateway", command=("true",), environment=variables, directory=cell.folder)
-    (cell.run / "supervisor.conf").write_text(configuration(cell, [program]))
+    (cell.run / "supervisor.conf").write_text(build_configuration(cell, [program]))
     (cell.run / "mode").write_text(cell_mode)
 
 
@@ -62,35 +62,35 @@ def test_a_cell_of_an_earlier_version_adopts_its_last_start_even_after_a_move(ce
     (cell.run / "servers.json").write_text('{"DATABASE_URL": "postgresql://db"}')
     (cell.folder / "processes.json").write_text('{"intake": 2}')
     moved = move(cell)
-    settings.remember_environment(moved)
+    settings.save_environment(moved)
     (moved.run / "supervisor.conf").unlink()
     assert (moved.name, moved.file.node) == ("qiaotou_eastside", "qiaotou-1234@localhost")
     assert (moved.known_mode, moved.process_counts) == ("production", {"intake": 2})
-    assert settings.saved(moved) == {"DATABASE_URL": "postgresql://db", KEY: "a%2Fb,c=d"}
+    assert settings.load_saved(moved) == {"DATABASE_URL": "postgresql://db", KEY: "a%2Fb,c=d"}
 
 
 def test_the_simulations_cheap_hashes_are_not_adopted(cell):
     leave_earlier_start(cell, "demo", QIAOTOU_ARGON2="1,1024,1", QIAOTOU_MODE="demo")
     cell.save_mode("production")
-    assert settings.saved(cell) == {}
+    assert settings.load_saved(cell) == {}
 
 
 def test_the_environment_wins_and_is_remembered(cell, monkeypatch):
     settings.save(cell, {URL: "https://old.example", KEY: "k", "QIAOTOU_MAP_CREDIT": "Survey"})
     monkeypatch.setenv(URL, SITE)
     monkeypatch.setenv("QIAOTOU_MAP_CREDIT", "")
-    with settings.applied(cell.folder):
+    with settings.apply_saved(cell.folder):
         assert (os.environ[URL], os.environ[KEY]) == (SITE, "k")
-        settings.remember_environment(cell)
+        settings.save_environment(cell)
     assert KEY not in os.environ
-    assert settings.saved(cell) == {URL: SITE, KEY: "k"}
+    assert settings.load_saved(cell) == {URL: SITE, KEY: "k"}
 
 
 def test_a_secret_travels_with_the_keys_only(cell):
     assert run(cell, "set", f"{URL}={SITE}", KEY, typed="hush\n").exit_code == 0
     assert run(cell, "list").output == f"{KEY}=(secret)\n{URL}={SITE}\n"
-    assert b"hush" not in settings.for_backup(cell) + (cell.folder / "cell.json").read_bytes()
-    assert "hush" in keys.of_cell(cell).secrets.values()
+    assert b"hush" not in settings.encode_for_backup(cell) + (cell.folder / "cell.json").read_bytes()
+    assert "hush" in keys.collect_from_cell(cell).secrets.values()
     run(cell, "unset", KEY)
     assert "hush" not in cell.secrets().values()
 
@@ -108,7 +108,7 @@ def test_a_secret_travels_with_the_keys_only(cell):
 def test_a_setting_that_would_stop_the_next_start_is_refused(cell, assignment, advice):
     result = run(cell, "set", assignment)
     assert advice in " ".join(result.output.split())
-    assert (result.exit_code, settings.saved(cell)) == (1, {})
+    assert (result.exit_code, settings.load_saved(cell)) == (1, {})
 
 
 def test_a_restore_keeps_newer_settings_and_leaves_the_originals_broker_alone(cell, tmp_path):
@@ -119,9 +119,9 @@ def test_a_restore_keeps_newer_settings_and_leaves_the_originals_broker_alone(ce
     target.secret("postgres")
     target.reset_identity()
     check_cell_is_empty(target)
-    keys.install(keys.of_cell(cell), target)
-    assert settings.restore(target, settings.for_backup(cell)) == ["AMQP_URI"]
-    assert settings.saved(target) == {URL: SITE, KEY: "new"}
+    keys.install(keys.collect_from_cell(cell), target)
+    assert settings.restore(target, settings.encode_for_backup(cell)) == ["AMQP_URI"]
+    assert settings.load_saved(target) == {URL: SITE, KEY: "new"}
     assert target.process_counts == {"intake": 2}
 
 
@@ -151,19 +151,19 @@ def test_servers_do_not_start_empty_beside_data_that_they_cannot_reach(cell, mon
     monkeypatch.setattr(system_user, "can_access", lambda *_: False)
     (cell.folder / "postgres").mkdir()
     with pytest.raises(OperatorError, match="chmod"):
-        system_user.server_folder(cell, "postgres")
+        system_user.choose_server_folder(cell, "postgres")
 
 
 def test_servers_do_not_start_empty_when_their_data_was_left_behind(cell, tmp_path):
     (cell.folder / "elsewhere").symlink_to(tmp_path / "old-machine")
     with pytest.raises(OperatorError, match="old-machine"):
-        system_user.server_folder(cell, "postgres")
+        system_user.choose_server_folder(cell, "postgres")
 
 
 def test_another_user_cannot_make_the_settings_unreadable(cell, monkeypatch):
     monkeypatch.setattr(os, "geteuid", lambda: cell.run.stat().st_uid + 1)
     assert "sudo -u" in run(cell, "set", f"{URL}={SITE}").output
-    assert settings.saved(cell) == {}
+    assert settings.load_saved(cell) == {}
 
 
 def test_a_host_stops_without_its_shared_folder(cell, tmp_path):

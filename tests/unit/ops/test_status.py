@@ -5,7 +5,7 @@ from contextlib import closing
 import pytest
 
 from ops.runtime import status
-from ops.runtime.status import alarms
+from ops.runtime.status import check_alarms
 from tests.support.answers import Answers
 
 MEMORY, DISK, FILES = (
@@ -36,27 +36,27 @@ def told(*ringing: str, term: int = 110, uptime_s: float = 300.5) -> bytes:
 )
 def test_a_broker_with_an_alarm_is_not_well(ringing: tuple[str, ...], said: tuple[bool, str]) -> None:
     with closing(Answers(told(*ringing))) as broker:
-        assert alarms(broker.port) == said
+        assert check_alarms(broker.port) == said
 
 
 def test_a_broker_whose_queues_have_stopped_is_not_well_though_nothing_else_tells() -> None:
     with closing(Answers(told(term=0))) as broker:
-        well, said = alarms(broker.port)
+        well, said = check_alarms(broker.port)
     assert (well, said.partition(":")[0]) == (False, "its queues have stopped")
 
 
 def test_a_broker_that_has_just_started_has_not_counted_its_queues_yet() -> None:
     with closing(Answers(told(term=0, uptime_s=4.2))) as broker:
-        assert alarms(broker.port) == (True, "")
+        assert check_alarms(broker.port) == (True, "")
 
 
 def test_a_broker_that_accepts_and_says_nothing_is_not_well(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(status, "_TIMEOUT_S", 0.05)
     with closing(Answers(silent_s=0.1)) as broker:
-        assert alarms(broker.port) == (False, "no answer")
+        assert check_alarms(broker.port) == (False, "no answer")
 
 
 def test_a_broker_that_is_away_is_not_well() -> None:
     with closing(Answers()) as gone:
         port = gone.port
-    assert alarms(port) == (False, "no answer")
+    assert check_alarms(port) == (False, "no answer")
