@@ -2,3 +2,8 @@
 
 The linter bans nameko's own `@event_handler`, `@consume`, `@rpc` and `RpcProxy`; docs/adr explains why.
 """
+
+import warnings
+
+# A hook also loads the service in programs such as `./qiaotou`, whose users should not see this warning.
+warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")

@@ -1,4 +1,4 @@
-"""The hooks to which registry's features attach what they do when a person is deleted or a key changes."""
+"""The hooks by which registry's features react to deletions, sign-outs and changes of keys."""
 
 from collections.abc import Callable, Mapping
 from uuid import UUID
@@ -32,6 +32,9 @@ END_ROLES = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
 # 3. Statements, which run once the stores have written their changes. `:ids` are the deleted persons, and
 #    `:callers` those who were noted under the same names and phone numbers.
 DELETE_ROWS = Hook[str](_SERVICE)
+
+# Statements that run before the places with these `:codes` are removed.
+DELETE_PLACE_ROWS = Hook[str](_SERVICE)
 
 # Tables to encrypt again when the key changes.
 ENCRYPTED_TABLES = Hook[EncryptedTable](_SERVICE)

@@ -47,7 +47,7 @@ class PersonsToErase(SealedStore[UUID, DeletedPerson], table=persons_to_erase, u
 
 
 def list_due_erasures(database: Database, _context: Context, _query: ListDueErasures) -> DueErasures:
-    """Return the deleted persons whose names are still to be erased, and the erasures that a restore undid."""
+    """Return the deleted persons who are still to be erased, and the erasures that a restore undid."""
     periods = person_settings().vault.periods
     erased = {} if periods is None else periods.erased
     with database.reading() as connection:

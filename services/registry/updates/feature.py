@@ -2,6 +2,7 @@
 
 from chassis.features import Every, Feature, erased
 from services.registry.hooks import (
+    DELETE_PLACE_ROWS,
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
@@ -18,6 +19,7 @@ UPDATES = Feature(
     hooks=(
         ERASE_MENTIONS.attach(deletion.delete_updates_about),
         DELETE_ROWS.attach("DELETE FROM register_update WHERE person_id = ANY(:ids)"),
+        DELETE_PLACE_ROWS.attach("DELETE FROM register_update WHERE building = ANY(:codes)"),
         ENCRYPTED_TABLES.attach(EncryptedTable("register_update", "update_id", ("content",))),
         DELETE_UNREADABLE.attach("DELETE FROM register_update WHERE content < :oldest"),
     ),

@@ -12,12 +12,14 @@ from chassis.features import Feature
 from chassis.features.tables import PersonalData
 from contracts.retention import RETENTION
 from services.blackout import TextTable
+from services.registry import hooks
 from tests.support.features import SERVICES, find_changed_tables, list_features, list_tables
 
 pytestmark = pytest.mark.parametrize("service", SERVICES)
 
 # The store of cases rewrites the search index whenever a case's text changes.
 ERASED_BY_A_STORE = {"case_words"}
+NOT_FOR_DELETION = {hooks.DELETE_PLACE_ROWS, hooks.DELETE_UNREADABLE}
 
 
 def list_definitions(service):
@@ -85,8 +87,10 @@ def test_the_owner_of_an_erased_table_attaches_its_erasure_to_a_hook(service):
     """What a function erases only shows on a database; see the users of `find_missed_tables`."""
     missed = set()
     for feature in list_features(service):
-        attached = [value for each in feature.hooks for value in each.values]
-        statements = [each for each in attached if isinstance(each, str) and ":oldest" not in each]
+        attached = [
+            value for each in feature.hooks if each.hook not in NOT_FOR_DELETION for value in each.values
+        ]
+        statements = [each for each in attached if isinstance(each, str)]
         texts = {each.name for each in attached if isinstance(each, TextTable)}
         if not any(map(callable, attached)):
             missed |= (

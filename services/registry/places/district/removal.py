@@ -9,6 +9,7 @@ import sqlalchemy as sa
 
 from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
+from services.registry.hooks import DELETE_PLACE_ROWS
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import PlaceStore
 
@@ -18,9 +19,7 @@ _DELETE = tuple(
         "DELETE FROM grouped_household WHERE household = ANY(:codes)",
         "DELETE FROM resident_group WHERE community = ANY(:codes)",
         "DELETE FROM community_body WHERE community = ANY(:codes)",
-        "DELETE FROM building_record WHERE building = ANY(:codes)",
         "DELETE FROM place_outline WHERE code = ANY(:codes)",
-        "DELETE FROM register_update WHERE building = ANY(:codes)",
         "DELETE FROM reference_version WHERE kind = 'place' AND code = ANY(:codes)",
         """
         WITH gone AS (DELETE FROM place WHERE code = ANY(:codes) RETURNING code, emitted)
@@ -37,8 +36,8 @@ class _Removals(Journal[str]):
     flush_order: ClassVar[int] = 1_000
 
     def write_many(self, rows: list[str]) -> None:
-        """Delete the places with their bodies, groups, outlines and versions."""
-        for statement in _DELETE:
+        """Delete the places with all rows that belong to them."""
+        for statement in (*map(sa.text, DELETE_PLACE_ROWS.collect()), *_DELETE):
             self.connection.execute(statement, {"codes": rows})
 
 
