@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from enum import StrEnum
-from typing import Generic, NamedTuple, Protocol, TypeVar, overload
+from typing import Any, Generic, NamedTuple, Protocol, TypeVar, overload
 
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.envelope import Payload
@@ -36,11 +36,18 @@ def always(_: object) -> bool:
     return True
 
 
+def never(_: object) -> bool:
+    """Match no context: the `offered` of a step that has a screen of its own."""
+    return False
+
+
 class Row(NamedTuple, Generic[State, Step, Role, F]):
     """One allowed transition; `source` None means that the object does not exist yet.
 
     `when` chooses between the rows of one state and step. `guard` and `evidence` raise a refusal if a
-    condition is not met. `limit` is the time allowed in the source state.
+    condition is not met. `limit` is the time allowed in the source state. An allowed command is listed among
+    the caller's actions if it is also `offered`. Each of the `effects` takes the object before and after the
+    step, and returns the latter with further changes.
     """
 
     kind: Trigger
@@ -53,6 +60,8 @@ class Row(NamedTuple, Generic[State, Step, Role, F]):
     evidence: tuple[Callable[[F], None], ...] = ()
     limit: str = ""
     emits: type[Payload] | None = None
+    offered: Callable[[F], bool] = always
+    effects: tuple[Callable[[Any, Any], Any], ...] = ()
 
 
 class LifeCycle(Generic[State, Step, Role, F]):
@@ -63,6 +72,10 @@ class LifeCycle(Generic[State, Step, Role, F]):
         self._rows = defaultdict[tuple[State | None, Trigger, Step], list[Row[State, Step, Role, F]]](list)
         for row in self.table:
             self._rows[row.source, row.kind, row.step].append(row)
+        self._commands = defaultdict[State | None, list[Step]](list)
+        for source, kind, step in self._rows:
+            if kind is Trigger.COMMAND:
+                self._commands[source].append(step)
 
     def roles_of(self, step: Step, state: State | None) -> frozenset[Role]:
         """Return the roles that may request a step in `state`.
@@ -76,8 +89,12 @@ class LifeCycle(Generic[State, Step, Role, F]):
 
     def commands_in(self, state: State | None) -> list[Step]:
         """Return the steps that a command can request in a state, in table order."""
-        found = (step for source, kind, step in self._rows if (source, kind) == (state, Trigger.COMMAND))
-        return list(found)
+        return list(self._commands.get(state, ()))
+
+    def is_offered(self, state: State | None, step: Step, facts: F) -> bool:
+        """Return whether a command has a row that is listed among the caller's actions."""
+        row = self._find_row(state, Trigger.COMMAND, step, facts)
+        return row is not None and row.offered(facts)
 
     def ways_on(self, state: State | None) -> list[Step]:
         """Return the possible next steps, which a refusal suggests to the caller.

@@ -26,6 +26,7 @@ PATH = REPOSITORY / "docs" / "reference" / "lifecycle.md"
 OUTSIDE = "[*]"
 _CLOCK = "⏱"
 _BREAK = "<br/>"
+_ANY, _UNCHANGED = "any", "unchanged"
 _COLUMNS = ("from", "kind", "step", "to", "who", "guard", "evidence", "limit", "emits")
 _HEAD = f"""\
 # Life cycles 生命周期
@@ -37,6 +38,7 @@ A **command** is asked by a person or a department's software, and refused with 
 allows it. A **fact** is an event of another service; where no row takes it, it is *late*: it is recorded in
 the timeline and changes nothing else. A **timer** ({_CLOCK}) takes its step when its time has come. Rows of
 one state and step are told apart by *when*. Every guard and every piece of evidence can refuse the step.
+The diagrams leave out the steps that change no state.
 
 People act at their own place: residents, clerks and committees in their community, grid workers in their
 grid, departments on their own orders. What a request has to look like (lengths of texts, grids and categories
@@ -85,9 +87,9 @@ def document(machines: Sequence[Machine] = MACHINES) -> str:
 
 
 def diagram(machine: Machine) -> str:
-    """Return a life cycle as a Mermaid diagram; steps between the same two states share an edge."""
+    """Return a life cycle's changes of state as a Mermaid diagram; steps between two states share an edge."""
     edges: dict[tuple[str, str], list[str]] = {}
-    for row in machine.module.TABLE:
+    for row in (each for each in machine.module.TABLE if each.source is not each.target):
         steps = edges.setdefault((row.source or OUTSIDE, row.target), [])
         step = _label_with_chinese(row.step) + (f" {_CLOCK}" if row.kind is Trigger.TIMER else "")
         if step not in steps:
@@ -105,20 +107,24 @@ def diagram(machine: Machine) -> str:
 
 
 def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
-    """Yield the transitions as table rows, in the order of their definition."""
+    """Yield the lines of the page's table; rows that differ only in their source state share a line."""
+    sources: dict[tuple[str, ...], list[StrEnum | None]] = {}
     for row in machine.module.TABLE:
         chosen = [] if row.when is always else [f"when: {_summary_of(row.when)}"]
-        yield (
-            _label_with_chinese(row.source) if row.source else "—",
+        cells = (
             row.kind,
             _label_with_chinese(row.step),
-            _label_with_chinese(row.target),
+            _UNCHANGED if row.source is row.target else _label_with_chinese(row.target),
             ", ".join(_label_with_chinese(role) for role in type(min(row.roles)) if role in row.roles),
             _BREAK.join([*chosen, *map(_summary_of, row.guard)]),
             _BREAK.join(map(_summary_of, row.evidence)),
             row.limit,
             f"`{row.emits.type}`" if row.emits else "",
         )
+        sources.setdefault(cells, []).append(row.source)
+    for cells, states in sources.items():
+        names = (_label_with_chinese(state) if state else "—" for state in states)
+        yield (_ANY if set(states) == set(machine.module.State) else _BREAK.join(names), *cells)
 
 
 def _render_section(machine: Machine) -> str:

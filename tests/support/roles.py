@@ -19,6 +19,25 @@ _EARLIER = {"illegal_transition", "not_found", "unknown_order", "stale_version"}
 Attempt = Callable[[Principal], object]
 
 
+def check_row_decides(
+    monkeypatch: pytest.MonkeyPatch,
+    life: LifeCycle[Any, Any, Any, Any],
+    row: Any,
+    attempt: Attempt,
+    usual: Principal,
+) -> str | None:
+    """Allow a row's step only for an outsider, and check that the usual caller is then refused.
+
+    `attempt` takes the step once more each time. Return the code of its refusal before the change, if any.
+    """
+    before = _outcome(attempt, usual)
+    assert before not in {"forbidden", *_EARLIER}
+    changed = [each._replace(roles=frozenset({OUTSIDER})) if each is row else each for each in life.table]
+    monkeypatch.setattr(life, "__dict__", vars(LifeCycle(changed)))
+    assert _outcome(attempt, usual) == "forbidden"
+    return before
+
+
 def check_roles_count(
     monkeypatch: pytest.MonkeyPatch,
     life: LifeCycle[Any, Any, Any, Any],
@@ -26,15 +45,8 @@ def check_roles_count(
     attempt: Attempt,
     usual: Principal,
 ) -> None:
-    """Allow a row's step only for an outsider, and check that nobody else can take it.
-
-    `attempt` takes the step once more each time. For a fact or a timer, only the refusal is checked.
-    """
-    before = _outcome(attempt, usual)
-    assert before not in {"forbidden", *_EARLIER}
-    changed = [each._replace(roles=frozenset({OUTSIDER})) if each is row else each for each in life.table]
-    monkeypatch.setattr(life, "__dict__", vars(LifeCycle(changed)))
-    assert _outcome(attempt, usual) == "forbidden"
+    """Check that the row decides, and that an outsider can take a command once the row allows it."""
+    before = check_row_decides(monkeypatch, life, row, attempt, usual)
     if row.kind is Trigger.COMMAND:
         # A step may cause a step of another table, for which the usual roles still apply.
         outsiders = [

@@ -2,32 +2,23 @@
 
 from collections.abc import Callable, Mapping
 from datetime import datetime
-from typing import NamedTuple, cast
+from types import MappingProxyType
+from typing import Any, NamedTuple, cast
 from uuid import UUID
 
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from chassis.lifecycle import Trigger
+from chassis.lifecycle import Row, Trigger
 from contracts.envelope import Payload
 from contracts.intake.events import CaseCategoryCorrected, CaseClassified, CaseEvent
-from contracts.intake.views.cases import (
-    TimelineEntry,
-)
+from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.intake.views.mediation import Mediation
-from contracts.intake.views.proceedings import CaseProceeding
-from contracts.procedures import (
-    AGREEMENTS,
-    UNRESTRICTED,
-)
-from contracts.vocabulary import (
-    Role,
-)
+from contracts.procedures import UNRESTRICTED
+from contracts.vocabulary import Role
 from services.intake.case.case import Case, CaseId
-from services.intake.case.lifecycle import Row
 from services.intake.case.seal import Seal
-from services.intake.case.states import By, State, Step
+from services.intake.case.states import RECORDED_AS, By, State, Step
 from services.offline import counted_at
 
 
@@ -78,6 +69,7 @@ class Actor(NamedTuple):
     """The role, account and time of a step. An anonymous report has no `account`.
 
     For a step taken offline, `done_at` is when it was taken and `received_at` when it reached the server.
+    `roles` are all the roles of the account.
     """
 
     by: By
@@ -85,6 +77,7 @@ class Actor(NamedTuple):
     account: UUID | None = None
     done_at: datetime | None = None
     received_at: datetime | None = None
+    roles: frozenset[str] = frozenset()
 
     def after(self, case: Case) -> "Actor":
         """Return a copy of the actor whose time is no earlier than the case's last timeline entry.
@@ -106,12 +99,22 @@ class Actor(NamedTuple):
 
 
 Values = Mapping[str, object]
+_NOTHING: Mapping[str, Any] = MappingProxyType({})
 
 
 def advance(
-    case: Case, row: Row, actor: Actor, *, changes: Values, detail: dict[str, str], event_fields: Values
+    case: Case,
+    row: Row[State, Step, By, Any],
+    actor: Actor,
+    *,
+    changes: Values = _NOTHING,
+    detail: Mapping[str, str] = _NOTHING,
+    event_fields: Values = _NOTHING,
 ) -> Outcome:
-    """Apply a row of the life-cycle table; `event_fields` are added to the event's common fields."""
+    """Apply a row of the life-cycle table, with `changes` to the case's fields.
+
+    The timeline entry gets `detail`, and the event gets `event_fields` beside those common to all events.
+    """
     actor = actor.after(case)
     left = case.state is not row.target
     updated = msgspec.structs.replace(
@@ -123,28 +126,14 @@ def advance(
         version=case.version + 1,
         emitted=case.emitted + (row.emits is not None),
     )
-    if case.proceeding is not None and "proceeding" not in changes:
-        updated = msgspec.structs.replace(updated, proceeding=_carried_over(case.proceeding, case, updated))
-    entry = _timeline_entry(updated, actor, kind=row.kind, step=row.step, detail=detail)
+    for effect in row.effects:
+        updated = effect(case, updated)
+    step = RECORDED_AS.get(row.step, row.step)
+    entry = _timeline_entry(updated, actor, kind=row.kind, step=step, detail=dict(detail))
     # Other services learn of a step taken offline when it arrives, and their time limits start then.
     event_time = actor.received_at or actor.now
     events = () if row.emits is None else (event_of(row.emits, updated, event_time, event_fields),)
     return Outcome(updated, events, (entry,), (actor.now - case.state_since).total_seconds())
-
-
-def _carried_over(record: CaseProceeding, before: Case, after: Case) -> CaseProceeding:
-    """Return what holds of a procedure's record after a step that does not write it."""
-    replace, is_redone = msgspec.structs.replace, after.cycle != before.cycle
-    is_checked = before.state is State.ANSWERED and after.state is not State.ANSWERED
-    is_agreed = record.conclusion is not None and record.conclusion.finding in AGREEMENTS
-    if is_agreed and (is_checked or is_redone):
-        kept = not is_redone if is_checked else None
-        record = replace(record, mediation=replace(record.mediation or Mediation(), kept=kept))
-        record = replace(record, broken_agreement=record.conclusion if kept is False else None)
-    if is_redone or after.returned or (before.procedure, before.lead) != (after.procedure, after.lead):
-        return replace(record, waits_until=None, conclusion=None)
-    has_waited = before.waits_until is not None and after.state is not before.state
-    return replace(record, waits_until=None) if has_waited else record
 
 
 def record_late_fact(
@@ -156,26 +145,6 @@ def record_late_fact(
     return Outcome(
         updated, (), (_timeline_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
     )
-
-
-def record_event(
-    case: Case,
-    actor: Actor,
-    *,
-    step: Step,
-    emits: type[CaseEvent] | None,
-    detail: dict[str, str],
-    event_fields: Values,
-    kind: Trigger = Trigger.TIMER,
-) -> Outcome:
-    """Add a timeline entry and any event for a step that has no table row and changes no state."""
-    actor = actor.after(case)
-    updated = msgspec.structs.replace(
-        case, updated_at=actor.now, version=case.version + 1, emitted=case.emitted + (emits is not None)
-    )
-    entry = _timeline_entry(updated, actor, kind=kind, step=step, detail=detail)
-    events = () if emits is None else (event_of(emits, updated, actor.now, event_fields),)
-    return Outcome(updated, events, (entry,))
 
 
 def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:

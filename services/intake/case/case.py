@@ -9,6 +9,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from chassis.local_time import local_day
 from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.cases import (
     Addition,
@@ -426,6 +427,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def workers(self) -> tuple[UUID, ...]:
         """The accounts that did the work."""
         return (*self.interests.workers, *filter(None, [self.handler_id]))
+
+    def list_urgers_on_day(self, at: datetime) -> tuple[UUID, ...]:
+        """Return the accounts that have urged the case on the local day of `at`."""
+        urging = self.urging
+        return urging.by if urging is not None and local_day(urging.at) == local_day(at) else ()
 
     def is_checked_on_site(self, by: By) -> bool:
         """Return whether a check in this role needs a visit to the place; a stand-in asks instead."""

@@ -1,16 +1,19 @@
-"""Conditions of the life-cycle table: predicates select a row, and guards refuse a step. Pure."""
+"""Conditions of the six-step loop: predicates select a row, and guards refuse a step. Pure.
+
+Each is named after the condition that must hold, and the generated page quotes its docstring.
+"""
 
 from datetime import datetime, timedelta
-from uuid import UUID
-
-import msgspec
 
 from chassis.local_time import local_day
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.intake.events import Closure
+from contracts.intake.events import CancelCause, Closure
+from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
-from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
+from contracts.procedures import CENTRE
+from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.distance import distance_m
+from services.intake.case.case import new_evidence
 from services.intake.case.errors import (
     DangerWouldBeLost,
     HandlerMayNotCheck,
@@ -26,7 +29,20 @@ from services.intake.case.errors import (
     TooFewAttempts,
     TooLateToReopen,
 )
-from services.intake.reference.values import Category, Grid
+from services.intake.case.guard_input import (
+    CallAttempt,
+    Classification,
+    Deadline,
+    GuardInput,
+    Implied,
+    MainCase,
+    NewPlace,
+    NewReport,
+    Rating,
+    Sealing,
+    SiteVisit,
+)
+from services.intake.case.states import By
 from services.refusals import (
     EvidenceMissing,
     OccurredInFuture,
@@ -37,9 +53,9 @@ from services.refusals import (
     UnknownGrid,
 )
 
-SCORE_MIN, SCORE_MAX = 1, 5
-FILES_MAX = 100
-ADDITIONS_MAX = 100
+MIN_SCORE, MAX_SCORE = 1, 5
+MAX_FILES = 100
+MAX_ADDITIONS = 100
 DISSATISFACTIONS_BEFORE_CONFERENCE = 2
 ATTEMPTS, ATTEMPT_DAYS = 3, 2
 REOPENING_PERIOD = timedelta(days=15)
@@ -51,99 +67,38 @@ NOTHING_TO_ADD = frozenset({Closure.SATISFIED, Closure.ANONYMOUS, Closure.SELF})
 REACH_M = 200.0
 
 
-class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the fields that it needs.
-
-    `by` is the acting role, and `account` is the caller's account. `grid` and `category` come from the mirror
-    of registry's data. `place_named` is true if the report names a grid or a building. `place` is the
-    position of the case, and `own_point` is the position of the grid worker.
-
-    `before` holds the files taken before the work, and `evidence` holds the files taken after it. `files` is
-    the number of files that the case would have after the step. `corrected` names the location fields that
-    would change. `waits_since` and `due_at` are the start and the deadline of the current state.
-
-    `followed` is true if the case has merged reports or supporters, and `unsigned` if it is somebody's own
-    report for which no department has signed. `additions` counts the additions that it has, and
-    `report_files` the files of its report. `relayed` is true if staff took the report for somebody.
-    """
-
-    by: str
-    now: datetime
-    account: UUID | None = None
-    grid: Grid | None = None
-    place_named: bool = True
-    category: Category | None = None
-    kind: Kind | None = None
-    urgency: Urgency | None = None
-    unknown_departments: tuple[str, ...] = ()
-    occurred_at: datetime | None = None
-    text: str = ""
-    danger: bool = False
-    danger_confirmed: bool = False
-    master_in_danger: bool = False
-    question_open: bool = False
-    papers_checked: bool = False
-    awaits_papers: bool = False
-    evidence: tuple[Evidence, ...] = ()
-    files: int = 0
-    before: tuple[Evidence, ...] = ()
-    confirmed: bool = False
-    same_case: bool = False
-    master_open: bool = False
-    waits_since: datetime | None = None
-    due_at: datetime | None = None
-    attempts: tuple[datetime, ...] = ()
-    place: Point | None = None
-    own_point: Point | None = None
-    afar_reason: str = ""
-    corrected: frozenset[str] = frozenset()
-    workers: tuple[UUID, ...] = ()
-    on_site: bool = True
-    anonymous: bool = False
-    confidential: bool = False
-    escalation: int = 0
-    score: int = 0
-    closure: Closure | None = None
-    closed_at: datetime | None = None
-    documents_present: bool = False
-    followed: bool = False
-    relayed: bool = False
-    unsigned: bool = False
-    withdrawn: bool = False
-    unchanged: bool = False
-    is_resident: bool = False
-    additions: int = 0
-    report_files: int = 0
-
-
 def reporter_known(facts: GuardInput) -> bool:
     """The reporter is known."""
-    return not facts.anonymous
+    return not facts.case.anonymous
 
 
 def anonymous(facts: GuardInput) -> bool:
     """The report is anonymous."""
-    return facts.anonymous
+    return facts.case.anonymous
 
 
 def below_the_conference(facts: GuardInput) -> bool:
     """The case has been reopened at most once, so it does not go to the joint conference yet."""
-    return facts.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
+    return facts.case.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
 def due_for_the_conference(facts: GuardInput) -> bool:
     """The case has been reopened twice, so it goes to the joint conference next."""
-    return facts.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
+    return facts.case.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
 def limit_passed(facts: GuardInput) -> bool:
     """The time limit of the state has passed."""
-    return facts.due_at is not None and facts.now > facts.due_at
+    due_at = facts.get_request(Deadline).due_at
+    return due_at is not None and facts.actor.now > due_at
 
 
 def lapses(facts: GuardInput) -> bool:
     """The limit has passed, the reporter could read the question, nobody follows, and it is no danger."""
-    return limit_passed(facts) and not (facts.followed or facts.danger or facts.relayed)
+    case = facts.case
+    # An applicant was given the list of missing papers in writing.
+    may_be_unaware = case.is_relayed and not case.awaits_papers
+    return limit_passed(facts) and not (facts.related.has_followers or case.danger or may_be_unaware)
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
@@ -153,57 +108,72 @@ def goes_on_unanswered(facts: GuardInput) -> bool:
 
 def unsigned(facts: GuardInput) -> bool:
     """No department has signed for the report, and it is not the work of a resolution."""
-    return facts.unsigned
+    return facts.case.unsigned
 
 
-def incident_called_off(facts: GuardInput) -> bool:
-    """A dispatcher has called off the incident whose main case this is."""
-    return facts.withdrawn
+def implied(facts: GuardInput) -> bool:
+    """The step is part of another command."""
+    return isinstance(facts.request, Implied)
 
 
-def agreed_at_once(facts: GuardInput) -> bool:
-    """A dispute without violence is recorded together with the agreement that settles it."""
-    return facts.confirmed
+def main_case_of_incident(facts: GuardInput) -> bool:
+    """The case is the main case of an incident, which a dispatcher has called off."""
+    return facts.case.is_incident
+
+
+def not_following(facts: GuardInput) -> bool:
+    """The caller has neither reported nor supported the case."""
+    return not facts.related.caller_follows
+
+
+def at_the_centre(facts: GuardInput) -> bool:
+    """The caller works at the centre; the reporting side leaves a main case by commands of its own."""
+    return not facts.actor.roles.isdisjoint(CENTRE)
+
+
+def room_for_a_file(facts: GuardInput) -> bool:
+    """The case has fewer than 100 files."""
+    return len(facts.case.documents) < MAX_FILES
 
 
 def has_report_files(facts: GuardInput) -> bool:
     """The report has a file."""
-    return facts.report_files > 0
+    return bool(facts.case.report_files)
 
 
 def nobody_follows(facts: GuardInput) -> None:
     """The case has no merged reports and no supporters. Raises: OthersFollow."""
-    if facts.followed:
+    if facts.related.has_followers:
         raise OthersFollow
 
 
 def withdrawal_respected(facts: GuardInput) -> None:
     """A dispatcher does not undo the reporter's withdrawal. Raises: Forbidden."""
-    if facts.withdrawn and facts.by == Role.DISPATCHER:
+    if facts.case.cancelled_for is CancelCause.WITHDRAWN and facts.by is By.DISPATCHER:
         raise Forbidden("only the reporter can undo a withdrawal")
 
 
 def reason_if_staff(facts: GuardInput) -> None:
     """Staff give a reason; the reporter need not. Raises: TextTooShort, TextTooLong."""
-    if facts.text or facts.by != "reporter":
+    if facts.text or facts.by is not By.REPORTER:
         check_length(facts.text)
 
 
 def reason_unless_by_rule(facts: GuardInput) -> None:
     """A person gives a reason. Raises: TextTooShort, TextTooLong."""
-    if facts.by != "rule":
+    if facts.by is not By.RULE:
         check_length(facts.text)
 
 
 def classification_changed(facts: GuardInput) -> None:
     """The category or a department changes. Raises: NothingChanged."""
-    if facts.unchanged:
+    if facts.get_request(Classification).changes_nothing:
         raise NothingChanged
 
 
 def within_addition_limit(facts: GuardInput) -> None:
     """A case has at most 100 additions. Raises: Invalid."""
-    if facts.additions >= ADDITIONS_MAX:
+    if len(facts.case.additions) >= MAX_ADDITIONS:
         raise Invalid(field="text", reason="too_many")
 
 
@@ -215,61 +185,62 @@ def report_file_named(facts: GuardInput) -> None:
 
 def in_danger(facts: GuardInput) -> bool:
     """The case counts as a danger to life."""
-    return facts.danger
+    return facts.case.danger
 
 
 def question_open(facts: GuardInput) -> bool:
     """The reporter has not answered the last question."""
-    return facts.question_open
-
-
-def papers_checked(facts: GuardInput) -> bool:
-    """The window has just compared an application's papers with the catalogue."""
-    return facts.papers_checked
+    return facts.case.question_open
 
 
 def awaits_no_papers(facts: GuardInput) -> bool:
     """The case does not wait for an application's papers, which only the window accepts."""
-    return not facts.awaits_papers
+    return not facts.case.awaits_papers
 
 
 def danger_preserved(facts: GuardInput) -> None:
     """A danger is merged only into a live danger that is no less certain. Raises: DangerWouldBeLost."""
-    if facts.danger and facts.master_open and not facts.master_in_danger:
+    main = facts.get_request(MainCase)
+    if facts.case.holds_danger and main.is_open and not main.covers_danger:
         raise DangerWouldBeLost
 
 
 def danger_unconfirmed(facts: GuardInput) -> bool:
     """No dispatcher has confirmed a danger."""
-    return not facts.danger_confirmed
+    return facts.case.danger_status is not DangerStatus.CONFIRMED
 
 
 def danger_unanswered(facts: GuardInput) -> bool:
     """A danger has waited five minutes for a dispatcher, or 15 for a long letter."""
-    return facts.danger and limit_passed(facts)
+    return facts.case.danger and limit_passed(facts)
 
 
 def reopening_period_over(facts: GuardInput) -> bool:
     """The case was closed fifteen days ago or more."""
-    return facts.closed_at is not None and facts.now - facts.closed_at >= REOPENING_PERIOD
+    return facts.case.closed_at is not None and facts.actor.now - facts.case.closed_at >= REOPENING_PERIOD
 
 
 def ready_to_archive(facts: GuardInput) -> bool:
     """The reporter is satisfied or anonymous, or the case was closed fifteen days ago or more."""
-    return facts.closure in NOTHING_TO_ADD or reopening_period_over(facts)
+    return facts.case.closure in NOTHING_TO_ADD or reopening_period_over(facts)
 
 
 def place_known(facts: GuardInput) -> None:
     """The grid is known and exists. Raises: PlaceUnclear, UnknownGrid."""
-    if not facts.place_named:
+    report = facts.get_request(NewReport)
+    if not report.names_place:
         raise PlaceUnclear
-    if facts.grid is None:
+    if report.grid is None:
         raise UnknownGrid
 
 
 def not_in_future(facts: GuardInput) -> None:
-    """The time is not in the future. Raises: OccurredInFuture."""
-    if facts.occurred_at is None or facts.occurred_at > facts.now:
+    """The matter is not dated in the future. Raises: OccurredInFuture."""
+    _check_past(facts.get_request(NewReport).occurred_at, facts.actor.now)
+
+
+def _check_past(at: datetime | None, now: datetime) -> None:
+    if at is None or at > now:
         raise OccurredInFuture
 
 
@@ -297,26 +268,29 @@ def matter_described(facts: GuardInput) -> None:
 
     Raises: TextTooShort, TextTooLong.
     """
-    is_shown = facts.kind is not None and _has_photo_or_video(facts.evidence)
+    report = facts.get_request(NewReport)
+    is_shown = report.category is not None and _has_photo_or_video(facts.evidence)
     is_spoken = any(each.kind is MediaKind.SOUND for each in facts.evidence)
-    if facts.text or not (is_shown or is_spoken or facts.danger):
+    if facts.text or not (is_shown or is_spoken or report.is_danger):
         check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
 
 def picture_if_visible(facts: GuardInput) -> None:
     """A grid worker attaches a photo or video of a visible, non-urgent matter. Raises: EvidenceMissing."""
-    is_urgent = facts.danger or facts.urgency is Urgency.URGENT
-    if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or is_urgent:
+    report = facts.get_request(NewReport)
+    if facts.by is not By.GRID_WORKER or report.category is None or report.is_danger:
         return
-    if not _has_photo_or_video(facts.evidence):
+    needs_picture = report.category.kind in VISIBLE_KINDS and report.category.urgency is not Urgency.URGENT
+    if needs_picture and not _has_photo_or_video(facts.evidence):
         raise EvidenceMissing(missing="photo_or_video")
 
 
 def photos_before_and_after(facts: GuardInput) -> None:
     """A repair in a public place has photos from before and after. Raises: EvidenceMissing."""
-    if facts.category is None or not facts.category.photos:
+    report = facts.get_request(NewReport)
+    if report.category is None or not report.category.photos:
         return
-    if not _has_photo(facts.before):
+    if not _has_photo(report.before):
         raise EvidenceMissing(missing="photo_before")
     if not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo_after")
@@ -324,67 +298,70 @@ def photos_before_and_after(facts: GuardInput) -> None:
 
 def resident_confirmed(facts: GuardInput) -> None:
     """The resident confirms that the matter is settled. Raises: NotConfirmed."""
-    if not facts.confirmed:
+    if not facts.get_request(NewReport).confirmed:
         raise NotConfirmed
 
 
 def category_known(facts: GuardInput) -> None:
     """The category is in force. Raises: UnknownCategory."""
-    if facts.category is None:
+    if facts.get_request(Classification).category is None:
         raise UnknownCategory
 
 
 def small_matter(facts: GuardInput) -> None:
-    """Cases of this category may be settled on the spot. Raises: NotSmall."""
-    if facts.category is not None and not facts.category.small:
-        raise NotSmall(category=facts.category.code)
+    """The category is in force, and may be settled on the spot. Raises: UnknownCategory, NotSmall."""
+    category = facts.get_request(NewReport).category
+    if category is None:
+        raise UnknownCategory
+    if not category.small:
+        raise NotSmall(category=category.code)
 
 
 def reporter_to_ask(facts: GuardInput) -> None:
     """The report is not anonymous, so the reporter can be asked. Raises: ReporterUnknown."""
-    if facts.anonymous:
+    if facts.case.anonymous:
         raise ReporterUnknown
 
 
 def another_case(facts: GuardInput) -> None:
     """The case is not being merged into itself. Raises: SameCase."""
-    if facts.same_case:
+    if facts.get_request(MainCase).is_same_case:
         raise SameCase
 
 
 def master_open(facts: GuardInput) -> None:
     """The main case, into which this case is merged, is open. Raises: MasterNotOpen."""
-    if not facts.master_open:
+    if not facts.get_request(MainCase).is_open:
         raise MasterNotOpen
 
 
 def departments_known(facts: GuardInput) -> None:
     """The lead and the co-handlers exist. Raises: UnknownDepartment."""
-    if facts.unknown_departments:
-        raise UnknownDepartment(department=facts.unknown_departments[0])
+    if unknown := facts.get_request(Classification).unknown_departments:
+        raise UnknownDepartment(department=unknown[0])
 
 
 def not_the_handler(facts: GuardInput) -> None:
     """The verifier has not handled the case. Raises: HandlerMayNotCheck."""
-    if facts.account in facts.workers:
+    if facts.actor.account in facts.case.workers:
         raise HandlerMayNotCheck
 
 
 def photo_if_visible(facts: GuardInput) -> None:
     """On site, an event or component has a photo of its condition. Raises: EvidenceMissing."""
-    if facts.kind in VISIBLE_KINDS:
+    if facts.case.kind in VISIBLE_KINDS:
         photo_if_on_site(facts)
 
 
 def photo_if_on_site(facts: GuardInput) -> None:
     """A check on site has a photo of the place. Raises: EvidenceMissing."""
-    if facts.on_site and not _has_photo(facts.evidence):
+    if facts.case.is_checked_on_site(facts.by) and not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo")
 
 
 def within_file_limit(facts: GuardInput) -> None:
     """A case has at most 100 files. Raises: Invalid."""
-    if facts.files > FILES_MAX:
+    if len(facts.case.documents) + len(new_evidence(facts.case, facts.evidence)) > MAX_FILES:
         raise Invalid(field="evidence", reason="too_many")
 
 
@@ -395,9 +372,10 @@ def new_file(facts: GuardInput) -> None:
 
 
 def since_the_check(facts: GuardInput) -> None:
-    """The attempt to reach the reporter was made after the on-site check. Raises: Invalid."""
-    begun, at = facts.waits_since, facts.occurred_at
-    if begun is None or at is None or at < begun:
+    """The attempt was made between the check and now. Raises: OccurredInFuture, Invalid."""
+    at = facts.get_request(CallAttempt).at
+    _check_past(at, facts.actor.now)
+    if at is not None and at < facts.case.state_since:
         raise Invalid("choose a time after the result was checked", field="at")
 
 
@@ -406,37 +384,47 @@ def enough_attempts(facts: GuardInput) -> None:
 
     Days are those of Asia/Shanghai. Raises: TooFewAttempts.
     """
-    times = set(facts.attempts)
+    times = {each.at for each in facts.case.attempts}
     if len(times) < ATTEMPTS or len(set(map(local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
 
 
 def rated(facts: GuardInput) -> bool:
     """The case was closed with a rating."""
-    return facts.closure is Closure.SATISFIED
+    return facts.case.closure is Closure.SATISFIED
 
 
 def by_a_resident(facts: GuardInput) -> None:
     """The reporter is a resident, not a member of staff. Raises: Forbidden."""
-    if not facts.is_resident:
+    if Role.RESIDENT not in facts.actor.roles:
         raise Forbidden("staff do not rate their own reports")
 
 
 def valid_score(facts: GuardInput) -> None:
     """The score is 1 to 5. Raises: Invalid."""
-    if not SCORE_MIN <= facts.score <= SCORE_MAX:
-        raise Invalid(f"from {SCORE_MIN} to {SCORE_MAX}", field="score")
+    check_score(facts.get_request(Rating).score)
+
+
+def check_score(score: int) -> None:
+    """Check that a score is 1 to 5. Raises: Invalid."""
+    if not MIN_SCORE <= score <= MAX_SCORE:
+        raise Invalid(f"from {MIN_SCORE} to {MAX_SCORE}", field="score")
 
 
 def closed_recently(facts: GuardInput) -> None:
     """The case was closed fifteen days ago at most. Raises: TooLateToReopen."""
-    if facts.closed_at is None or facts.now - facts.closed_at > REOPENING_PERIOD:
+    check_recent(facts.case.closed_at, facts.actor.now)
+
+
+def check_recent(closed_at: datetime | None, now: datetime) -> None:
+    """Check that something was closed fifteen days ago at most. Raises: TooLateToReopen."""
+    if closed_at is None or now - closed_at > REOPENING_PERIOD:
         raise TooLateToReopen(days=REOPENING_PERIOD.days)
 
 
 def timeline_complete(facts: GuardInput) -> None:
     """No entry is missing from the timeline to be sealed. Raises: EvidenceMissing."""
-    if not facts.documents_present:
+    if facts.get_request(Sealing).has_gaps:
         raise EvidenceMissing(missing="documents")
 
 
@@ -448,11 +436,12 @@ def _has_photo_or_video(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in evidence)
 
 
-def from_afar(facts: GuardInput) -> bool:
+def is_from_afar(facts: GuardInput) -> bool:
     """Return whether an event or component is checked from too far away, or from an unknown position."""
-    if not facts.on_site or facts.kind not in VISIBLE_KINDS or facts.place is None:
+    case, own_point = facts.case, facts.get_request(SiteVisit).point
+    if not case.is_checked_on_site(facts.by) or case.kind not in VISIBLE_KINDS or case.point is None:
         return False
-    return facts.own_point is None or distance_m(facts.place, facts.own_point) > REACH_M
+    return own_point is None or distance_m(case.point, own_point) > REACH_M
 
 
 def within_reach(facts: GuardInput) -> None:
@@ -460,11 +449,12 @@ def within_reach(facts: GuardInput) -> None:
 
     Raises: EvidenceMissing, TooFarAway, TextTooShort, TextTooLong.
     """
-    if not from_afar(facts):
+    if not is_from_afar(facts):
         return
-    if facts.afar_reason:
-        check_length(facts.afar_reason)
-    elif facts.own_point is None:
+    visit = facts.get_request(SiteVisit)
+    if visit.afar_reason:
+        check_length(visit.afar_reason)
+    elif visit.point is None:
         raise EvidenceMissing(missing="point")
     else:
         raise TooFarAway(reach_m=REACH_M)
@@ -472,17 +462,18 @@ def within_reach(facts: GuardInput) -> None:
 
 def public_matter(facts: GuardInput) -> None:
     """The case is an event or a component and is not confidential. Raises: NotFound."""
-    if facts.kind not in VISIBLE_KINDS or facts.confidential:
+    if facts.case.kind not in VISIBLE_KINDS or facts.case.restriction.is_private:
         raise NotFound
 
 
 def new_grid_known(facts: GuardInput) -> None:
     """The new grid, if any, exists. Raises: UnknownGrid."""
-    if "grid" in facts.corrected and facts.grid is None:
+    place = facts.get_request(NewPlace)
+    if "grid" in place.changed and place.grid is None:
         raise UnknownGrid
 
 
 def place_changed(facts: GuardInput) -> None:
     """The point, the address or the grid changes. Raises: EvidenceMissing."""
-    if not facts.corrected:
+    if not facts.get_request(NewPlace).changed:
         raise EvidenceMissing(missing="place")

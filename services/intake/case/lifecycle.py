@@ -1,21 +1,34 @@
 """The life cycle of a case as a table: each transition, its permitted roles and its guards. Pure.
 
-The rows follow the order of the six steps 六步闭环.
+`LOOP` follows the order of the six steps 六步闭环. The rows of `SIDE` and `PROCEDURES` change no state.
 """
 
+from collections.abc import Iterable
 from functools import partial
+from typing import Any
 
 from chassis import lifecycle
-from chassis.lifecycle import LifeCycle, Trigger
+from chassis.lifecycle import LifeCycle, Trigger, never
 from contracts.intake import events
-from services.intake.case import guards
-from services.intake.case.guards import GuardInput
-from services.intake.case.states import ON_THE_WAY, UNRESOLVED, VERIFIERS, By, State, Step
+from services.intake.case import guards, procedure_guards, records, side_guards
+from services.intake.case.guard_input import GuardInput
+from services.intake.case.states import ON_THE_WAY, STILL_OPEN, UNRESOLVED, VERIFIERS, By, State, Step
 
 Row = lifecycle.Row[State, Step, By, GuardInput]
-command = partial(Row, Trigger.COMMAND)
-fact = partial(Row, Trigger.FACT)  # an event of another service
-timer = partial(Row, Trigger.TIMER)
+_USUAL = (records.clear_outdated,)
+_JUDGING = (*_USUAL, records.judge_agreement)
+command = partial(Row, Trigger.COMMAND, effects=_USUAL)
+fact = partial(Row, Trigger.FACT, effects=_USUAL)  # an event of another service
+timer = partial(Row, Trigger.TIMER, effects=_USUAL)
+
+
+def in_each(states: Iterable[State], step: Step, roles: frozenset[By], **options: Any) -> list[Row]:
+    """Return a row for each state, for a step that changes none. A step of the system is a timer."""
+    kind = Trigger.TIMER if roles == _SYSTEM else Trigger.COMMAND
+    return [
+        Row(kind, state, step, state, roles, **options) for state in sorted(states, key=list(State).index)
+    ]
+
 
 _REPORTERS = frozenset({By.GRID_WORKER, By.RESIDENT, By.CLERK, By.HOTLINE})
 # Whoever reports for a caller has nothing to follow.
@@ -34,6 +47,10 @@ _CALLERS = frozenset({By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _VISITORS = _CALLERS | _REPORTER
 _REOPENERS = frozenset({By.REPORTER, By.INSPECTOR})
 _TAKING_PART = frozenset({By.REPORTER, By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.DEPARTMENT})
+_CENTRE = frozenset({By.DISPATCHER, By.INSPECTOR})
+_DEPARTMENT = frozenset({By.DEPARTMENT})
+_RECORDERS = _GRID_WORKER | _WINDOW
+RELEASERS = _RECORDERS | _DISPATCHER
 _DISPATCH = frozenset({By.DISPATCH})
 _GOVERNANCE = frozenset({By.GOVERNANCE})
 _SYSTEM = frozenset({By.SYSTEM})
@@ -45,15 +62,18 @@ _REDIRECT_LIMIT = "4wh (urgent 30min)"
 _AMENDABLE: tuple[State, ...] = (*ON_THE_WAY, State.CLOSED, State.MERGED, State.REFUSED)
 # Before that nobody knows whether a case concerns others.
 _CLASSIFIED: tuple[State, ...] = ON_THE_WAY[2:]
+_WITH_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
+_ANSWERED = (State.ANSWERED, State.CHECKED, State.AWAITING_CONFERENCE, State.CLOSED, State.ARCHIVED)
+_UNSEALED = frozenset(State) - {State.ARCHIVED}
 
 # fmt: off
-TABLE: tuple[Row, ...] = (
+LOOP: tuple[Row, ...] = (
     # 1 上报 report
     command(None, Step.REPORT, State.REPORTED, _REPORTERS | _SYSTEM,
             guard=(guards.place_known, guards.not_in_future),
             evidence=(guards.matter_described, guards.picture_if_visible), emits=events.CaseReported),
     command(None, Step.SETTLE_ON_SPOT, State.CLOSED, _GRID_WORKER,
-            guard=(guards.place_known, guards.not_in_future, guards.category_known, guards.small_matter),
+            guard=(guards.place_known, guards.not_in_future, guards.small_matter),
             evidence=(guards.matter_described, guards.photos_before_and_after, guards.resident_confirmed),
             emits=events.CaseSettled),
     fact(None, Step.RESOLUTION_CERTIFIED, State.REPORTED, _GOVERNANCE, emits=events.CaseReported),
@@ -61,7 +81,7 @@ TABLE: tuple[Row, ...] = (
               emits=events.CaseCancelled) for state in ON_THE_WAY[:2]),
     command(State.CLASSIFIED, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE, when=guards.unsigned,
             guard=(guards.nobody_follows,), emits=events.CaseCancelled),
-    *(timer(state, Step.WITHDRAW, State.CANCELLED, _SYSTEM, when=guards.incident_called_off,
+    *(timer(state, Step.WITHDRAW, State.CANCELLED, _SYSTEM, when=guards.main_case_of_incident,
             emits=events.CaseCancelled) for state in UNRESOLVED[2:]),
     command(State.REPORTED, Step.ASK_REPORTER, State.AWAITING_REPORTER, _DISPATCHER,
             guard=(guards.reporter_to_ask,), evidence=(guards.text_length,), emits=events.CaseReporterAsked),
@@ -75,11 +95,11 @@ TABLE: tuple[Row, ...] = (
     command(State.AWAITING_REPORTER, Step.RESUME_TRIAGE, State.REPORTED, _DISPATCHER,
             evidence=(guards.text_length,), emits=events.CaseTriageResumed),
     # 一口受理 an application waits 30 days for its papers; the community's own certificate is issued at once
-    command(State.REPORTED, Step.NOTIFY_MISSING, State.AWAITING_REPORTER, _WINDOW, when=guards.papers_checked,
+    command(State.REPORTED, Step.NOTIFY_MISSING, State.AWAITING_REPORTER, _WINDOW, when=guards.implied,
             emits=events.CaseProceeded),
     command(State.AWAITING_REPORTER, Step.COMPLETE_PAPERS, State.REPORTED, _WINDOW,
-            when=guards.papers_checked),
-    command(State.REPORTED, Step.ISSUE_CERTIFICATE, State.CLOSED, _WINDOW, when=guards.papers_checked,
+            when=guards.implied),
+    command(State.REPORTED, Step.ISSUE_CERTIFICATE, State.CLOSED, _WINDOW, when=guards.implied,
             emits=events.CaseClosed),
     # 2 分类 classify, 并案 merge, 分件 split, 不予受理 refuse
     *(command(state, Step.MERGE, State.MERGED, _CLASSIFIERS, guard=_MERGE_GUARD, emits=events.CaseMerged)
@@ -107,30 +127,31 @@ TABLE: tuple[Row, ...] = (
     fact(State.IN_PROGRESS, Step.ORDER_EXTENDED, State.IN_PROGRESS, _DISPATCH),
     fact(State.IN_PROGRESS, Step.ORDER_SUSPENDED, State.SUSPENDED, _DISPATCH, emits=events.CaseSuspended),
     fact(State.SUSPENDED, Step.ORDER_RESUMED, State.IN_PROGRESS, _DISPATCH, emits=events.CaseResumed),
-    *(command(state, Step.ASK_BY_DEPARTMENT, state, frozenset({By.DEPARTMENT}),
+    *(command(state, Step.ASK_BY_DEPARTMENT, state, _DEPARTMENT,
               guard=(guards.reporter_to_ask,), evidence=(guards.text_length,),
               emits=events.CaseDepartmentAsked) for state in (State.IN_PROGRESS, State.SUSPENDED)),
     # 4 反馈 answer, 核查 check, 回访 return visit, 联席会议 conference
-    command(State.REPORTED, Step.MEDIATE_AT_DOOR, State.ANSWERED, _GRID_WORKER | {By.CLERK},
-            when=guards.agreed_at_once, emits=events.CaseAnswered),
+    command(State.REPORTED, Step.MEDIATE_AT_DOOR, State.ANSWERED, _RECORDERS,
+            when=guards.implied, emits=events.CaseAnswered),
     fact(State.IN_PROGRESS, Step.ORDER_COMPLETED, State.ANSWERED, _DISPATCH, emits=events.CaseAnswered),
     command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, VERIFIERS, when=guards.reporter_known,
             guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
-            emits=events.CaseChecked),
+            emits=events.CaseChecked, effects=_JUDGING),
     command(State.ANSWERED, Step.PASS_CHECK, State.CLOSED, VERIFIERS, when=guards.anonymous,
             guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
-            emits=events.CaseClosed),
+            emits=events.CaseClosed, effects=_JUDGING),
     command(State.ANSWERED, Step.FAIL_CHECK, State.CLASSIFIED, VERIFIERS, guard=_CHECK_GUARD,
             evidence=(guards.photo_if_on_site, guards.text_length), limit=_CHECK_LIMIT,
-            emits=events.CaseReworked),
+            emits=events.CaseReworked, effects=_JUDGING),
     command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CALLERS,
-            guard=(guards.not_in_future, guards.since_the_check)),
+            guard=(guards.since_the_check,)),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.CLASSIFIED, _VISITORS, limit="3wd",
-            when=guards.below_the_conference, evidence=(guards.text_length,), emits=events.CaseReopened),
+            when=guards.below_the_conference, evidence=(guards.text_length,), emits=events.CaseReopened,
+            effects=_JUDGING),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.AWAITING_CONFERENCE, _VISITORS, limit="3wd",
             when=guards.due_for_the_conference, evidence=(guards.text_length,), emits=events.CaseEscalated),
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_ADOPTED, State.CLASSIFIED, _GOVERNANCE, limit="10wd",
-         emits=events.CaseReopened),
+         emits=events.CaseReopened, effects=_JUDGING),
     # 5 结案 close, 重新办理 reopen
     command(State.CHECKED, Step.RECORD_SATISFIED, State.CLOSED, _VISITORS, limit="3wd",
             evidence=(guards.valid_score,), emits=events.CaseClosed),
@@ -139,7 +160,8 @@ TABLE: tuple[Row, ...] = (
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE, limit="10wd",
          emits=events.CaseClosed),
     command(State.CLOSED, Step.REOPEN, State.CLASSIFIED, _REOPENERS, when=guards.below_the_conference,
-            guard=(guards.closed_recently,), evidence=(guards.text_length,), emits=events.CaseReopened),
+            guard=(guards.closed_recently,), evidence=(guards.text_length,), emits=events.CaseReopened,
+            effects=_JUDGING),
     command(State.CLOSED, Step.REOPEN, State.AWAITING_CONFERENCE, _REOPENERS,
             when=guards.due_for_the_conference, guard=(guards.closed_recently,),
             evidence=(guards.text_length,), emits=events.CaseEscalated),
@@ -147,7 +169,8 @@ TABLE: tuple[Row, ...] = (
             guard=(guards.by_a_resident,), evidence=(guards.valid_score,)),
     # 补充佐证 evidence that follows: a video takes longer to arrive than the step that it belongs to
     *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.within_file_limit,),
-              evidence=(guards.new_file,)) for state in (*ON_THE_WAY, State.CLOSED)),
+              evidence=(guards.new_file,), offered=guards.room_for_a_file)
+      for state in (*ON_THE_WAY, State.CLOSED)),
     # 补充说明 add words, 删除照片 remove a wrong file
     *(command(state, Step.ADD_TEXT, state, _SPEAKERS,
               guard=(guards.within_addition_limit, guards.within_file_limit), evidence=(guards.text_length,),
@@ -156,7 +179,7 @@ TABLE: tuple[Row, ...] = (
               evidence=(guards.report_file_named, guards.reason_if_staff))
       for state in (*_AMENDABLE, State.CANCELLED)),
     # 更正答复 say what is wrong in a result, and replace a wrong file
-    *(command(state, Step.CORRECT_RESULT, state, frozenset({By.DEPARTMENT}),
+    *(command(state, Step.CORRECT_RESULT, state, _DEPARTMENT,
               guard=(guards.within_file_limit,), evidence=(guards.text_length,))
       for state in (State.ANSWERED, State.CHECKED)),
     # 更正类别 correct the category; dispatch then corrects the order or replaces it
@@ -168,14 +191,14 @@ TABLE: tuple[Row, ...] = (
     fact(State.IN_PROGRESS, Step.ORDER_CORRECTED, State.IN_PROGRESS, _DISPATCH),
     # 撤销并案 undo a merge, 恢复受理 undo a refusal, a lapse or a withdrawal
     command(State.MERGED, Step.UNMERGE, State.REPORTED, _SPEAKERS, evidence=(guards.text_length,),
-            emits=events.CaseRestored),
+            emits=events.CaseRestored, offered=guards.at_the_centre),
     command(State.REFUSED, Step.RESTORE, State.REPORTED, _DISPATCHER, evidence=(guards.text_length,),
             emits=events.CaseRestored),
     command(State.CANCELLED, Step.RESTORE, State.REPORTED, _SPEAKERS, guard=(guards.withdrawal_respected,),
             evidence=(guards.text_length,), emits=events.CaseRestored),
     # 附议 support
     *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(guards.public_matter,),
-              emits=events.CaseSupported) for state in _CLASSIFIED),
+              emits=events.CaseSupported, offered=guards.not_following) for state in _CLASSIFIED),
     # 更正地点 correct the place
     *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(guards.new_grid_known,),
               evidence=(guards.place_changed, guards.text_length), emits=events.CasePlaceCorrected)
@@ -193,7 +216,83 @@ TABLE: tuple[Row, ...] = (
     timer(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, _SYSTEM, when=guards.reopening_period_over,
           evidence=(guards.timeline_complete,), emits=events.CaseArchived),
 )
+SIDE: tuple[Row, ...] = (
+    # 催办 urge and remind
+    *in_each(State, Step.URGE, _REPORTERS | _REPORTER | _CENTRE,
+             guard=(side_guards.somebody_to_urge, side_guards.not_urged_today), emits=events.CaseUrged,
+             offered=side_guards.has_urging_screen),
+    *in_each(STILL_OPEN, Step.REMIND, _SYSTEM, emits=events.CaseReminded),
+    # 保密 privacy: in every state, because a refused or archived report can still be read
+    *in_each(State, Step.REDACT, _DISPATCHER, guard=(side_guards.withheld_from_readers,),
+             evidence=(guards.text_length,), emits=events.CaseRedacted),
+    *in_each(State, Step.LIFT_CONFIDENTIALITY, _REPORTER | _DISPATCHER,
+             guard=(side_guards.confidential, side_guards.mark_may_be_lifted),
+             emits=events.CaseConfidentialityChanged),
+    *in_each(State, Step.RELEASE, _DISPATCHER, when=side_guards.releasable,
+             emits=events.CaseConfidentialityChanged),
+    *in_each(State, Step.MARK_CONFIDENTIAL, _REPORTER | _RECORDERS | _CENTRE | {By.RULE},
+             emits=events.CaseConfidentialityChanged, offered=side_guards.not_confidential),
+    *in_each(State, Step.NAME_ACCUSED, _CENTRE, when=side_guards.has_accused,
+             emits=events.CaseConfidentialityChanged),
+    # 认定办结时间 rule on the time of a result
+    *in_each(_UNSEALED, Step.RULE_ON_RESULT_TIME, _DISPATCHER, when=side_guards.time_claimed,
+             evidence=(guards.text_length,), emits=events.CaseResultTimeRuled),
+    # 身边事 public matters
+    *in_each(State, Step.WITHDRAW_PICTURE, _REPORTER | RELEASERS, emits=events.CasePictureChanged,
+             offered=side_guards.photo_released),
+    *in_each(State, Step.RELEASE_PICTURE, RELEASERS, guard=(side_guards.listed_publicly,),
+             emits=events.CasePictureChanged, offered=side_guards.has_photo),
+    *in_each(STILL_OPEN, Step.WITHDRAW_SUPPORT, _NEIGHBOURS, emits=events.CaseFollowingChanged,
+             offered=never),
+    # 生命危险 dangers
+    *in_each(State, Step.STATE_DANGER, _REPORTING_SIDE, guard=(side_guards.not_yet_answered,),
+             emits=events.CaseDangerStated, offered=never),
+    *in_each(UNRESOLVED[:3], Step.ESCALATE_DANGER, _SYSTEM, emits=events.CaseDangerEscalated),
+    # 并案 a merged report's outcome, and the limits that it had missed
+    *in_each([State.MERGED], Step.ASK_OUTCOME, _SYSTEM, emits=events.CaseOutcomeAsked),
+    *in_each([State.MERGED], Step.CONFIRM_OUTCOME, _SPEAKERS, offered=never),
+    *in_each(STILL_OPEN - {State.SUSPENDED}, Step.TAKE_OVER_LIMIT, _SYSTEM),
+    *in_each(STILL_OPEN - {State.SUSPENDED}, Step.KEEP_MISS, _SYSTEM),
+    # 随区划调整 follow a reorganisation
+    *in_each(STILL_OPEN, Step.MOVE, _SYSTEM, emits=events.CaseMoved),
+)
+PROCEDURES: tuple[Row, ...] = (
+    # 申请办事 application
+    *in_each(UNRESOLVED, Step.SUPPLY_PAPERS, _WINDOW, when=procedure_guards.papers_missing,
+             guard=(guards.within_file_limit,)),
+    *in_each([State.CLOSED], Step.VOID_CERTIFICATE, _WINDOW, when=procedure_guards.certificate_in_force,
+             evidence=(guards.text_length,), emits=events.CaseProceeded),
+    # 人民调解 mediation; a talk at the door is recorded together with the report
+    *in_each(_WITH_LEAD, Step.OPEN_MEDIATION, _DEPARTMENT, when=procedure_guards.open_dispute,
+             emits=events.CaseProceeded),
+    *in_each(_WITH_LEAD, Step.RECORD_MEDIATION_MEETING, _DEPARTMENT,
+             when=procedure_guards.peaceful_meeting_of_open_dispute, guard=(procedure_guards.consent_given,),
+             evidence=(guards.text_length,), emits=events.CaseProceeded,
+             offered=procedure_guards.all_consent),
+    *in_each(_WITH_LEAD, Step.RECORD_MEDIATION_MEETING, _DEPARTMENT,
+             when=procedure_guards.violent_meeting_of_open_dispute, evidence=(guards.text_length,)),
+    *in_each([State.REPORTED], Step.RECORD_MEDIATION_MEETING, _RECORDERS,
+             when=procedure_guards.peaceful_meeting, evidence=(guards.text_length,),
+             emits=events.CaseProceeded, offered=never),
+    # 信访 petition
+    *in_each(_WITH_LEAD, Step.ACCEPT_PETITION, _DEPARTMENT | _CENTRE,
+             when=procedure_guards.unaccepted_petition, emits=events.CaseProceeded),
+    *in_each(STILL_OPEN, Step.NAME_PETITION_LEADER, _DEPARTMENT | _CENTRE, when=procedure_guards.petition),
+    *in_each(_UNSEALED, Step.LINK_PETITION, _CENTRE, when=procedure_guards.first_petition),
+    *in_each(_ANSWERED, Step.REQUEST_PETITION_REVIEW, _REPORTER | _CENTRE,
+             when=procedure_guards.reviewable_petition),
+    # 作出结论 the lead concludes, or the verifier copies the conclusion from the result
+    *in_each(_WITH_LEAD[:2], Step.CONCLUDE, _DEPARTMENT, when=procedure_guards.order_needs_conclusion,
+             guard=(guards.within_file_limit,), evidence=(guards.text_length,)),
+    *in_each([State.ANSWERED], Step.CONCLUDE, _DEPARTMENT | VERIFIERS,
+             when=procedure_guards.conclusion_missing, guard=(guards.within_file_limit,),
+             evidence=(guards.text_length,)),
+    *in_each([State.ANSWERED], Step.CONCLUDE, _DEPARTMENT | VERIFIERS,
+             when=procedure_guards.conclusion_recorded, guard=(guards.within_file_limit,),
+             evidence=(guards.text_length,), emits=events.CaseProceeded),
+)
 # fmt: on
+TABLE = (*LOOP, *SIDE, *PROCEDURES)
 
 CASE = LifeCycle(TABLE)
 transition, roles_of = CASE.transition, CASE.roles_of

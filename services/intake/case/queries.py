@@ -30,7 +30,6 @@ from contracts.intake.queries import (
     ListExcerpts,
 )
 from contracts.intake.views.cases import (
-    CaseAction,
     CaseExcerpts,
     CasePage,
     CaseSummary,
@@ -44,7 +43,7 @@ from contracts.intake.views.cases import (
 from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
-from services.intake.case.actions import actions_of
+from services.intake.case.actions import list_actions
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
@@ -60,8 +59,9 @@ from services.intake.case.disclosure import (
 )
 from services.intake.case.erasures import blacked_out_files, erased_documents
 from services.intake.case.errors import ReporterUnknown
+from services.intake.case.guard_input import Related
 from services.intake.case.joining.members import count_members, latest_members
-from services.intake.case.lifecycle import CASE
+from services.intake.case.lifecycle import CASE, RELEASERS
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
@@ -434,18 +434,14 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     followed = bool(merged or extras.supporters)
     seen = [(each, merged_disclosure(principal, each, found.case)) for each in merged]
     listed = sum(bool(disclosure) or not each.confidential for each, disclosure in seen)
-    may_urge = urging.may_urge(found.case, extras.wait, principal.account, follows=follows, now=now)
-    may_urge = may_urge and principal.has(*publicity.FOLLOWERS)
-    may_urge = may_urge or urging.staff_may_urge(found.case, extras.wait, principal, now)
     # Most readers cannot release a photo, and are spared reading the list.
-    is_releaser = bool(found.case.documents) and principal.has(*publicity.RELEASERS)
+    is_releaser = bool(found.case.documents) and principal.has(*RELEASERS)
+    is_public = is_releaser and publicity.is_public(found.case, public_codes(connection))
+    related = Related(has_followers=followed, caller_follows=follows, is_public=is_public)
+    related = urging.add_timing(related, found.case, extras.wait, now)
     return msgspec.structs.replace(
         view,
-        actions=(
-            *([CaseAction(step=Step.URGE)] if may_urge else []),
-            *actions_of(found.case, principal, follows=follows, followed=followed, now=now),
-            *publicity.actions_of(found.case, principal, public_codes(connection) if is_releaser else ()),
-        ),
+        actions=tuple(list_actions(found.case, principal, related, now=now)),
         main_id=reads.main_of(connection, found.case),
         merged_count=count_members(connection, found.case.case_id) if found.case.is_incident else listed,
         merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),

@@ -6,14 +6,12 @@ reorganisation, and a case that is reopened later.
 
 from datetime import datetime
 
-from msgspec.structs import replace
-
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from contracts.intake.events import CaseMoved
-from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
+from services.intake.case.permissions import check_timer_step
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By, Step
@@ -29,11 +27,11 @@ def move(case: Case, to: Grid, *, now: datetime) -> Outcome:
     left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
     former = tuple(dict.fromkeys((*case.former_places, *left)))
     came_from = {"from_community": case.community, "from_grid": case.grid}
-    return record_event(
-        replace(case, community=to.community, grid=to.code, former_places=former),
+    return advance(
+        case,
+        check_timer_step(case, Step.MOVE, now),
         Actor(By.SYSTEM, now),
-        step=Step.MOVE,
-        emits=CaseMoved,
+        changes={"community": to.community, "grid": to.code, "former_places": former},
         detail={**came_from, "community": to.community, "grid": to.code},
         event_fields=came_from,
     )

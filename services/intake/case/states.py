@@ -31,10 +31,10 @@ class Step(StrEnum):
     WITHDRAW = "withdraw"  # 撤回
     ASK_REPORTER = "ask_reporter"  # 请上报人补充
     NOTIFY_MISSING = "notify_missing"  # 一次性告知
-    SUPPLY_PAPERS = "supply_papers"  # 补交材料: changes no state and has no row
+    SUPPLY_PAPERS = "supply_papers"  # 补交材料
     COMPLETE_PAPERS = "complete_papers"  # 材料补齐
     ISSUE_CERTIFICATE = "issue_certificate"  # 出具证明
-    VOID_CERTIFICATE = "void_certificate"  # 作废证明: changes no state and has no row
+    VOID_CERTIFICATE = "void_certificate"  # 作废证明
     ASK_BY_DEPARTMENT = "ask_by_department"  # 询问上报人
     ANSWER_QUESTION = "answer_question"  # 上报人补充
     ADD_EVIDENCE = "add_evidence"  # 补充佐证
@@ -74,29 +74,32 @@ class Step(StrEnum):
     CORRECT_RATING = "correct_rating"  # 修改评价
     REOPEN = "reopen"  # 重新办理
     ARCHIVE = "archive"  # 归档
-    MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
-    LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密: the same
-    RELEASE = "release"  # 交经办人查看: the same
-    REDACT = "redact"  # 写转办稿: the same
-    NAME_ACCUSED = "name_accused"  # 设定回避: the same
-    WITHDRAW_SUPPORT = "withdraw_support"  # 撤回附议: changes no state and has no row
-    URGE = "urge"  # 催办: by a person, while a step is overdue; the same
-    RELEASE_PICTURE = "release_picture"  # 公开照片: the same
-    WITHDRAW_PICTURE = "withdraw_picture"  # 撤下公开照片: the same
-    ASK_OUTCOME = "ask_outcome"  # 询问是否解决: of a merged case; the same
-    CONFIRM_OUTCOME = "confirm_outcome"  # 确认已解决: the same
-    TAKE_OVER_LIMIT = "take_over_limit"  # 转入并案时限: one that a merged report has missed; the same
-    KEEP_MISS = "keep_miss"  # 计入超期: follows it at once; the same
-    OPEN_MEDIATION = "open_mediation"  # 受理调解: the same
-    RECORD_MEDIATION_MEETING = "record_mediation_meeting"  # 调解记录: the same
-    STATE_DANGER = "state_danger"  # 答复有无危险: the same
-    ESCALATE_DANGER = "escalate_danger"  # 上报值班领导: the same
-    ACCEPT_PETITION = "accept_petition"  # 受理信访: the same
-    NOTE_PETITION = "note_petition"  # 登记信访情况: the same; one name for facts that stay private
-    RULE_ON_RESULT_TIME = "rule_on_result_time"  # 认定办结时间: the same
-    CONCLUDE = "conclude"  # 作出结论: the same
-    MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
-    REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
+    MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密
+    LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密
+    RELEASE = "release"  # 交经办人查看
+    REDACT = "redact"  # 写转办稿
+    NAME_ACCUSED = "name_accused"  # 设定回避
+    WITHDRAW_SUPPORT = "withdraw_support"  # 撤回附议
+    URGE = "urge"  # 催办
+    RELEASE_PICTURE = "release_picture"  # 公开照片
+    WITHDRAW_PICTURE = "withdraw_picture"  # 撤下公开照片
+    ASK_OUTCOME = "ask_outcome"  # 询问是否解决
+    CONFIRM_OUTCOME = "confirm_outcome"  # 确认已解决
+    TAKE_OVER_LIMIT = "take_over_limit"  # 转入并案时限
+    KEEP_MISS = "keep_miss"  # 计入超期
+    OPEN_MEDIATION = "open_mediation"  # 受理调解
+    RECORD_MEDIATION_MEETING = "record_mediation_meeting"  # 调解记录
+    STATE_DANGER = "state_danger"  # 答复有无危险
+    ESCALATE_DANGER = "escalate_danger"  # 上报值班领导
+    ACCEPT_PETITION = "accept_petition"  # 受理信访
+    NOTE_PETITION = "note_petition"  # 登记信访情况
+    NAME_PETITION_LEADER = "name_petition_leader"  # 领导包案
+    LINK_PETITION = "link_petition"  # 关联纠纷
+    REQUEST_PETITION_REVIEW = "request_petition_review"  # 请求复查
+    RULE_ON_RESULT_TIME = "rule_on_result_time"  # 认定办结时间
+    CONCLUDE = "conclude"  # 作出结论
+    MOVE = "move"  # 随区划调整
+    REMIND = "remind"  # 催办
 
 
 class By(StrEnum):
@@ -152,3 +155,7 @@ STILL_OPEN = frozenset(state for state, step in SIX_STEPS.items() if 1 <= step <
 
 # The roles that may check a result; the procedure chooses among them (`four_eyes.py`).
 VERIFIERS = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
+# The timeline gives these steps one name, so that its readers cannot tell which it was.
+RECORDED_AS = dict.fromkeys(
+    (Step.NAME_PETITION_LEADER, Step.LINK_PETITION, Step.REQUEST_PETITION_REVIEW), Step.NOTE_PETITION
+)

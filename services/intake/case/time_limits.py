@@ -9,11 +9,11 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, compute_due, compute_yellow_at
-from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
-from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import TABLE
+from services.intake.case.permissions import check_timer_step
 from services.intake.case.states import By, State, Step
 
 _WAITS_FOR = {
@@ -167,11 +167,10 @@ def card_due(wait: Wait, now: datetime) -> Card | None:
 
 def remind(case: Case, wait: Wait, card: Card, *, now: datetime) -> Outcome:
     """Issue a card to the responsible role, without changing the state."""
-    return record_event(
+    return advance(
         case,
+        check_timer_step(case, Step.REMIND, now),
         Actor(By.SYSTEM, now),
-        step=Step.REMIND,
-        emits=CaseReminded,
         detail={"card": card, "waits_for": wait.waits_for, "due_at": wait.due_at.isoformat()},
         event_fields={"state": case.state, "waits_for": wait.waits_for, "card": card, "due_at": wait.due_at},
     )

@@ -15,8 +15,9 @@ from chassis.context import Context
 from chassis.data import direct
 from chassis.data.engine import Database
 from services.intake.case import reads
-from services.intake.case.advancing import Actor, Entry, Outcome, followed_by, record_event
+from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
 from services.intake.case.case import Case
+from services.intake.case.permissions import check_timer_step
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, Timeline
 from services.intake.case.states import STILL_OPEN, By, State, Step
@@ -80,7 +81,9 @@ def _misses(entries: Iterable[Entry]) -> Iterator[_Miss]:
 
 
 def _with_miss(main: Case, miss: _Miss, own: Tally, *, now: datetime) -> Outcome:
-    record = partial(record_event, actor=Actor(By.SYSTEM, now), emits=None, event_fields={})
+    def record(case: Case, step: Step, detail: dict[str, str]) -> Outcome:
+        return advance(case, check_timer_step(case, step, now), Actor(By.SYSTEM, now), detail=detail)
+
     ending = {"ended_at": miss.ended_at} | _limit(own.lead, own.due_at)
     return followed_by(
         record(main, step=Step.TAKE_OVER_LIMIT, detail=_limit(miss.department, miss.due_at)),

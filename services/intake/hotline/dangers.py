@@ -28,7 +28,7 @@ from contracts.vocabulary import Role
 from services.intake.case import handlers, later_word_handlers, reads
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import mark_for_caller
-from services.intake.case.guards import ADDITIONS_MAX
+from services.intake.case.guards import MAX_ADDITIONS
 from services.intake.case.permissions import list_roles
 from services.intake.case.persistence import load_for_command
 from services.intake.case.states import By, State, Step
@@ -157,7 +157,7 @@ def _takes_additions(case: Case) -> bool:
     return (
         case.state not in {State.CANCELLED, State.ARCHIVED}
         and By.HOTLINE in list_roles(case, Step.ADD_TEXT)
-        and len(case.additions) < ADDITIONS_MAX
+        and len(case.additions) < MAX_ADDITIONS
     )
 
 

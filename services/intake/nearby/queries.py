@@ -91,7 +91,7 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
         follows=follows,
         may_unfollow=own is not None and own.from_case == case.case_id,
         may_urge=urging.may_urge(case, wait, account, follows=follows, now=now),
-        urged_today=account in urging.urged_today_by(case, now),
+        urged_today=account in case.list_urgers_on_day(now),
     )
 
 

@@ -16,17 +16,19 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.proceedings import CaseProceeding, ProceedingView
 from contracts.procedures import Procedure
 from services.intake.case import reads
+from services.intake.case.actions import list_procedure_actions
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, Disclosure
 from services.intake.case.later_word_handlers import save_objection
+from services.intake.case.permissions import is_lead
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.queries import load_visible
+from services.intake.case.records import get_mediation, get_record
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import SIX_STEPS, State
 from services.intake.proceedings.application import rules as application
 from services.intake.proceedings.common import conclusion
 from services.intake.proceedings.common.loading import load_for_caller
-from services.intake.proceedings.common.record import is_lead, proceeding_of
 from services.intake.proceedings.mediation import rules as mediation
 from services.intake.proceedings.mediation.handlers import report_violence
 from services.intake.proceedings.petition import rules as petition
@@ -39,7 +41,7 @@ def conclude(command: ConcludeCase, uow: UnitOfWork) -> CaseReceipt:
     case = load_for_caller(uow, command.case_id)
     outcome = conclusion.conclude(case, command, uow.principal, now=uow.now)
     _RULES[case.procedure].check_conclusion(case, command)
-    if command.violence and not mediation.mediation_of(case).violence:
+    if command.violence and not get_mediation(case).violence:
         outcome = report_violence(outcome, command.text, uow)
     return save(outcome, uow)
 
@@ -77,15 +79,15 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
         broken_terms=broken_terms,
         findings=case.restriction.rules.findings,
         actions=(
-            *_RULES[case.procedure].actions_of(case, principal),
-            *conclusion.actions_of(case, principal),
+            *list_procedure_actions(case, principal),
+            *conclusion.list_follow_up(case, principal),
         ),
     )
 
 
 def _visible_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:
     """Return the record without a conclusion that does not count yet, or the part of a former procedure."""
-    record = proceeding_of(case)
+    record = get_record(case)
     counts = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
     if not (disclosure.results and (counts or is_lead(case, principal))):
         record = replace(record, conclusion=None, waits_until=case.waits_until)

@@ -1,4 +1,4 @@
-"""Every row of both tables is walked, by the public API or a department's queue."""
+"""Every row of a case's loop and of an order is walked, by the public API or a department's queue."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -29,7 +29,7 @@ def movable(district: Any) -> Iterator[Any]:
 
 
 def test_every_row_of_a_case_has_a_walk_and_no_walk_a_row_of_its_own() -> None:
-    assert set[Row]().union(*(walk.cases for walk in WALKS)) == rows_of(cases.TABLE)
+    assert set[Row]().union(*(walk.cases for walk in WALKS)) == rows_of(cases.LOOP)
 
 
 def test_every_row_of_an_order_has_a_walk_and_no_walk_a_row_of_its_own() -> None:

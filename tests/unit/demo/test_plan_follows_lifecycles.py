@@ -10,6 +10,7 @@ import pytest
 
 from demo.plans.plan import Plan
 from demo.plans.planned_case import Action, ActionKind, FinalState, PlannedCase
+from services.intake.case.lifecycle import LOOP
 from tests.unit.demo.plans import SEEDS, planned
 
 UNIT = Path(__file__).parents[1]
@@ -24,7 +25,9 @@ def _table(path: Path) -> Table:
     return found
 
 
-CASES = _table(UNIT / "intake" / "data" / "case.csv")
+CASES: Table = defaultdict(list)
+for row in LOOP:
+    CASES[row.source or "-", row.step].append(row.target)
 ORDERS = _table(UNIT / "dispatch" / "data" / "work_order.csv")
 OPEN = {"reported", "awaiting_reporter", "classified", "in_progress", "suspended", "answered", "checked"}
 ENDS = {

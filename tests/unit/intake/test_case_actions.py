@@ -1,27 +1,32 @@
 """The actions that a case offers are those that it then allows."""
 
+from contextlib import suppress
 from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from chassis.lifecycle import Trigger
+from chassis.lifecycle import Trigger, never
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.intake.events import Closure
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Kind
-from services.intake.case.actions import actions_of
+from services.intake.case.actions import list_actions, list_procedure_actions
 from services.intake.case.case import Case
+from services.intake.case.guard_input import Related
 from services.intake.case.lifecycle import TABLE
 from services.intake.case.states import State, Step
+from services.intake.case.steps import publicity, urging
 from tests.unit.intake.builders import (
     ARCHIVIST,
     CLERK,
     DISPATCHER,
     FOREIGN_WORKER,
+    HOTLINE,
     INSPECTOR,
+    LAMP,
     NEIGHBOUR,
     NOW,
     OFFICER,
@@ -31,6 +36,7 @@ from tests.unit.intake.builders import (
     an_id,
     reported,
 )
+from tests.unit.intake.examples import SIDE_COMMANDS, a_case_for_step
 from tests.unit.intake.moves import MOVES
 
 EVERYBODY = (RESIDENT, NEIGHBOUR, WORKER, CLERK, DISPATCHER, OFFICER, ARCHIVIST, INSPECTOR)
@@ -43,7 +49,7 @@ CALLS = tuple(Attempt(channel=Channel.PHONE, at=NOW + timedelta(days=day)) for d
 
 def offered(case: Case, who: Principal, **given: Any) -> dict[str, tuple[str, ...]]:
     follows = given.pop("follows", case.reporter_id == who.account)
-    found = actions_of(case, who, follows=follows, now=given.pop("now", LATER))
+    found = list_actions(case, who, Related(caller_follows=follows), now=given.pop("now", LATER))
     return {each.step: each.needs for each in found}
 
 
@@ -101,3 +107,22 @@ def test_nobody_is_offered_what_is_for_somebody_else() -> None:
     assert "support" not in offered(case, CLERK)
     assert "ask_reporter" in offered(a_case(state=State.REPORTED), DISPATCHER)
     assert "ask_reporter" not in offered(a_case(state=State.REPORTED, reporter_id=None), DISPATCHER)
+
+
+@pytest.mark.parametrize(
+    "step", sorted({row.step for row in TABLE if row.offered is not never} & {*SIDE_COMMANDS})
+)
+def test_a_step_beside_the_loop_is_offered_to_exactly_those_who_can_take_it(step: Step) -> None:
+    offers, takers = set(), set()
+    for state in State:
+        case = a_case_for_step(step, state)
+        related = urging.add_timing(
+            Related(is_public=publicity.is_public(case, {LAMP.code})), case, None, LATER
+        )
+        for who in (*EVERYBODY, FOREIGN_WORKER, HOTLINE):
+            actions = list_actions(case, who, related, now=LATER) + list_procedure_actions(case, who)
+            offers |= {(state, who.subject) for each in actions if each.step == step}
+            with suppress(Refusal):
+                SIDE_COMMANDS[step][1](case, who)
+                takers.add((state, who.subject))
+    assert offers == takers != set()

@@ -5,7 +5,7 @@ from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.vocabulary import MediaKind
 from services.intake.case.case import Document, Stage
 from services.intake.case.errors import ForeignGrid
-from services.intake.case.guards import FILES_MAX
+from services.intake.case.guards import MAX_FILES
 from services.intake.case.states import State
 from services.intake.case.steps.corrections import add_evidence
 from services.refusals import EvidenceMissing
@@ -83,7 +83,7 @@ def test_an_archived_case_is_sealed_and_takes_no_more() -> None:
 def test_a_file_is_new_and_a_case_has_a_hundred_at_most() -> None:
     held = tuple(
         Document(media_id=an_id(f"{n}"), sha256="ab" * 32, kind=MediaKind.PHOTO, stage=Stage.REPORT, cycle=1)
-        for n in range(FILES_MAX)
+        for n in range(MAX_FILES)
     )
     with pytest.raises(EvidenceMissing) as refused:
         add_evidence(a_case(documents=held[:1]), more_evidence(evidence=(a_photo("0"),)), RESIDENT, now=NOW)

@@ -8,10 +8,11 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import WRONGDOING
-from services.intake.case.actions import actions_of
+from services.intake.case.actions import list_actions
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case, Document, Stage
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
+from services.intake.case.guard_input import Related
 from services.intake.case.states import By, State
 from services.intake.case.steps import classification, corrections, triage
 from services.intake.case.views import entry_view
@@ -83,7 +84,7 @@ def test_the_hotline_withdraws_for_a_caller_and_a_clerk_as_the_reporter_of_her_o
 
 def test_withdrawing_is_not_offered_for_a_resolutions_work_or_a_case_that_others_follow() -> None:
     def offered(case: Case, *, followed: bool = False) -> bool:
-        actions = actions_of(case, RESIDENT, follows=True, followed=followed, now=NOW)
+        actions = list_actions(case, RESIDENT, Related(has_followers=followed, caller_follows=True), now=NOW)
         return "withdraw" in {each.step for each in actions}
 
     assert offered(a_case())

@@ -15,31 +15,18 @@ from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
 from services.intake.case.advancing import Entry, Outcome
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import TABLE
+from services.intake.case.lifecycle import LOOP
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.time_limits import Wait, card_due, has_time_limit, remind, wait_of
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
-from tests.unit.intake.asked import (
-    a_certification,
-    a_settlement,
-)
-from tests.unit.intake.builders import (
-    GRID,
-    LAMP,
-    NOW,
-    NUMBER,
-    RUBBISH,
-    WORKER,
-    a_case,
-    an_id,
-    reported,
-)
+from tests.unit.intake.asked import a_certification, a_settlement
+from tests.unit.intake.builders import GRID, LAMP, NOW, NUMBER, RUBBISH, WORKER, a_case, an_id, reported
 from tests.unit.intake.moves import MOVES, ORDERS, Move, order
 
-ALLOWED = {(row.source, row.target) for row in TABLE}
+ALLOWED = {(row.source, row.target) for row in LOOP}
 MASTERS = {state: a_case(case_id=an_id("master"), state=state) for state in State}
 
 AFTERWARDS = {Step.UNMERGE, Step.RESTORE, Step.ADD_TEXT, Step.REMOVE_EVIDENCE}
@@ -75,7 +62,7 @@ class Life(RuleBasedStateMachine):
 
     @rule(data=st.data())
     def a_step_that_the_table_has(self, data: st.DataObject) -> None:
-        steps = sorted({row.step for row in TABLE if row.source is self.case.state})
+        steps = sorted({row.step for row in LOOP if row.source is self.case.state})
         if steps:
             self.move(MOVES[data.draw(st.sampled_from(steps))])
 
@@ -198,8 +185,8 @@ for machine, number in ((TestLife, 12), (TestSettledLife, 4), (TestCertifiedLife
 
 
 def test_each_command_is_refused_where_the_table_has_no_row_for_it_and_changes_nothing() -> None:
-    rows = {(row.source, row.step) for row in TABLE}
-    commands = {row.step for row in TABLE if row.kind is Trigger.COMMAND and row.source is not None}
+    rows = {(row.source, row.step) for row in LOOP}
+    commands = {row.step for row in LOOP if row.kind is Trigger.COMMAND and row.source is not None}
     for state, step in sorted({*product(State, commands)} - rows):
         life = Life()
         life.case, life.clock = a_case(state=state, closed_at=NOW), NOW + timedelta(hours=1)
@@ -208,6 +195,6 @@ def test_each_command_is_refused_where_the_table_has_no_row_for_it_and_changes_n
 
 
 def test_every_step_of_the_table_has_a_move() -> None:
-    from_somewhere = {row.step for row in TABLE if row.source is not None or row.kind is Trigger.FACT}
+    from_somewhere = {row.step for row in LOOP if row.source is not None or row.kind is Trigger.FACT}
     assert from_somewhere == set(MOVES)
     assert set(Card) == {Card.YELLOW, Card.RED}

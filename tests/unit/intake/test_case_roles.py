@@ -1,7 +1,5 @@
 """Who may take a step of a case is what its table says, and nothing else."""
 
-from collections.abc import Callable
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -11,12 +9,12 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.intake.commands.applications import SupplyPapers
 from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
-from contracts.intake.events import Closure
-from contracts.intake.views.applications import Application, CatalogueItem
-from contracts.intake.views.danger import DangerStatus
+from contracts.intake.commands.mediation import RecordDispute
+from contracts.intake.views.applications import Application
 from contracts.intake.views.proceedings import CaseProceeding
+from contracts.vocabulary import Kind
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import CASE, TABLE
+from services.intake.case.lifecycle import CASE, LOOP, PROCEDURES, SIDE
 from services.intake.case.states import State, Step
 from services.intake.case.steps import (
     archiving,
@@ -36,8 +34,8 @@ from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
 from services.intake.case.time_limits import wait_of
 from services.intake.proceedings.application.steps import Destination, supply
-from services.intake.proceedings.mediation.steps import mediate_at_door
-from tests.support.roles import check_roles_count
+from services.intake.proceedings.mediation.steps import mediate_at_door, record_dispute
+from tests.support.roles import check_roles_count, check_row_decides
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake import asked
 from tests.unit.intake.builders import (
@@ -63,30 +61,18 @@ from tests.unit.intake.builders import (
     a_report,
     an_adoption,
 )
-from tests.unit.intake.test_case_amending import FILES
+from tests.unit.intake.examples import ITEM, LATER, SIDE_COMMANDS, Move, a_case_for, meeting, name_row
 from tests.unit.intake.test_case_reporting import classify
 
-LATER = NOW + timedelta(days=20)
 ARCHIVING: dict[str, Any] = {"expected_version": None, "salt": bytes(32), "now": NOW}
-Move = Callable[[Case, Principal], object]
 
 
 def bringing(*received: str) -> Move:
     """Return a move that brings some of the two papers for a certificate."""
-    item = CatalogueItem(
-        code="c",
-        name="证明",
-        eligibility="居民",
-        papers=("甲", "乙"),
-        category="0880",
-        department="COM",
-        working_days=1,
-        certificate_text="属实",
-    )
-    application = Application(item=item, taken_on=NOW.date(), missing=item.papers)
+    application = Application(item=ITEM, taken_on=NOW.date(), missing=ITEM.papers)
     record = CaseProceeding(application=application, waits_until=NOW.date())
     return lambda case, who: supply(
-        replace(case, category=item.category, household="h101", proceeding=record),
+        replace(case, category=ITEM.category, household="h101", proceeding=record),
         SupplyPapers(command_id=case.case_id, case_id=case.case_id, received=received),
         who,
         Destination(LAMP, CHINA),
@@ -246,22 +232,9 @@ def a_fact_comes(case: Case | None, step: Step) -> None:
         external_events.apply_order_event(case, a_fact(orders[step], case), now=NOW)
 
 
-@pytest.mark.parametrize("row", TABLE, ids=lambda row: f"{row.source}-{row.kind}-{row.step}-{row.target}")
+@pytest.mark.parametrize("row", LOOP, ids=name_row)
 def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    case = a_case(
-        state=row.source or State.REPORTED,
-        escalation=2 if row.target is State.AWAITING_CONFERENCE else 0,
-        closed_at=NOW,
-        closure=Closure.SATISFIED,
-    )
-    if (row.step, row.target) == (Step.PASS_CHECK, State.CLOSED):
-        case = a_case(state=row.source, reporter_id=None)
-    if row.step in (Step.CONFIRM_DANGER, Step.DISMISS_DANGER):
-        case = a_case(state=row.source, danger=True, danger_due_at=NOW)
-    if row.step is Step.ANSWER_QUESTION or (row.step, row.source) == (Step.CLASSIFY, State.AWAITING_REPORTER):
-        case = a_case(state=row.source, danger=True, danger_status=DangerStatus.CONFIRMED, question="哪一栋?")
-    if row.step is Step.REMOVE_EVIDENCE:
-        case = a_case(state=row.source, documents=FILES)
+    case = a_case_for(row)
     usual, move = COMMANDS.get(row.step, (DISPATCHER, None))
 
     def attempt(principal: Principal) -> None:
@@ -276,3 +249,30 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
             move(case, principal)
 
     check_roles_count(monkeypatch, CASE, row, attempt, usual)
+
+
+def talk_at_the_door(case: Case, who: Principal) -> object:
+    """Record a dispute with violence, whose terms are then only a talk."""
+    ids = {"command_id": case.case_id, "case_id": case.case_id}
+    dispute = RecordDispute(
+        **ids,
+        grid=GRID.code,
+        text="噪音",
+        category=LAMP.code,
+        terms="各让一步",
+        violence=True,
+        occurred_at=NOW,
+    )
+    context = ReportContext(NUMBER, GRID, replace(LAMP, kind=Kind.DISPUTE))
+    return record_dispute(dispute, who, context, now=NOW)
+
+
+@pytest.mark.parametrize(
+    "row", [row for row in (*SIDE, *PROCEDURES) if row.kind is Trigger.COMMAND], ids=name_row
+)
+def test_the_table_says_who_takes_a_step_beside_the_loop(row: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    usual, move = SIDE_COMMANDS[row.step]
+    if row.step is Step.RECORD_MEDIATION_MEETING:
+        is_talk = row.source is State.REPORTED
+        usual, move = (WORKER, talk_at_the_door) if is_talk else (usual, meeting(violence=row.emits is None))
+    check_row_decides(monkeypatch, CASE, row, lambda who: move(a_case_for(row), who), usual)

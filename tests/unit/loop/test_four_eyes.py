@@ -10,7 +10,8 @@ from msgspec.structs import replace
 from contracts.vocabulary import Kind, Role, Urgency
 from services.dispatch.work_order.actions import actions_of as order_actions
 from services.dispatch.work_order.reads import OrderDetails
-from services.intake.case.actions import actions_of
+from services.intake.case.actions import list_actions
+from services.intake.case.guard_input import Related
 from services.intake.case.repository import Timeline
 from services.intake.case.states import STILL_OPEN
 from tests.support.examples import examples
@@ -68,7 +69,7 @@ def can_go_on(loop, people):
     )
     wanted = {step} if step else {"correct_category", "resume_triage"}
     found = (
-        actions_of(loop.case, each, follows=False, now=loop.now)
+        list_actions(loop.case, each, Related(), now=loop.now)
         for each in people
         if each.has(owner) or owner == "reporter"
     )

@@ -93,8 +93,16 @@ def test_a_cell_with_a_bar_does_not_break_its_row(lamp: Machine) -> None:
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.title.split()[0])
 def test_every_row_of_a_table_is_on_the_page(machine: Machine) -> None:
     page = document([machine])
-    assert page.count("\n| ") == len(machine.module.TABLE) + 2
-    assert all(f"{row.source or '[*]'} --> {row.target} : " in page for row in machine.module.TABLE)
+    states = machine.module.State
+    lines = [line[2:].split(" | ") for line in page.splitlines() if line.startswith("| ")][2:]
+    listed = [
+        (source.split()[0], kind, step.split()[0])
+        for sources, kind, step, *_ in lines
+        for source in (states if sources == "any" else sources.split("<br/>"))
+    ]
+    assert sorted(listed) == sorted((row.source or "—", row.kind, row.step) for row in machine.module.TABLE)
+    changes = [row for row in machine.module.TABLE if row.source is not row.target]
+    assert all(f"{row.source or '[*]'} --> {row.target} : " in page for row in changes)
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.title.split()[0])

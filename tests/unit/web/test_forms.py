@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from chassis.lifecycle import Trigger
+from chassis.lifecycle import Trigger, never
 from contracts.governance.commands import conference
 from devtools import forms
 from services.dispatch.work_order import lifecycle as work_order
@@ -15,6 +15,7 @@ from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
 from services.intake.case import lifecycle as case
+from services.intake.case.states import RECORDED_AS
 from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
 
@@ -47,10 +48,10 @@ OF_A_HEARING = dict.fromkeys(
 )
 OF_AN_ASSEMBLY = dict.fromkeys(f"assembly.{step}" for step in assembly.Step)
 ASKED_FOR: dict[StrEnum, None] = dict.fromkeys(
-    row.step for row in (*case.TABLE, *work_order.TABLE) if row.kind is Trigger.COMMAND
-) | dict.fromkeys((case.Step.MARK_CONFIDENTIAL, case.Step.LIFT_CONFIDENTIALITY, case.Step.REDACT))
-ASKED_FOR |= dict.fromkeys((case.Step.URGE, case.Step.RELEASE_PICTURE, case.Step.WITHDRAW_PICTURE))
-ASKED_FOR |= dict.fromkeys((case.Step.RULE_ON_RESULT_TIME, case.Step.NAME_ACCUSED, case.Step.RELEASE))
+    row.step
+    for row in (*case.LOOP, *case.SIDE, *work_order.TABLE)
+    if row.kind is Trigger.COMMAND and row.offered is not never
+)
 
 
 @pytest.mark.parametrize("step", ASKED_FOR)
@@ -82,7 +83,7 @@ def test_a_field_and_its_choices_have_names(step: str, field: dict[str, Any]) ->
     assert {f"values.{kind}.{value}" for value in field.get("values", ())} <= WORDS
 
 
-@pytest.mark.parametrize("step", case.Step)
+@pytest.mark.parametrize("step", sorted({*case.Step} - {*RECORDED_AS}))
 def test_a_step_in_the_story_of_a_case_has_a_name(step: case.Step) -> None:
     words = texts_of_list(SOURCE / "case" / "words.ts", "zh")
     assert f"deeds.{step}" in words

@@ -3,9 +3,9 @@
 from contracts.intake.views.incidents import IncidentState
 from services.intake.case.advancing import Actor, Outcome, advance, ending_detail
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
+from services.intake.case.guard_input import MainCase
 from services.intake.case.joining.targets import JoinTarget
-from services.intake.case.lifecycle import transition
+from services.intake.case.permissions import check_step
 from services.intake.case.states import By, Step
 from services.intake.case.steps.screening import after_reading
 
@@ -17,16 +17,10 @@ def attach(case: Case, incident: JoinTarget, actor: Actor, *, is_chosen: bool = 
     """
     main_id = incident.incident_id
     known = after_reading(case) if is_chosen or actor.by is By.DISPATCHER else {}
-    facts = GuardInput(
-        by=actor.by,
-        now=actor.now,
-        same_case=case.case_id == main_id,
-        master_open=incident.state is IncidentState.OPEN,
-        danger=case.holds_danger,
-    )
+    main = MainCase(is_open=incident.state is IncidentState.OPEN, is_same_case=case.case_id == main_id)
     return advance(
         case,
-        transition(case.state, Step.MERGE, facts),
+        check_step(case, Step.MERGE, actor, request=main),
         actor,
         changes={"master_id": main_id, "incident_id": main_id, "aside_at": actor.now} | known,
         detail={"master_id": str(main_id), "master": incident.number} | ending_detail(case, actor.now),

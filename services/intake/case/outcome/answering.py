@@ -18,7 +18,6 @@ from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import honouring_secrecy
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.disclosure import disclosure_for
-from services.intake.case.guards import GuardInput
 from services.intake.case.outcome import steps
 from services.intake.case.outcome.repository import Answer, Answers, Finishes
 from services.intake.case.permissions import check_version
@@ -47,10 +46,9 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     if command.fixed and by is not By.REPORTER and _has_own_rating(case, uow):
         raise Forbidden("the reporter has already answered; only the reporter can change that rating")
     check_version(case, command.expected_version)
-    facts = GuardInput(by=by, now=uow.now, closed_at=finish.at, score=command.score or 0)
-    guards.closed_recently(facts)
+    guards.check_recent(finish.at, uow.now)
     if command.score is not None:
-        guards.valid_score(facts)
+        guards.check_score(command.score)
     answers, key = uow.store(Answers), (case.case_id, finish.main.case_id, finish.cycle)
     before = answers.get(key) or Answer(asked_at=uow.now)
     if command.fixed is None:

@@ -3,18 +3,17 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.outcomes import AnswerOutcome
-from contracts.intake.events import CaseOutcomeAsked
 from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import Role
-from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, disclosure_for
 from services.intake.case.errors import OwnMatter
 from services.intake.case.guards import REOPENING_PERIOD
+from services.intake.case.permissions import check_step, check_timer_step
 from services.intake.case.states import By, State, Step
 
 FINISHED = (State.CHECKED, State.CLOSED, State.ARCHIVED)
@@ -74,20 +73,11 @@ def may_share(main: Case, principal: Principal) -> bool:
 
 def ask(case: Case, *, now: datetime) -> Outcome:
     """Ask the reporter of a merged case whether it is fixed."""
-    return record_event(
-        case, Actor(By.SYSTEM, now), step=Step.ASK_OUTCOME, emits=CaseOutcomeAsked, detail={}, event_fields={}
-    )
+    return advance(case, check_timer_step(case, Step.ASK_OUTCOME, now), Actor(By.SYSTEM, now))
 
 
 def confirm(case: Case, command: AnswerOutcome, actor: Actor) -> Outcome:
     """Record that it is fixed. This is no return visit in the figures, where the matter counts once."""
     rating = {} if command.score is None else {"resolved": "true", "score": str(command.score)}
-    return record_event(
-        case,
-        actor,
-        step=Step.CONFIRM_OUTCOME,
-        emits=None,
-        detail={"channel": command.channel.value} | rating,
-        event_fields={},
-        kind=Trigger.COMMAND,
-    )
+    row = check_step(case, Step.CONFIRM_OUTCOME, actor)
+    return advance(case, row, actor, detail={"channel": command.channel.value} | rating)

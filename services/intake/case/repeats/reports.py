@@ -12,7 +12,7 @@ from contracts.vocabulary import Evidence, MediaKind
 from services.distance import distance_m
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
-from services.intake.case.guards import FILES_MAX
+from services.intake.case.guards import MAX_FILES
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.steps.corrections import add_evidence
@@ -98,5 +98,5 @@ def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
     """
     is_illustration = bool(case.text) and all(each.kind is not MediaKind.SOUND for each in files)
     return (
-        is_illustration and case.reported_by is By.RESIDENT and len(case.documents) + len(files) <= FILES_MAX
+        is_illustration and case.reported_by is By.RESIDENT and len(case.documents) + len(files) <= MAX_FILES
     )

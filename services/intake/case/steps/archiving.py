@@ -2,13 +2,12 @@
 
 from datetime import datetime
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from services.intake.case.advancing import Actor, Entry, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import Sealing
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step, find_timer_row
 from services.intake.case.seal import compute_seal
 from services.intake.case.states import By, Step
 
@@ -26,26 +25,19 @@ def archive(
 ) -> Outcome:
     """Seal and archive a case on the archivist's command."""
     actor = actor_for(case, Step.ARCHIVE, principal, expected_version, now=now)
-    row = transition(case.state, Step.ARCHIVE, _guard_input(case, entries, actor))
+    row = check_step(case, Step.ARCHIVE, actor, request=_inspect_timeline(case, entries))
     return _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
 def archive_if_due(case: Case, entries: Entries, *, salt: bytes, now: datetime) -> Outcome | None:
     """Seal and archive a case that has been closed for fifteen days; otherwise return None."""
     actor = Actor(By.SYSTEM, now)
-    row = transition(case.state, Step.ARCHIVE, _guard_input(case, entries, actor), kind=Trigger.TIMER)
+    row = find_timer_row(case, Step.ARCHIVE, now, request=_inspect_timeline(case, entries))
     return None if row is None else _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
-def _guard_input(case: Case, entries: Entries, actor: Actor) -> GuardInput:
-    positions = [entry.position for entry in entries]
-    return GuardInput(
-        by=actor.by,
-        now=actor.now,
-        closure=case.closure,
-        closed_at=case.closed_at,
-        documents_present=positions == list(range(1, case.version + 1)),
-    )
+def _inspect_timeline(case: Case, entries: Entries) -> Sealing:
+    return Sealing(has_gaps=[entry.position for entry in entries] != list(range(1, case.version + 1)))
 
 
 def _seal_and_archive(case: Case, row: Row, actor: Actor, *, entries: Entries, salt: bytes) -> Outcome:

@@ -11,7 +11,8 @@ from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance, next_cycle
 from services.intake.case.case import Case, Stage, new_evidence, with_documents
-from services.intake.case.guards import GuardInput, from_afar
+from services.intake.case.guard_input import GuardInput, SiteVisit
+from services.intake.case.guards import is_from_afar
 from services.intake.case.lifecycle import Row, transition
 from services.intake.case.permissions import actor_for
 from services.intake.case.states import State, Step
@@ -65,28 +66,15 @@ def _validate_check(
     now: datetime,
 ) -> ValidatedCheck:
     actor = actor_for(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
-    account = own_account(principal)
+    own_account(principal)
     own_point = validation.checked_point(command.point)
     afar_reason = validation.cleaned(command.afar_reason or "", "afar_reason")
     evidence = new_evidence(case, validation.checked_evidence(command.evidence))
-    facts = GuardInput(
-        by=actor.by,
-        now=actor.now,
-        account=account,
-        workers=case.workers,
-        on_site=case.is_checked_on_site(actor.by),
-        kind=case.kind,
-        place=case.point,
-        own_point=own_point,
-        afar_reason=afar_reason,
-        evidence=evidence,
-        text=reason,
-        anonymous=case.anonymous,
-    )
+    facts = GuardInput(actor, case, reason, evidence, SiteVisit(own_point, afar_reason))
     row = transition(case.state, step, facts)
     detail = {}
     if case.point is not None and own_point is not None:
         detail["distance_m"] = str(round(distance_m(case.point, own_point)))
-    if from_afar(facts):
+    if is_from_afar(facts):
         detail |= {"afar": "true", "afar_reason": afar_reason}
     return ValidatedCheck(row, actor, evidence, detail)

@@ -14,9 +14,8 @@ from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.errors import PrivateCategory
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import Classification
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import UNRESOLVED, By, Step
 from services.intake.case.steps.local_leads import lead_for
 from services.intake.case.steps.screening import after_reading
@@ -42,18 +41,19 @@ def classify_by_rule(
 
     `lead` replaces that department, and may return the order. `due_on` replaces the category's limit.
     """
-    facts = GuardInput(by=By.RULE, now=now, category=category, danger=case.danger)
-    return apply_classification(case, facts, Actor(By.RULE, now), lead=lead, co_handlers=(), due_on=due_on)
+    return apply_classification(
+        case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=(), due_on=due_on
+    )
 
 
 def classify_automatically(case: Case, category: Category, *, lead: str, now: datetime) -> Outcome:
     """自动派单: classify by what was learned. The lead is not designated, so it can return the order."""
-    facts = GuardInput(by=By.RULE, now=now, category=category)
+    actor = Actor(By.RULE, now)
     lead = lead_for(case, category, usual=lead)
     return advance(
         case,
-        transition(case.state, Step.CLASSIFY, facts),
-        Actor(By.RULE, now),
+        check_step(case, Step.CLASSIFY, actor, request=Classification(category)),
+        actor,
         changes=_category_changes(case, category) | after_reading(case) | {"lead": lead},
         detail={"category": category.code, "lead": lead, "co_handlers": "", "automatic": "true"},
         event_fields={"lead": lead, "co_handlers": (), "designated": False, "by": Classifier.RULE},
@@ -62,21 +62,21 @@ def classify_automatically(case: Case, category: Category, *, lead: str, now: da
 
 def apply_classification(
     case: Case,
-    facts: GuardInput,
+    choice: Classification,
     actor: Actor,
     *,
     lead: str | None,
     co_handlers: tuple[str, ...],
     due_on: date | None = None,
 ) -> Outcome:
-    """Classify a case as `facts.category`; `lead` defaults to whoever has it in the case's place."""
-    row = transition(case.state, Step.CLASSIFY, facts)
-    category = facts.category
+    """Classify a case as `choice.category`; `lead` defaults to whoever has it in the case's place."""
+    row = check_step(case, Step.CLASSIFY, actor, request=choice)
+    category = choice.category
     assert category is not None, "a classification without a known category is refused"
     chosen = lead or lead_for(case, category)
     is_local = any(each.code == chosen for each in category.local_leads)
     _check_departments(case, category, chosen, co_handlers)
-    by_whom = Classifier.RULE if facts.by == By.RULE else Classifier.DISPATCHER
+    by_whom = Classifier.RULE if actor.by is By.RULE else Classifier.DISPATCHER
     return advance(
         case,
         row,
@@ -88,7 +88,7 @@ def apply_classification(
         event_fields={
             "lead": chosen,
             "co_handlers": co_handlers,
-            "designated": lead is not None and facts.by != By.RULE and not is_local,
+            "designated": lead is not None and actor.by is not By.RULE and not is_local,
             "by": by_whom,
             "due_on": due_on or _review_due(case),
         },
@@ -113,23 +113,28 @@ def correct_category(
     """更正类别: a dispatcher corrects the category or the departments, with a reason."""
     actor = actor_for(case, Step.CORRECT_CATEGORY, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    facts = GuardInput(
-        by=actor.by, now=now, category=category, unknown_departments=unknown_departments, text=reason
+    choice = Classification(category, unknown_departments)
+    return _apply_correction(
+        case, choice, actor, lead=command.lead, co_handlers=command.co_handlers, reason=reason
     )
-    return _apply_correction(case, facts, actor, lead=command.lead, co_handlers=command.co_handlers)
 
 
 def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
     """更正类别 by rule, because a danger was dismissed or a local body may not keep the case."""
-    facts = GuardInput(by=By.RULE, now=now, category=category)
-    return _apply_correction(case, facts, Actor(By.RULE, now), lead=lead, co_handlers=None)
+    return _apply_correction(case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=None)
 
 
 def _apply_correction(
-    case: Case, facts: GuardInput, actor: Actor, *, lead: str | None, co_handlers: tuple[str, ...] | None
+    case: Case,
+    choice: Classification,
+    actor: Actor,
+    *,
+    lead: str | None,
+    co_handlers: tuple[str, ...] | None,
+    reason: str = "",
 ) -> Outcome:
     """Change the category. The departments change when dispatch reports that it has offered the order."""
-    category = facts.category
+    category = choice.category
     own = category.department if category is not None and case.state in UNRESOLVED else case.lead
     chosen = lead or own or ""
     helpers = (
@@ -137,7 +142,9 @@ def _apply_correction(
     )
     same_departments = (chosen, set(helpers)) == (case.lead, set(case.co_handlers))
     unchanged = same_departments and category is not None and category.code == case.category
-    row = transition(case.state, Step.CORRECT_CATEGORY, msgspec.structs.replace(facts, unchanged=unchanged))
+    row = check_step(
+        case, Step.CORRECT_CATEGORY, actor, text=reason, request=choice._replace(changes_nothing=unchanged)
+    )
     assert category is not None, "a correction without a known category is refused"
     _check_departments(case, category, chosen, helpers)
     if not (same_departments or case.state in UNRESOLVED):
@@ -150,7 +157,7 @@ def _apply_correction(
         row,
         actor,
         changes=_category_changes(case, category) | {"before_danger": None},
-        detail=detail | ({"reason": facts.text} if facts.text else {}),
+        detail=detail | ({"reason": reason} if reason else {}),
         event_fields={"lead": chosen, "co_handlers": helpers},
     )
 

@@ -2,24 +2,20 @@
 
 import json
 import re
-from collections.abc import Iterator
 from datetime import datetime
 from importlib.resources import files
 
 from msgspec.structs import replace
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from chassis.refusal import Forbidden, IllegalTransition
+from chassis.refusal import Forbidden
 from contracts.intake.commands.cases import NameAccused, ReportCase
-from contracts.intake.events import CaseConfidentialityChanged
-from contracts.intake.views.cases import CaseAction, Channel
-from contracts.procedures import CENTRE, CaseAudience
+from contracts.intake.views.cases import Channel
+from contracts.procedures import CaseAudience
 from contracts.vocabulary import Role, Urgency
-from services.intake.case.advancing import Actor, Outcome, record_event
-from services.intake.case.authority import authorize
+from services.intake.case.advancing import Outcome, advance
 from services.intake.case.case import Accusation, Case
-from services.intake.case.permissions import check_version
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import UNRESOLVED, By, Step
 from services.refusals import DepartmentAccused
 from services.restrictions import acting_on
@@ -64,39 +60,23 @@ def flag_report(case: Case, command: ReportCase) -> Case:
 
 def name_accused(case: Case, command: NameAccused, principal: Principal, *, now: datetime) -> Outcome:
     """设定回避: name the accused. Raises: Forbidden, IllegalTransition, DepartmentAccused, StaleVersion."""
-    authorize(principal, frozenset(map(By, CENTRE)), case.access_scope)
-    check_version(case, command.expected_version)
-    if not _has_accused(case):
-        raise IllegalTransition(case.state, Step.NAME_ACCUSED)
+    actor = actor_for(case, Step.NAME_ACCUSED, principal, command.expected_version, now=now)
+    row = check_step(case, Step.NAME_ACCUSED, actor)
     role, department = command.accused_role, command.accused_department
     if role is Role.INSPECTOR and not acting_on(case.restriction, principal).has(role):
         raise Forbidden("only the reporter or an inspector can keep a complaint from the inspectors")
     if department in case.departments and case.state in UNRESOLVED:
         raise DepartmentAccused
-    by = By.INSPECTOR if principal.has(Role.INSPECTOR) else By.DISPATCHER
-    outcome = record_event(
+    by = By.INSPECTOR if principal.has(Role.INSPECTOR) else actor.by
+    outcome = advance(
         _with_accused(case, role, department),
-        Actor(by, now, principal.account),
-        step=Step.NAME_ACCUSED,
-        emits=CaseConfidentialityChanged,
+        row,
+        actor,
         detail={"accused_role": role or "", "accused_department": department or ""},
         event_fields={"lead": case.lead, "co_handlers": case.co_handlers},
-        kind=Trigger.COMMAND,
     )
     # Somebody who steps aside does so in their own role.
     return outcome._replace(entries=tuple(replace(each, role=by) for each in outcome.entries))
-
-
-def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
-    """Yield the step of naming the accused, if the caller may take it."""
-    if _has_accused(case) and acting_on(case.restriction, principal).has(*CENTRE):
-        yield CaseAction(step=Step.NAME_ACCUSED)
-
-
-def _has_accused(case: Case) -> bool:
-    """Return whether a case is a complaint, or has inherited an exclusion that may have to be corrected."""
-    inherited = case.privacy.inherited
-    return case.is_complaint or bool(inherited.accused_role or inherited.accused_department)
 
 
 def _with_accused(case: Case, role: Role | None, department: str | None) -> Case:

@@ -1,34 +1,23 @@
-"""保密: marking a report confidential, lifting the mark, releasing it, and the redaction. Pure.
+"""保密: marking a report confidential, lifting the mark, releasing it, and the redaction. Pure."""
 
-These steps have no rows in the life-cycle table. They change no state and are allowed in all of them, because
-a refused or archived report can still be read.
-"""
-
-from collections.abc import Callable, Iterator
 from datetime import datetime
 
 import msgspec
 
-from chassis.lifecycle import Trigger
 from chassis.masking import masked
 from chassis.principal import Principal
-from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
-from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted, ReadersChange
-from contracts.intake.views.cases import CaseAction, KeptFor, Redaction
-from contracts.procedures import CaseAudience
+from contracts.intake.events import ReadersChange
+from contracts.intake.views.cases import KeptFor, Redaction
 from contracts.vocabulary import MediaKind
-from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, record_event
-from services.intake.case.authority import authorize
+from services.intake.case import side_guards, validation
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.errors import MainCaseOfIncident
-from services.intake.case.permissions import check_version
+from services.intake.case.guard_input import GuardInput
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.privacy.values import Inheritance
 from services.intake.case.states import By, Step
-
-_MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
-_DISPATCHER = frozenset({By.DISPATCHER})
 
 
 def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: datetime) -> Outcome:
@@ -36,17 +25,19 @@ def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: da
 
     Raises: Forbidden, ForeignGrid, StaleVersion.
     """
-    by = _authorize_mark(case, principal)
-    check_version(case, command.expected_version)
-    return apply_mark(case, Actor(by, now, principal.account))
+    return apply_mark(
+        case, actor_for(case, Step.MARK_CONFIDENTIAL, principal, command.expected_version, now=now)
+    )
 
 
 def apply_mark(case: Case, actor: Actor) -> Outcome:
-    """Mark a case as confidential, without checking permissions."""
+    """Mark a case as confidential, for an actor who is already authorized."""
+    row = check_step(case, Step.MARK_CONFIDENTIAL, actor)
     if case.confidential_by is not None and (actor.by is not By.REPORTER or case.confidential_by is actor.by):
         return Outcome(case, (), ())
-    changed = msgspec.structs.replace(case, confidential_by=actor.by)
-    return _record_step(changed, actor, Step.MARK_CONFIDENTIAL, CaseConfidentialityChanged, {})
+    return advance(
+        case, row, actor, changes={"confidential_by": actor.by}, event_fields=_name_departments(case)
+    )
 
 
 def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Outcome:
@@ -54,18 +45,17 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
 
     A case without a mark is released instead. Raises: Forbidden, Invalid, StaleVersion.
     """
-    if not case.confidential and _is_releasable(case):
-        by = _authorize_release(case, principal)
-        check_version(case, command.expected_version)
-        return _release(case, Actor(by, now, principal.account))
-    by = _authorize_lift(case, principal)
-    check_version(case, command.expected_version)
-    changed = msgspec.structs.replace(case, confidential_by=None, redaction=None)
-    actor = Actor(by, now, principal.account)
-    return _record_step(changed, actor, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
+    is_release = side_guards.releasable(GuardInput(Actor(By.DISPATCHER, now), case))
+    step = Step.RELEASE if is_release else Step.LIFT_CONFIDENTIALITY
+    actor = actor_for(case, step, principal, command.expected_version, now=now)
+    row = check_step(case, step, actor)
+    if is_release:
+        return _release(case, row, actor)
+    changes = {"confidential_by": None, "redaction": None}
+    return advance(case, row, actor, changes=changes, event_fields=_name_departments(case))
 
 
-def _release(case: Case, actor: Actor) -> Outcome:
+def _release(case: Case, row: Row, actor: Actor) -> Outcome:
     """交经办人查看: pass held words on, or else give the case the audience of its procedure."""
     if case.kept_for is KeptFor.LATER_WORDS:
         privacy, cause = msgspec.structs.replace(case.privacy, held=None), ReadersChange.WORDS_RELEASED
@@ -73,9 +63,14 @@ def _release(case: Case, actor: Actor) -> Outcome:
         shared = case.is_personal_danger or case.privacy.shared
         privacy = msgspec.structs.replace(case.privacy, shared=shared, inherited=Inheritance())
         cause = ReadersChange.AUDIENCE
-    changed = msgspec.structs.replace(case, privacy=privacy, redaction=None)
-    detail = {"kept_for": str(case.kept_for)}
-    return _record_step(changed, actor, Step.RELEASE, CaseConfidentialityChanged, detail, cause=cause)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"privacy": privacy, "redaction": None},
+        detail={"kept_for": str(case.kept_for)},
+        event_fields=_name_departments(case) | {"cause": cause},
+    )
 
 
 def redact(case: Case, command: RedactCase, principal: Principal, *, now: datetime) -> Outcome:
@@ -83,10 +78,9 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
 
     Raises: Forbidden, Invalid, StaleVersion, TextTooShort, TextTooLong.
     """
-    by = _authorize_redact(case, principal)
-    check_version(case, command.expected_version)
+    actor = actor_for(case, Step.REDACT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
-    guards.check_length(text)
+    row = check_step(case, Step.REDACT, actor, text=text)
     files = (
         each.media_id for each in case.report_files if command.with_files and each.kind is not MediaKind.SOUND
     )
@@ -96,77 +90,10 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
         "place": str(redaction.place).lower(),
         "files": str(len(redaction.files)),
     }
-    changed = msgspec.structs.replace(case, redaction=redaction)
-    return _record_step(changed, Actor(by, now, principal.account), Step.REDACT, CaseRedacted, detail)
+    changes = {"redaction": redaction}
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=_name_departments(case))
 
 
-def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
-    """Yield the confidentiality steps that the caller may take now."""
-    offered: list[tuple[Step, Callable[[Case, Principal], By], tuple[str, ...]]] = [
-        (Step.REDACT, _authorize_redact, ("text",)),
-        (Step.LIFT_CONFIDENTIALITY, _authorize_lift, ()),
-    ]
-    if not case.confidential:
-        offered += [(Step.RELEASE, _authorize_release, ()), (Step.MARK_CONFIDENTIAL, _authorize_mark, ())]
-    for step, role_of, needs in offered:
-        try:
-            role_of(case, principal)
-        except Refusal:
-            continue
-        yield CaseAction(step=step, needs=needs)
-
-
-def _authorize_mark(case: Case, principal: Principal) -> By:
-    if case.is_reported_by(principal.account):
-        return By.REPORTER
-    by = authorize(principal, _MARKING_STAFF, case.access_scope)
-    if case.is_incident:
-        raise MainCaseOfIncident
-    return by
-
-
-def _authorize_lift(case: Case, principal: Principal) -> By:
-    is_reporter = case.is_reported_by(principal.account)
-    by = By.REPORTER if is_reporter else authorize(principal, _DISPATCHER, case.access_scope)
-    _check_confidential(case)
-    if case.is_complaint:
-        raise Forbidden("a report of wrongdoing is always confidential")
-    if case.confidential_by is By.REPORTER and not is_reporter:
-        raise Forbidden("the reporter has asked for confidentiality; only the reporter can lift it")
-    return by
-
-
-def _authorize_redact(case: Case, principal: Principal) -> By:
-    by = authorize(principal, _DISPATCHER, case.access_scope)
-    if not (case.is_personal_danger or (case.danger and case.audience)):
-        _check_confidential(case)
-    return by
-
-
-def _authorize_release(case: Case, principal: Principal) -> By:
-    by = authorize(principal, _DISPATCHER, case.access_scope)
-    if not _is_releasable(case):
-        raise Forbidden
-    return by
-
-
-def _is_releasable(case: Case) -> bool:
-    """Return whether a dispatcher's word can widen the audience; an unread report needs its category."""
-    if case.kept_for is KeptFor.LATER_WORDS:
-        return True
-    is_from_hidden = case.privacy.inherited.audience is CaseAudience.HIDDEN
-    return case.audience is not None and not (case.privacy.unread or is_from_hidden)
-
-
-def _check_confidential(case: Case) -> None:
-    if not case.confidential:
-        raise Invalid("this case is not confidential")
-
-
-def _record_step(
-    case: Case, actor: Actor, step: Step, emits: type[CaseEvent], detail: dict[str, str], **more: object
-) -> Outcome:
-    fields = {"lead": case.lead, "co_handlers": case.co_handlers, **more}
-    return record_event(
-        case, actor, step=step, emits=emits, detail=detail, event_fields=fields, kind=Trigger.COMMAND
-    )
+def _name_departments(case: Case) -> dict[str, object]:
+    """Return the event fields that name the departments whose access changes."""
+    return {"lead": case.lead, "co_handlers": case.co_handlers}

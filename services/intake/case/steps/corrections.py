@@ -13,9 +13,9 @@ from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case, Document, Stage, new_evidence, with_documents
-from services.intake.case.guards import VISIBLE_KINDS, GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import NewPlace
+from services.intake.case.guards import VISIBLE_KINDS
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.placing import placed, with_stated_place
@@ -33,8 +33,7 @@ def correct_place(
     point = validation.checked_point(command.point)
     requested = _corrected_place(case, command, point)
     changes = {name: new for name, new in requested.items() if new != getattr(case, name)}
-    facts = GuardInput(by=actor.by, now=now, text=reason, grid=grid, corrected=frozenset(changes))
-    row = transition(case.state, Step.CORRECT_PLACE, facts)
+    row = check_step(case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid))
     detail = {"reason": reason, "changed": ",".join(changes)}
     if "grid" in changes and grid is not None:
         changes["community"] = grid.community
@@ -66,8 +65,7 @@ def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now:
     """补充佐证: add files to a case, without a change of state or an event."""
     actor = actor_for(case, Step.ADD_EVIDENCE, principal, command.expected_version, now=now)
     evidence = new_evidence(case, validation.checked_evidence(command.evidence))
-    facts = GuardInput(by=actor.by, now=now, evidence=evidence, files=len(case.documents) + len(evidence))
-    row = transition(case.state, Step.ADD_EVIDENCE, facts)
+    row = check_step(case, Step.ADD_EVIDENCE, actor, evidence=evidence)
     stage = _evidence_stage(case, actor)
     return advance(
         case,
@@ -75,7 +73,6 @@ def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now:
         actor,
         changes={"documents": with_documents(case, evidence, stage)},
         detail={"files": str(len(evidence)), "stage": stage},
-        event_fields={},
     )
 
 
@@ -84,15 +81,13 @@ def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *
     actor = actor_for(case, Step.REMOVE_EVIDENCE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
     named = tuple(each for each in case.report_files if each.media_id == command.media)
-    facts = GuardInput(by=actor.by, now=now, text=reason, evidence=named, report_files=len(case.report_files))
-    row = transition(case.state, Step.REMOVE_EVIDENCE, facts)
+    row = check_step(case, Step.REMOVE_EVIDENCE, actor, text=reason, evidence=named)
     return advance(
         case,
         row,
         actor,
         changes={"documents": tuple(each for each in case.documents if each not in named)},
         detail={"kind": named[0].kind, "sha256": named[0].sha256} | ({"reason": reason} if reason else {}),
-        event_fields={},
     )
 
 
@@ -116,9 +111,8 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
     """Add the words of an actor who is already authorized."""
     now, actor = actor.now, actor.after(case)
     text = validation.cleaned(command.text, "text")
-    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.REPORT)
-    facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents), additions=len(case.additions))
-    row = transition(case.state, Step.ADD_TEXT, facts)
+    evidence = validation.checked_evidence(command.evidence)
+    row = check_step(case, Step.ADD_TEXT, actor, text=text, evidence=evidence)
     is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
     # Beside a recording, the words may only ask the reader to listen.
     may_state_place = case.danger and all(each.kind is not MediaKind.SOUND for each in command.evidence)
@@ -130,7 +124,7 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
             "text": text if is_written_down else case.text,
             "address": with_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
-            "documents": documents,
+            "documents": with_documents(case, evidence, Stage.REPORT),
             **danger.changes_for_words(case, recognised, now=now),
         },
         detail={"text": text},
@@ -150,9 +144,9 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
     """
     actor = actor_for(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
-    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.RESULT)
-    facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents))
-    row = transition(case.state, Step.CORRECT_RESULT, facts)
+    evidence = validation.checked_evidence(command.evidence)
+    row = check_step(case, Step.CORRECT_RESULT, actor, text=text, evidence=evidence)
+    documents = with_documents(case, evidence, Stage.RESULT)
     detail = {"text": text, "department": principal.department or ""}
     if command.media is not None:
         if principal.department_at(case.community) != case.lead:
@@ -160,7 +154,7 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
         wrong = _removable(case, documents, command.media)
         documents = tuple(each for each in documents if each != wrong)
         detail |= {"removed": str(wrong.media_id), "kind": wrong.kind, "sha256": wrong.sha256}
-    return advance(case, row, actor, changes={"documents": documents}, detail=detail, event_fields={})
+    return advance(case, row, actor, changes={"documents": documents}, detail=detail)
 
 
 def _removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> Document:

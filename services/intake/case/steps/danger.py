@@ -6,20 +6,15 @@ from functools import partial
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from chassis.refusal import Forbidden
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, StateDanger
-from contracts.intake.events import CaseDangerStated
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.advancing import Actor, Outcome, advance, followed_by, record_event
-from services.intake.case.authority import authorize
+from services.intake.case.advancing import Actor, Outcome, advance, followed_by
 from services.intake.case.case import Alarm, Case
-from services.intake.case.errors import NoLiveDanger
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import CASE, Row, transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import Deadline, GuardInput
+from services.intake.case.lifecycle import CASE, Row
+from services.intake.case.permissions import actor_for, check_step, find_timer_row
 from services.intake.case.states import UNRESOLVED, By, State, Step
 from services.intake.case.steps.classification import classify_by_rule, correct_by_rule, waits_for_dispatcher
 from services.intake.danger.recogniser import Recognition
@@ -76,9 +71,8 @@ def state(case: Case, command: StateDanger, principal: Principal, *, now: dateti
 
     Yes counts like the ticked box, even after a dismissal. No changes nothing about a certain danger.
     """
-    actor = Actor(_speaker(case, principal), now, principal.account)
-    if case.state not in UNRESOLVED:
-        raise NoLiveDanger
+    actor = actor_for(case, Step.STATE_DANGER, principal, None, now=now)
+    row = check_step(case, Step.STATE_DANGER, actor)
     if case.certain or not (command.in_danger or (case.danger and not case.danger_denied)):
         return Outcome(case, (), ())
     if command.in_danger:
@@ -86,28 +80,27 @@ def state(case: Case, command: StateDanger, principal: Principal, *, now: dateti
         changes |= {} if case.beyond_limit else {"danger_status": DangerStatus.ALERTED}
     else:
         changes = {"danger_due_at": None, "alarm": replace(case.current_alarm, denied=True)}
-    return record_event(
-        replace(case, **changes),
+    return advance(
+        case,
+        row,
         actor,
-        step=Step.STATE_DANGER,
-        emits=CaseDangerStated,
+        changes=changes,
         detail={"in_danger": str(command.in_danger).lower()},
         event_fields={"in_danger": command.in_danger},
-        kind=Trigger.COMMAND,
     )
 
 
 def confirm(case: Case, command: ConfirmDanger, principal: Principal, *, now: datetime) -> Outcome:
     """确认危险: a dispatcher confirms the danger."""
     actor = actor_for(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor))
+    row = check_step(case, Step.CONFIRM_DANGER, actor)
     return _apply_confirmation(case, row, actor, DangerStatus.CONFIRMED)
 
 
 def time_out(case: Case, *, now: datetime) -> Outcome:
     """Treat an unanswered danger as confirmed after its timeout; it stays on the dispatcher's desk."""
     actor = Actor(By.SYSTEM, now)
-    row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor), kind=Trigger.TIMER)
+    row = find_timer_row(case, Step.CONFIRM_DANGER, now, request=Deadline(case.danger_due_at))
     if row is None:
         return Outcome(replace(case, danger_due_at=None), (), ())
     status = DangerStatus.CONFIRMED if case.danger_status is DangerStatus.CONFIRMED else DangerStatus.ALERTED
@@ -121,11 +114,10 @@ def confirm_at_once(case: Case, *, now: datetime) -> Outcome:
 
 def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
     """Confirm a danger because a dispatcher has acted on the case; None if already confirmed."""
-    facts = _guard_input(case, actor)
-    if CASE.refusals(case.state, Step.CONFIRM_DANGER, facts) is None:
+    if CASE.refusals(case.state, Step.CONFIRM_DANGER, GuardInput(actor, case)) is None:
         return None
     return _apply_confirmation(
-        case, transition(case.state, Step.CONFIRM_DANGER, facts), actor, DangerStatus.CONFIRMED
+        case, check_step(case, Step.CONFIRM_DANGER, actor), actor, DangerStatus.CONFIRMED
     )
 
 
@@ -140,7 +132,7 @@ def dismiss(
 ) -> Outcome:
     """排除危险: dismiss the danger. A repair goes on as `named`, and a rescue is called off."""
     actor = actor_for(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.DISMISS_DANGER, _guard_input(case, actor))
+    row = check_step(case, Step.DISMISS_DANGER, actor)
     was_routed = case.category is not None and case.category == case.current_alarm.routed_to
     is_called_off = is_only_rescue or was_routed or case.rescue_of is not None
     changes = {
@@ -151,7 +143,7 @@ def dismiss(
         "rescue_id": None,
     }
     fields = _answer_fields(case) | {"called_off": is_called_off or UNSET}
-    outcome = advance(case, row, actor, changes=changes, detail={}, event_fields=fields)
+    outcome = advance(case, row, actor, changes=changes, event_fields=fields)
     before = case.before_danger
     if before is not None and named is not None and named.code != case.category:
         return followed_by(outcome, partial(correct_by_rule, category=named, lead=before.lead, now=now))
@@ -195,32 +187,13 @@ def _timer(case: Case, *, latest: datetime) -> datetime | None:
     return None if is_confirmed(case) or case.beyond_limit else min(latest, case.danger_due_at or latest)
 
 
-def _speaker(case: Case, principal: Principal) -> By:
-    """Return the role of the reporter, or of the staff who took the call, even a confidential one."""
-    if case.is_reported_by(principal.account):
-        return By.REPORTER
-    if not case.is_relayed:
-        raise Forbidden
-    return authorize(principal, frozenset({case.reported_by}), case.access_scope)
-
-
 def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
     alarm = case.current_alarm if case.danger else replace(case.current_alarm, since=actor.now)
     if status is DangerStatus.CONFIRMED:
         alarm = replace(alarm, possible=False, denied=False, in_flood=False)
     changes = {"danger": True, "danger_status": status, "danger_due_at": None, "alarm": alarm}
-    return advance(case, row, actor, changes=changes, detail={}, event_fields=_answer_fields(case))
+    return advance(case, row, actor, changes=changes, event_fields=_answer_fields(case))
 
 
 def _answer_fields(case: Case) -> dict[str, object]:
     return {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
-
-
-def _guard_input(case: Case, actor: Actor) -> GuardInput:
-    return GuardInput(
-        by=actor.by,
-        now=actor.now,
-        danger=case.danger,
-        danger_confirmed=case.danger_status is DangerStatus.CONFIRMED,
-        due_at=case.danger_due_at,
-    )

@@ -6,10 +6,11 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from contracts.intake.events import CaseDangerEscalated, CaseRecordingUnheard
+from contracts.intake.events import CaseRecordingUnheard
 from contracts.intake.views.danger import DutyLevel
-from services.intake.case.advancing import Actor, Outcome, event_of, followed_by, record_event
+from services.intake.case.advancing import Actor, Outcome, advance, event_of, followed_by
 from services.intake.case.case import Case
+from services.intake.case.permissions import check_timer_step
 from services.intake.case.states import STILL_OPEN, By, State, Step
 
 LISTEN_WITHIN = timedelta(minutes=10)
@@ -49,11 +50,10 @@ def call_listener(case: Case, *, now: datetime) -> Outcome:
 
 
 def _alert(case: Case, level: DutyLevel, now: datetime) -> Outcome:
-    return record_event(
+    return advance(
         case,
+        check_timer_step(case, Step.ESCALATE_DANGER, now),
         Actor(By.SYSTEM, now),
-        step=Step.ESCALATE_DANGER,
-        emits=CaseDangerEscalated,
         detail={"after_min": str(level.after_min)},
         event_fields={"to": level.accounts},
     )

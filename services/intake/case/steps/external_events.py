@@ -28,7 +28,7 @@ from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure
 from contracts.vocabulary import MediaKind
 from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle, record_late_fact
 from services.intake.case.case import Case, Stage, with_documents
-from services.intake.case.guards import GuardInput
+from services.intake.case.guard_input import GuardInput
 from services.intake.case.lifecycle import transition
 from services.intake.case.states import By, Step
 
@@ -106,7 +106,7 @@ def _apply_or_record_late(
     """Apply an event's step, or record a late fact if `counts` is false or the step is not allowed."""
     row = None
     if counts:
-        row = transition(case.state, step, GuardInput(by=actor.by, now=actor.now), kind=Trigger.FACT)
+        row = transition(case.state, step, GuardInput(actor, case), kind=Trigger.FACT)
     if row is None:
         return record_late_fact(case, actor, kind=Trigger.FACT, step=step, detail=effect.detail)
     return advance(

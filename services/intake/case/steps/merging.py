@@ -12,9 +12,8 @@ from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
 from services.intake.case.advancing import Outcome, advance, ending_detail
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import MainCase
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import STILL_OPEN, UNRESOLVED, Step
 from services.intake.case.steps.screening import after_reading
 
@@ -67,15 +66,12 @@ def merge(
     """
     case = merged.case
     actor = actor_for(case, Step.MERGE, principal, command.expected_version, now=now)
-    facts = GuardInput(
-        by=actor.by,
-        now=now,
-        same_case=command.master_id == case.case_id,
-        master_open=master is not None and master.case.state in STILL_OPEN,
-        danger=case.holds_danger,
-        master_in_danger=master is not None and _covers_danger(master.case, case),
+    main = MainCase(
+        is_open=master is not None and master.case.state in STILL_OPEN,
+        is_same_case=command.master_id == case.case_id,
+        covers_danger=master is not None and _covers_danger(master.case, case),
     )
-    row = transition(case.state, Step.MERGE, facts)
+    row = check_step(case, Step.MERGE, actor, request=main)
     assert master is not None, "a case is merged into an open main case only"
     is_alike = case.restriction == master.case.restriction
     if (case.is_complaint or master.case.is_complaint) and not is_alike:
@@ -140,12 +136,11 @@ def support(
     """附议: add the caller as a supporter; None if they are the reporter or already a supporter."""
     case = joined.case
     actor = actor_for(case, Step.SUPPORT, principal, command.expected_version, now=now)
-    facts = GuardInput(by=actor.by, now=now, kind=case.kind, confidential=case.restriction.is_private)
-    row = transition(case.state, Step.SUPPORT, facts)
+    row = check_step(case, Step.SUPPORT, actor)
     account = own_account(principal)
     own = joined.entry_of(account)
     if account == case.reporter_id or (own is not None and own.affected):
         return None
     new = Supporter(account_id=account, since=now, from_case=case.case_id)
-    outcome = advance(case, row, actor, changes={}, detail={}, event_fields={"supporter_id": account})
+    outcome = advance(case, row, actor, event_fields={"supporter_id": account})
     return MergeOutcome(outcome, (*(each for each in joined.supporters if each != own), new))

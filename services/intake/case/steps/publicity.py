@@ -1,34 +1,28 @@
-"""Public matters 身边事: following one, and releasing a photo of it. Pure.
+"""Public matters 身边事: following one, and releasing a photo of it. Pure."""
 
-These steps have no rows in the life-cycle table, because they change no state.
-"""
-
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from datetime import datetime
 
 import msgspec
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal, own_account
-from chassis.refusal import Forbidden, IllegalTransition, NotFound, Refusal
+from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
-from contracts.intake.events import CaseFollowingChanged, CasePictureChanged
-from contracts.intake.views.cases import CaseAction
+from contracts.intake.events import CaseFollowingChanged
 from contracts.vocabulary import MediaKind
-from services.intake.case.advancing import Actor, Outcome, event_of, record_event
+from services.intake.case.advancing import Actor, Outcome, advance, event_of
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
-from services.intake.case.errors import NotPublic
+from services.intake.case.guard_input import Related
 from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle import roles_of
-from services.intake.case.permissions import check_version
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, By, State, Step
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
 
 # Before its classification nobody knows whether a case concerns others.
 PUBLIC_STATES = frozenset(state for state, step in SIX_STEPS.items() if step >= SIX_STEPS[State.CLASSIFIED])
 FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
-RELEASERS = frozenset({By.DISPATCHER, By.GRID_WORKER, By.CLERK})
 
 
 def is_public(case: Case, categories: Collection[str]) -> bool:
@@ -71,15 +65,8 @@ def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> M
     others = tuple(each for each in joined.supporters if each != own)
     if not own.affected or case.state not in STILL_OPEN:
         return MergeOutcome(_unrecorded(case, fields, now), others)
-    outcome = record_event(
-        case,
-        Actor(By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT, now, own.account_id),
-        step=Step.WITHDRAW_SUPPORT,
-        emits=CaseFollowingChanged,
-        detail={},
-        event_fields=fields,
-        kind=Trigger.COMMAND,
-    )
+    actor = Actor(By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT, now, own.account_id)
+    outcome = advance(case, check_step(case, Step.WITHDRAW_SUPPORT, actor), actor, event_fields=fields)
     return MergeOutcome(outcome, others)
 
 
@@ -90,62 +77,37 @@ def release_picture(
 
     Raises: Forbidden, ForeignGrid, NotPublic, NotFound, StaleVersion.
     """
-    by = _authorize_release(case, principal, categories)
-    check_version(case, command.expected_version)
+    actor = actor_for(case, Step.RELEASE_PICTURE, principal, command.expected_version, now=now)
+    row = check_step(
+        case, Step.RELEASE_PICTURE, actor, related=Related(is_public=is_public(case, categories))
+    )
     photo = next((each for each in case.documents if each.media_id == command.media_id), None)
     is_held = case.privacy.held is not None and command.media_id in case.privacy.held.files
     if photo is None or photo.kind is not MediaKind.PHOTO or is_held:
         raise NotFound
-    changed = msgspec.structs.replace(case, released_picture=photo.media_id)
-    return _record(changed, Actor(by, now, principal.account), Step.RELEASE_PICTURE, photo.sha256)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"released_picture": photo.media_id},
+        detail={"sha256": photo.sha256},
+        event_fields={"released": True},
+    )
 
 
 def withdraw_picture(case: Case, command: WithdrawPicture, principal: Principal, *, now: datetime) -> Outcome:
     """撤下照片: show no photo any more. Raises: Forbidden, ForeignGrid, StaleVersion."""
-    by = _authorize_withdrawal(case, principal)
-    check_version(case, command.expected_version)
+    actor = actor_for(case, Step.WITHDRAW_PICTURE, principal, command.expected_version, now=now)
+    row = check_step(case, Step.WITHDRAW_PICTURE, actor)
     if case.released_photo is None:
         return Outcome(case, (), ())
-    changed = msgspec.structs.replace(case, released_picture=None)
-    actor = Actor(by, now, principal.account)
-    return _record(changed, actor, Step.WITHDRAW_PICTURE, case.released_photo.sha256)
-
-
-def actions_of(case: Case, principal: Principal, categories: Collection[str]) -> Iterator[CaseAction]:
-    """Yield what the caller may do with the case's public photo now."""
-    try:
-        _authorize_withdrawal(case, principal)
-        if case.released_photo is not None:
-            yield CaseAction(step=Step.WITHDRAW_PICTURE)
-        _authorize_release(case, principal, categories)
-    except Refusal:
-        return
-    if any(each.kind is MediaKind.PHOTO for each in case.documents):
-        yield CaseAction(step=Step.RELEASE_PICTURE)
-
-
-def _authorize_release(case: Case, principal: Principal, categories: Collection[str]) -> By:
-    by = authorize(principal, RELEASERS, case.access_scope)
-    if not is_public(case, categories):
-        raise NotPublic
-    return by
-
-
-def _authorize_withdrawal(case: Case, principal: Principal) -> By:
-    if case.is_reported_by(principal.account):
-        return By.REPORTER
-    return authorize(principal, RELEASERS, case.access_scope)
-
-
-def _record(case: Case, actor: Actor, step: Step, sha256: str) -> Outcome:
-    return record_event(
+    return advance(
         case,
+        row,
         actor,
-        step=step,
-        emits=CasePictureChanged,
-        detail={"sha256": sha256},
-        event_fields={"released": step is Step.RELEASE_PICTURE},
-        kind=Trigger.COMMAND,
+        changes={"released_picture": None},
+        detail={"sha256": case.released_photo.sha256},
+        event_fields={"released": False},
     )
 
 

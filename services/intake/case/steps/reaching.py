@@ -14,9 +14,7 @@ from services.intake.case.advancing import Entry, Outcome, advance
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for, list_roles
+from services.intake.case.permissions import actor_for, check_step, list_roles
 from services.intake.case.states import UNRESOLVED, By, Step
 
 # What is said of public bodies and their staff, whichever name people use for them.
@@ -35,10 +33,9 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
     """询问上报人: a department asks the reporter a question, while its work and its clock go on."""
     actor = actor_for(case, Step.ASK_BY_DEPARTMENT, principal, command.expected_version, now=now)
     question = validation.cleaned(command.question, "question")
-    facts = GuardInput(by=actor.by, now=now, text=question, anonymous=case.anonymous)
     return advance(
         case,
-        transition(case.state, Step.ASK_BY_DEPARTMENT, facts),
+        check_step(case, Step.ASK_BY_DEPARTMENT, actor, text=question),
         actor,
         changes={"question": question, "answer": None},
         detail={"question": question, "department": principal.department or ""},

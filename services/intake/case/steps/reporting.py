@@ -24,8 +24,9 @@ from services.intake.case.advancing import Actor, Entry, Outcome, advance, follo
 from services.intake.case.authority import AccessScope, authorize
 from services.intake.case.case import Case, Stage, with_documents
 from services.intake.case.four_eyes import Interests
-from services.intake.case.guards import GuardInput
+from services.intake.case.guard_input import GuardInput, NewReport
 from services.intake.case.lifecycle import Row, roles_of, transition
+from services.intake.case.permissions import check_step
 from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import complaints, danger, guests, screening
@@ -76,19 +77,15 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         raise Invalid("not one of the choices", field="channel")
     evidence = validation.checked_evidence(command.evidence)
     category = context.category
-    facts = GuardInput(
-        by=by,
-        now=now,
+    request = NewReport(
         grid=context.grid,
-        place_named=bool(command.grid_code or command.building or command.household),
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
-        text=validation.cleaned(command.text, _TEXT),
-        danger=command.danger is True or context.recognised is not None,
-        evidence=evidence,
-        kind=None if category is None else category.kind,
-        urgency=None if category is None else category.urgency,
+        names_place=bool(command.grid_code or command.building or command.household),
+        category=category,
+        is_danger=command.danger is True or context.recognised is not None,
     )
-    row = transition(None, Step.REPORT, facts)
+    text = validation.cleaned(command.text, _TEXT)
+    row = check_step(None, Step.REPORT, Actor(by, now), text=text, evidence=evidence, request=request)
     reporter_id = None if command.anonymous else _reporter_id(command, principal, by)
     case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
@@ -159,19 +156,15 @@ def settle_on_spot(
     by = authorize(principal, roles_of(Step.SETTLE_ON_SPOT, None), _access_scope(context.grid))
     before, after = validation.checked_evidence(command.before), validation.checked_evidence(command.after)
     evidence = validation.checked_evidence((*before, *after))
-    facts = GuardInput(
-        by=by,
-        now=now,
+    request = NewReport(
         grid=context.grid,
-        category=context.category,
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
-        text=validation.cleaned(command.text, _TEXT),
-        kind=None if context.category is None else context.category.kind,
+        category=context.category,
         before=before,
-        evidence=after,
         confirmed=command.confirmed,
     )
-    row = transition(None, Step.SETTLE_ON_SPOT, facts)
+    text = validation.cleaned(command.text, _TEXT)
+    row = check_step(None, Step.SETTLE_ON_SPOT, Actor(by, now), text=text, evidence=after, request=request)
     account = own_account(principal)
     case = _new_case(command, context, channel=Channel.APP, by=by, reporter_id=account, now=now)
     documents = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
@@ -194,7 +187,7 @@ def settle_on_spot(
 def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: datetime) -> Outcome:
     """Create a case from a meeting's certified resolution, and classify it by rule."""
     row = transition(
-        None, Step.RESOLUTION_CERTIFIED, GuardInput(by=By.GOVERNANCE, now=now), kind=Trigger.FACT
+        None, Step.RESOLUTION_CERTIFIED, GuardInput(Actor(By.GOVERNANCE, now), None), kind=Trigger.FACT
     )
     assert row is not None, "the case does not exist yet"
     command = ReportCase(
@@ -228,15 +221,8 @@ def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -
         occurred_at=min(fact.at, now),
         channel=Channel.DOOR,
     )
-    facts = GuardInput(
-        by=By.SYSTEM,
-        now=now,
-        grid=context.grid,
-        place_named=True,
-        occurred_at=command.occurred_at,
-        text=command.text,
-    )
-    row = transition(None, Step.REPORT, facts)
+    request = NewReport(context.grid, command.occurred_at)
+    row = check_step(None, Step.REPORT, Actor(By.SYSTEM, now), text=command.text, request=request)
     case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(
@@ -255,8 +241,9 @@ def for_incident(
     command = ReportCase(
         command_id=incident_id, case_id=incident_id, text=text, occurred_at=now, channel=Channel.WEB
     )
-    facts = GuardInput(by=By.SYSTEM, now=now, grid=context.grid, occurred_at=now, text=text)
-    row = transition(None, Step.REPORT, facts)
+    row = check_step(
+        None, Step.REPORT, Actor(By.SYSTEM, now), text=text, request=NewReport(context.grid, now)
+    )
     case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     main = msgspec.structs.replace(case, incident_id=incident_id)
     detail = {"channel": case.channel, "category": case.category or ""}

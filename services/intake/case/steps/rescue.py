@@ -10,8 +10,8 @@ from contracts.intake.views.cases import Redaction
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import transition
+from services.intake.case.guard_input import MainCase
+from services.intake.case.permissions import check_step
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import danger, inheritance, later_danger, splitting
 from services.intake.case.steps.classification import waits_for_dispatcher
@@ -93,7 +93,7 @@ def merge_back(case: Case, repair: Case, *, now: datetime) -> Outcome:
     """并案: merge a rescue that was called off into the report from which it came."""
     return advance(
         case,
-        transition(case.state, Step.MERGE, GuardInput(by=By.DISPATCHER, now=now, master_open=True)),
+        check_step(case, Step.MERGE, Actor(By.RULE, now), request=MainCase(is_open=True)),
         Actor(By.SYSTEM, now),
         changes={"master_id": repair.case_id, "aside_at": now, "rescue_of": None},
         detail={"master_id": str(repair.case_id), "master": repair.number},

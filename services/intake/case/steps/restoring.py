@@ -5,14 +5,13 @@ from datetime import datetime
 from chassis.principal import Principal
 from chassis.refusal import IllegalTransition
 from contracts.intake.commands.corrections import RestoreCase, UnmergeCase
-from contracts.intake.events import CancelCause, EndedSupport
+from contracts.intake.events import EndedSupport
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import By, Step
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
@@ -40,10 +39,7 @@ def restore(case: Case, command: RestoreCase, principal: Principal, *, now: date
     """恢复受理: undo a refusal, a lapse or a withdrawal."""
     actor = actor_for(case, Step.RESTORE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    withdrawn = case.cancelled_for is CancelCause.WITHDRAWN
-    row = transition(
-        case.state, Step.RESTORE, GuardInput(by=actor.by, now=now, text=reason, withdrawn=withdrawn)
-    )
+    row = check_step(case, Step.RESTORE, actor, text=reason)
     return _back_to_triage(case, row, actor, detail={"from_state": case.state, "reason": reason}, ended=())
 
 
@@ -60,13 +56,13 @@ def unmerge(
     authorize(principal, frozenset({By.DISPATCHER}), case.access_scope)
     actor = actor_for(case, Step.UNMERGE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    row = transition(case.state, Step.UNMERGE, GuardInput(by=actor.by, now=now, text=reason))
+    row = check_step(case, Step.UNMERGE, actor, text=reason)
     return _back_to_triage(case, row, actor, detail=_merge_detail(case, master_number, reason), ended=ended)
 
 
 def not_fixed(case: Case, actor: Actor, *, master_number: str, ended: tuple[EndedSupport, ...]) -> Outcome:
     """Take a case out of a finished main case, because its reporter is still affected."""
-    row = transition(case.state, Step.UNMERGE, GuardInput(by=By.REPORTER, now=actor.now, text=STILL_AFFECTED))
+    row = check_step(case, Step.UNMERGE, Actor(By.REPORTER, actor.now), text=STILL_AFFECTED)
     detail = _merge_detail(case, master_number, STILL_AFFECTED)
     return _back_to_triage(case, row, actor, detail=detail, ended=ended)
 
@@ -76,7 +72,7 @@ def leave_incident(case: Case, principal: Principal, *, master_number: str, now:
     actor = actor_for(case, Step.UNMERGE, principal, None, now=now)
     if case.current_incident is None:
         raise IllegalTransition(case.state, Step.UNMERGE)
-    row = transition(case.state, Step.UNMERGE, GuardInput(by=actor.by, now=now, text=APART_FROM_INCIDENT))
+    row = check_step(case, Step.UNMERGE, actor, text=APART_FROM_INCIDENT)
     detail = _merge_detail(case, master_number, APART_FROM_INCIDENT)
     return _back_to_triage(case, row, actor, detail=detail, ended=())
 
@@ -90,8 +86,7 @@ def release(
     now: datetime,
 ) -> Outcome:
     """Take a case out of a main case that was cancelled, or of an incident to which it does not belong."""
-    facts = GuardInput(by=By.DISPATCHER, now=now, text=reason)
-    row = transition(case.state, Step.UNMERGE, facts)
+    row = check_step(case, Step.UNMERGE, Actor(By.DISPATCHER, now), text=reason)
     detail = _merge_detail(case, master_number, reason)
     return _back_to_triage(case, row, Actor(By.SYSTEM, now), detail=detail, ended=ended)
 

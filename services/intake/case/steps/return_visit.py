@@ -18,10 +18,10 @@ from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle
 from services.intake.case.case import Case
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for
-from services.intake.case.states import By, State, Step
+from services.intake.case.guard_input import CallAttempt, Rating
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.states import State, Step
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}
@@ -31,15 +31,13 @@ def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, 
     """未接通: record a failed attempt to reach the reporter. No event is emitted."""
     actor = actor_for(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
     at = validation.checked_instant(command.at, "at", now=now)
-    facts = GuardInput(by=actor.by, now=now, occurred_at=at, waits_since=case.state_since)
-    row = transition(case.state, Step.RECORD_ATTEMPT, facts)
+    row = check_step(case, Step.RECORD_ATTEMPT, actor, request=CallAttempt(at))
     return advance(
         case,
         row,
         actor,
         changes={"attempts": (*case.attempts, Attempt(channel=command.channel, at=at))},
         detail={"channel": command.channel, "at": at.isoformat()},
-        event_fields={},
     )
 
 
@@ -48,8 +46,7 @@ def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal,
     actor = actor_for(
         case, Step.RECORD_SATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
-    facts = GuardInput(by=actor.by, now=now, score=command.score)
-    row = transition(case.state, Step.RECORD_SATISFIED, facts)
+    row = check_step(case, Step.RECORD_SATISFIED, actor, request=Rating(command.score))
     answer = {"closure": Closure.SATISFIED, "resolved": command.resolved, "score": command.score}
     return advance(
         case,
@@ -70,8 +67,7 @@ def record_unreachable(
 ) -> Outcome:
     """三次未联系上: close the case without a score after three failed attempts."""
     actor = actor_for(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
-    facts = GuardInput(by=actor.by, now=now, attempts=tuple(each.at for each in case.attempts))
-    row = transition(case.state, Step.RECORD_UNREACHABLE, facts)
+    row = check_step(case, Step.RECORD_UNREACHABLE, actor)
     return advance(
         case,
         row,
@@ -90,8 +86,7 @@ def record_dissatisfied(
         case, Step.RECORD_DISSATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
     reason = validation.cleaned(command.reason, "reason")
-    facts = GuardInput(by=actor.by, now=now, text=reason, escalation=case.escalation)
-    row = transition(case.state, Step.RECORD_DISSATISFIED, facts)
+    row = check_step(case, Step.RECORD_DISSATISFIED, actor, text=reason)
     detail = {"reason": reason, "channel": str(command.channel)}
     return _reopen_or_escalate(case, row, actor, cause=ReopenCause.DISSATISFIED, detail=detail)
 
@@ -100,10 +95,7 @@ def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: dateti
     """重新办理: reopen a closed case for a new fact, or refer it to the joint conference."""
     actor = actor_for(case, Step.REOPEN, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    facts = GuardInput(
-        by=actor.by, now=now, text=reason, escalation=case.escalation, closed_at=case.closed_at
-    )
-    row = transition(case.state, Step.REOPEN, facts)
+    row = check_step(case, Step.REOPEN, actor, text=reason)
     open_again = msgspec.structs.replace(case, **_NOT_CLOSED)
     detail = {"reason": reason} | _former_rating(case)
     return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail=detail)
@@ -112,21 +104,13 @@ def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: dateti
 def correct_rating(case: Case, command: CorrectRating, principal: Principal, *, now: datetime) -> Outcome:
     """修改评价: replace the rating of a closed case, whoever entered it. No event is emitted."""
     actor = actor_for(case, Step.CORRECT_RATING, principal, command.expected_version, now=now)
-    facts = GuardInput(
-        by=actor.by,
-        now=now,
-        score=command.score,
-        closure=case.closure,
-        is_resident=principal.has(By.RESIDENT),
-    )
     return advance(
         case,
-        transition(case.state, Step.CORRECT_RATING, facts),
+        check_step(case, Step.CORRECT_RATING, actor, request=Rating(command.score)),
         actor,
         changes={"resolved": command.resolved, "score": command.score},
         detail={"resolved": str(command.resolved).lower(), "score": str(command.score)}
         | _former_rating(case),
-        event_fields={},
     )
 
 

@@ -10,11 +10,10 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.advancing import Outcome, advance
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Accusation, Case, CaseId
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import NewReport
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import danger, screening
@@ -73,7 +72,7 @@ def split(
     """
     actor = actor_for(case, Step.SPLIT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
-    row = transition(case.state, Step.SPLIT, GuardInput(by=actor.by, now=now, text=text))
+    row = check_step(case, Step.SPLIT, actor, text=text)
     first = advance(
         case,
         row,
@@ -116,9 +115,7 @@ def record_second(
 ) -> Outcome:
     """Record a second case as if its reporter had reported it separately."""
     by = By.SYSTEM if new.reported_by is By.GOVERNANCE else new.reported_by
-    facts = GuardInput(
-        by=by, now=now, grid=grid, occurred_at=new.occurred_at, text=new.text, danger=new.danger
-    )
-    row = transition(None, Step.REPORT, facts)
+    request = NewReport(grid, new.occurred_at, is_danger=new.danger)
+    row = check_step(None, Step.REPORT, Actor(by, now), text=new.text, request=request)
     detail = {"channel": new.channel.value, "other_id": str(first.case_id), "other": first.number}
     return record_report(new, row, account=None, evidence=evidence, detail=detail, now=new.reported_at)

@@ -3,7 +3,6 @@
 from datetime import datetime
 from functools import partial
 
-from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.working_calendar import Calendar
 from contracts.intake.commands.cases import (
@@ -18,9 +17,9 @@ from contracts.intake.events import CancelCause
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance, ending_detail, followed_by
 from services.intake.case.case import Case, Stage, new_evidence, with_documents
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.guard_input import Classification, Deadline, Related
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step, find_timer_row
 from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import apply_classification
@@ -34,8 +33,8 @@ def withdraw(
 ) -> Outcome:
     """撤回: the reporter withdraws the case; `followed` is true if it has merged reports or supporters."""
     actor = actor_for(case, Step.WITHDRAW, principal, command.expected_version, now=now)
-    facts = GuardInput(by=actor.by, now=now, followed=followed, unsigned=case.unsigned)
-    return _withdrawn(case, transition(case.state, Step.WITHDRAW, facts), actor, now=now)
+    row = check_step(case, Step.WITHDRAW, actor, related=Related(has_followers=followed))
+    return _withdrawn(case, row, actor, now=now)
 
 
 def _withdrawn(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
@@ -53,8 +52,7 @@ def _withdrawn(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
 
 def call_off(case: Case, *, now: datetime) -> Outcome | None:
     """Cancel the main case of an incident that is called off; None if its lead has answered."""
-    facts = GuardInput(by=By.SYSTEM, now=now, withdrawn=True)
-    row = transition(case.state, Step.WITHDRAW, facts, kind=Trigger.TIMER)
+    row = find_timer_row(case, Step.WITHDRAW, now)
     return None if row is None else _withdrawn(case, row, Actor(By.SYSTEM, now), now=now)
 
 
@@ -64,8 +62,7 @@ def ask_reporter(
     """请上报人补充: ask the reporter a question, to be answered within two working days."""
     actor = actor_for(case, Step.ASK_REPORTER, principal, command.expected_version, now=now)
     question = validation.cleaned(command.question, "question")
-    facts = GuardInput(by=actor.by, now=now, text=question, anonymous=case.anonymous)
-    row = transition(case.state, Step.ASK_REPORTER, facts)
+    row = check_step(case, Step.ASK_REPORTER, actor, text=question)
     due_at = answer_due(now, calendar).at
     return advance(
         case,
@@ -92,15 +89,7 @@ def answer_question(
     actor = actor_for(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
     answer = validation.cleaned(command.text, "text")
     evidence = new_evidence(case, validation.checked_evidence(command.evidence))
-    facts = GuardInput(
-        by=actor.by,
-        now=now,
-        text=answer,
-        evidence=evidence,
-        question_open=case.question_open,
-        awaits_papers=case.awaits_papers,
-    )
-    row = transition(case.state, Step.ANSWER_QUESTION, facts)
+    row = check_step(case, Step.ANSWER_QUESTION, actor, text=answer, evidence=evidence)
     return advance(
         case,
         row,
@@ -119,8 +108,8 @@ def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, no
     """不再等待答复: a dispatcher goes on without the answer; the question stays open."""
     actor = actor_for(case, Step.RESUME_TRIAGE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    row = transition(case.state, Step.RESUME_TRIAGE, GuardInput(by=actor.by, now=now, text=reason))
-    return advance(case, row, actor, changes={}, detail={"reason": reason}, event_fields={})
+    row = check_step(case, Step.RESUME_TRIAGE, actor, text=reason)
+    return advance(case, row, actor, detail={"reason": reason})
 
 
 def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
@@ -129,20 +118,12 @@ def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) ->
     The case is cancelled, unless it is `followed` by others, a danger, or a caller's, who may never have
     heard the question: then it goes back to the dispatcher.
     """
-    facts = GuardInput(
-        by=By.SYSTEM,
-        now=now,
-        due_at=wait.due_at,
-        followed=followed,
-        danger=case.danger,
-        # An applicant was given the list on paper.
-        relayed=case.is_relayed and not case.awaits_papers,
-    )
-    row = transition(case.state, Step.RESUME_TRIAGE, facts, kind=Trigger.TIMER)
+    deadline, related = Deadline(wait.due_at), Related(has_followers=followed)
+    row = find_timer_row(case, Step.RESUME_TRIAGE, now, request=deadline, related=related)
     if row is not None:
         detail = {"due_at": wait.due_at.isoformat()}
-        return advance(case, row, Actor(By.SYSTEM, now), changes={}, detail=detail, event_fields={})
-    row = transition(case.state, Step.GIVE_UP, facts, kind=Trigger.TIMER)
+        return advance(case, row, Actor(By.SYSTEM, now), detail=detail)
+    row = find_timer_row(case, Step.GIVE_UP, now, request=deadline, related=related)
     if row is None:
         return None
     cause = CancelCause.NO_ANSWER
@@ -159,7 +140,7 @@ def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) ->
 def refuse(case: Case, command: RefuseCase, principal: Principal, *, now: datetime) -> Outcome:
     """不予受理: refuse a case, giving a reason code and the lawful channel to use instead."""
     actor = actor_for(case, Step.REFUSE, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.REFUSE, GuardInput(by=actor.by, now=now))
+    row = check_step(case, Step.REFUSE, actor)
     return advance(
         case,
         row,
@@ -185,11 +166,9 @@ def classify(
     That confirms a certain danger, and a possible one if the category `is_rescue`.
     """
     actor = actor_for(case, Step.CLASSIFY, principal, command.expected_version, now=now)
-    facts = GuardInput(
-        by=actor.by, now=now, category=category, danger=case.danger, unknown_departments=unknown_departments
-    )
+    choice = Classification(category, unknown_departments)
     classify_it = partial(
-        apply_classification, facts=facts, actor=actor, lead=command.lead, co_handlers=command.co_handlers
+        apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )
     confirmed = (
         danger.confirm_implicitly(case, actor) if case.certain or (case.danger and is_rescue) else None

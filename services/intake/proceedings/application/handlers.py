@@ -23,12 +23,13 @@ from contracts.intake.views.applications import Application, ApplicationList, Ap
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, report_context
+from services.intake.case.permissions import is_window
 from services.intake.case.persistence import load_for_command, save
+from services.intake.case.records import get_application
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import UNRESOLVED
 from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.application import catalogue, steps
-from services.intake.proceedings.application.rules import application_of, is_window
 from services.intake.reference.repository import category_of, unknown_departments
 
 _OPEN = "closed_at IS NULL AND aside_at IS NULL AND proceeding ->> 'application' IS NOT NULL"
@@ -56,7 +57,7 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
 def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
     """补交材料: record papers; if the service's department is gone by now, a dispatcher chooses another."""
     case = load_for_command(uow, command.case_id)
-    application = application_of(case)
+    application = get_application(case)
     is_routable = application is not None and not unknown_departments(uow, [application.item.department])
     category = category_of(uow, case.category) if is_routable else None
     destination = steps.Destination(category, uow.store(WorkingYears).calendar)
@@ -81,7 +82,7 @@ def list_applications(database: Database, principal: Principal, query: ListAppli
         items=tuple(
             _summary(case, application, principal)
             for case in cases
-            if (application := application_of(case)) and not case.confidential
+            if (application := get_application(case)) and not case.confidential
         )
     )
 

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from chassis.local_time import local_day
 from chassis.principal import COMMUNITY_WORK, Principal
-from chassis.refusal import Forbidden, IllegalTransition, Invalid
+from chassis.refusal import Forbidden, Invalid
 from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, compute_due
 from contracts.intake.commands.applications import SupplyPapers, TakeApplication, VoidCertificate
@@ -18,18 +18,17 @@ from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Conclusion, PersonPart
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
-from services.intake.case import guards, validation
+from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance, followed_by
 from services.intake.case.case import Case, Stage, with_documents
-from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for, check_version
-from services.intake.case.states import By, State, Step
+from services.intake.case.guard_input import Implied
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.records import get_application, get_record
+from services.intake.case.states import State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.proceedings.application.rules import application_of, is_window, window_steps
-from services.intake.proceedings.common.record import proceeding_of, record_step
 from services.intake.reference.values import Category
 
 TIME_FOR_PAPERS = timedelta(days=30)
@@ -91,31 +90,36 @@ def supply(
     case: Case, command: SupplyPapers, principal: Principal, destination: Destination, *, now: datetime
 ) -> Outcome:
     """补交材料: record the papers, and pass the application on once it is complete."""
-    actor, before = _at_window(case, Step.SUPPLY_PAPERS, principal, command.expected_version, now)
+    actor = actor_for(case, Step.SUPPLY_PAPERS, principal, command.expected_version, now=now)
+    evidence = validation.checked_evidence(command.evidence)
+    row, before = check_step(case, Step.SUPPLY_PAPERS, actor, evidence=evidence), get_application(case)
+    assert before is not None, "only an application has this row"
     application = replace(before, missing=_missing(before.item, command.received))
-    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.REPORT)
-    guards.within_file_limit(GuardInput(by=actor.by, now=now, files=len(documents)))
+    documents = with_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
     case = _with(replace(case, documents=documents), application)
     if case.awaits_papers and not application.missing:
-        row, actor = _permitted(case, Step.COMPLETE_PAPERS, principal, now)
-        recorded = advance(case, row, actor, changes={}, detail={}, event_fields={})
+        recorded = advance(case, *_check_implied_step(case, Step.COMPLETE_PAPERS, principal, now))
     else:
-        recorded = record_step(
-            case, actor, Step.SUPPLY_PAPERS, proceeding_of(case), _still_missing(application)
-        )
+        recorded = advance(case, row, actor, detail=_still_missing(application))
     return followed_by(recorded, lambda case: _pass_on(case, application, principal, now, destination))
 
 
 def void(case: Case, command: VoidCertificate, principal: Principal, *, now: datetime) -> Outcome:
     """作废证明: take back the approval of a certificate, so that it cannot be printed again."""
-    actor, application = _at_window(case, Step.VOID_CERTIFICATE, principal, command.expected_version, now)
+    actor = actor_for(case, Step.VOID_CERTIFICATE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    guards.check_length(reason)
-    record = replace(proceeding_of(case), application=replace(application, voided=True), conclusion=None)
-    return record_step(
-        case, actor, Step.VOID_CERTIFICATE, record, {"reason": reason}, news="certificate_voided"
+    row, application = check_step(case, Step.VOID_CERTIFICATE, actor, text=reason), get_application(case)
+    assert application is not None, "only an application has this row"
+    record = replace(get_record(case), application=replace(application, voided=True), conclusion=None)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"proceeding": record},
+        detail={"reason": reason},
+        event_fields={"news": "certificate_voided"},
     )
 
 
@@ -146,8 +150,8 @@ def _pass_on(
 def _notify_missing(case: Case, application: Application, principal: Principal, now: datetime) -> Outcome:
     return advance(
         case,
-        *_permitted(case, Step.NOTIFY_MISSING, principal, now),
-        changes={"proceeding": replace(proceeding_of(case), waits_until=local_day(now) + TIME_FOR_PAPERS)},
+        *_check_implied_step(case, Step.NOTIFY_MISSING, principal, now),
+        changes={"proceeding": replace(get_record(case), waits_until=local_day(now) + TIME_FOR_PAPERS)},
         detail=_still_missing(application),
         event_fields={"news": "papers_missing"},
     )
@@ -161,10 +165,10 @@ def _issue(case: Case, item: CatalogueItem, principal: Principal, now: datetime)
         on=local_day(now),
         department=COMMUNITY_WORK,
     )
-    record = replace(proceeding_of(case), conclusion=conclusion)
+    record = replace(get_record(case), conclusion=conclusion)
     return advance(
         case,
-        *_permitted(case, Step.ISSUE_CERTIFICATE, principal, now),
+        *_check_implied_step(case, Step.ISSUE_CERTIFICATE, principal, now),
         changes={
             "proceeding": record,
             "lead": COMMUNITY_WORK,
@@ -174,19 +178,6 @@ def _issue(case: Case, item: CatalogueItem, principal: Principal, now: datetime)
         detail={"finding": Finding.APPROVED.value, "text": item.certificate_text, "closure": Closure.SELF},
         event_fields={"closure": Closure.SELF},
     )
-
-
-def _at_window(
-    case: Case, step: Step, principal: Principal, version: int | None, now: datetime
-) -> tuple[Actor, Application]:
-    """Check that the caller may take a step now. Raises: Forbidden, StaleVersion, IllegalTransition."""
-    if not is_window(case, principal):
-        raise Forbidden
-    check_version(case, version)
-    application = application_of(case)
-    if application is None or step not in window_steps(case):
-        raise IllegalTransition(case.state, step)
-    return Actor(By.CLERK, now, principal.account), application
 
 
 def _missing(item: CatalogueItem, received: tuple[str, ...]) -> tuple[str, ...]:
@@ -200,9 +191,9 @@ def _still_missing(application: Application) -> dict[str, str]:
 
 
 def _with(case: Case, application: Application) -> Case:
-    return replace(case, proceeding=replace(proceeding_of(case), application=application))
+    return replace(case, proceeding=replace(get_record(case), application=application))
 
 
-def _permitted(case: Case, step: Step, principal: Principal, now: datetime) -> tuple[Row, Actor]:
+def _check_implied_step(case: Case, step: Step, principal: Principal, now: datetime) -> tuple[Row, Actor]:
     actor = actor_for(case, step, principal, None, now=now)
-    return transition(case.state, step, GuardInput(by=actor.by, now=now, papers_checked=True)), actor
+    return check_step(case, step, actor, request=Implied()), actor

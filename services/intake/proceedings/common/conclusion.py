@@ -1,26 +1,25 @@
 """作出结论 and 回访: how an application, a mediation or a petition ends. Pure."""
 
-from collections.abc import Iterator
-from contextlib import suppress
 from datetime import date, datetime, timedelta
 
 from msgspec.structs import replace
 
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
+from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
 from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS
 from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, followed_by
+from services.intake.case.advancing import Actor, Outcome, advance, followed_by
 from services.intake.case.case import Case, Stage, with_documents
-from services.intake.case.permissions import check_version, find_role
+from services.intake.case.permissions import actor_for, check_step, find_role, find_verifier_role
+from services.intake.case.records import get_record
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import checking, return_visit
-from services.intake.proceedings.common.record import is_lead, proceeding_of, record_step, with_worker
+from services.intake.proceedings.common.workers import with_worker
 
 FOLLOW_UP = "follow_up"
 _UNSETTLED = "纠纷尚未解决。 The dispute is not settled."
@@ -29,10 +28,8 @@ _USUAL_FOLLOW_UP, _LATEST_FOLLOW_UP = timedelta(days=7), timedelta(days=366)
 
 def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: datetime) -> Outcome:
     """作出结论: record or correct the conclusion as the lead, or copy it from the result as its verifier."""
-    by = _concluding_role(case, principal)
-    check_version(case, command.expected_version)
-    is_copied = by is not By.DEPARTMENT
-    actor = Actor(by, now, principal.account)
+    actor = actor_for(case, Step.CONCLUDE, principal, command.expected_version, now=now)
+    is_copied = actor.by is not By.DEPARTMENT
     return record_conclusion(
         case if is_copied else with_worker(case, principal), command, actor, copied=is_copied
     )
@@ -40,18 +37,14 @@ def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: da
 
 def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied: bool = False) -> Outcome:
     """Record a conclusion by somebody who may. Raises: Invalid, TextTooShort, TextTooLong."""
+    text = validation.cleaned(command.text, "text")
+    reference = validation.cleaned(command.reference, "reference")
+    evidence = validation.checked_evidence(command.evidence)
+    row = check_step(case, Step.CONCLUDE, actor, text=text, evidence=evidence)
     if command.finding not in case.restriction.rules.findings:
         raise Invalid("not one of the choices", field="finding")
-    text, reference = (
-        validation.cleaned(command.text, "text"),
-        validation.cleaned(command.reference, "reference"),
-    )
-    guards.check_length(text)
     if len(reference) > MAX_REFERENCE_LENGTH:
         raise Invalid(f"at most {MAX_REFERENCE_LENGTH} characters", field="reference")
-    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.RESULT)
-    guards.within_file_limit(guards.GuardInput(by=actor.by, now=actor.now, files=len(documents)))
-    is_answered = case.state is State.ANSWERED
     conclusion = Conclusion(
         finding=command.finding,
         cycle=case.cycle,
@@ -62,7 +55,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
         copied=copied,
     )
     record = replace(
-        proceeding_of(case),
+        get_record(case),
         conclusion=conclusion,
         waits_until=_follow_up_day(case, command, local_day(actor.now)),
     )
@@ -71,15 +64,11 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     detail = {"finding": command.finding.value, "text": text, "department": conclusion.department}
     detail |= {"reference": reference} if reference else {}
     detail |= {"follow_up_on": record.waits_until.isoformat()} if record.waits_until else {}
-    news = "conclusion_corrected" if is_answered and case.conclusion else None
     # Before the answer, the files arrive with the order's result.
-    return record_step(
-        replace(case, documents=documents) if is_answered else case,
-        actor,
-        Step.CONCLUDE,
-        record,
-        detail,
-        news=news,
+    documents = with_documents(case, evidence if case.state is State.ANSWERED else (), Stage.RESULT)
+    changes = {"proceeding": record, "documents": documents}
+    return advance(
+        case, row, actor, changes=changes, detail=detail, event_fields={"news": "conclusion_corrected"}
     )
 
 
@@ -120,37 +109,11 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
     return followed_by(checked, lambda case: return_visit.record_satisfied(case, rating, principal, now=now))
 
 
-def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
-    """Yield the shared steps that the caller may take now; a follow-up needs a score if it can close."""
-    with suppress(Refusal):
-        _concluding_role(case, principal)
-        yield CaseAction(step=Step.CONCLUDE, needs=("text",))
-    if _verifying_role(case, principal) is not None:
-        yield CaseAction(step=FOLLOW_UP, needs=("score",) if _may_rate(case, principal) else ())
-
-
-def _concluding_role(case: Case, principal: Principal) -> By:
-    """Return the role in which the caller concludes a case. Raises: Forbidden, IllegalTransition."""
-    verifier = _verifying_role(case, principal)
-    if verifier is not None and (case.conclusion is None or case.conclusion.copied):
-        return verifier
-    if not is_lead(case, principal):
-        raise Forbidden
-    has_order = case.state in {State.CLASSIFIED, State.IN_PROGRESS} and case.order_id is not None
-    if not (case.restriction.rules.findings and (has_order or case.state is State.ANSWERED)):
-        raise IllegalTransition(case.state, Step.CONCLUDE)
-    return By.DEPARTMENT
-
-
-def _verifying_role(case: Case, principal: Principal) -> By | None:
-    if (
-        case.restriction.rules.findings
-        and case.state is State.ANSWERED
-        and principal.account not in case.workers
-    ):
-        with suppress(Refusal):
-            return find_role(case, principal, Step.PASS_CHECK)
-    return None
+def list_follow_up(case: Case, principal: Principal) -> list[CaseAction]:
+    """Offer the follow-up to a caller who may check the result; one who may also rate needs a score."""
+    if find_verifier_role(case, principal) is None:
+        return []
+    return [CaseAction(step=FOLLOW_UP, needs=("score",) if _may_rate(case, principal) else ())]
 
 
 def _may_rate(case: Case, principal: Principal) -> bool:

@@ -18,6 +18,7 @@ from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, report_context
 from services.intake.case.persistence import current_grid, next_case_number, save
+from services.intake.case.records import get_mediation
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.validation import cleaned
@@ -25,7 +26,6 @@ from services.intake.danger.recogniser import Recognition
 from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
-from services.intake.proceedings.mediation.rules import mediation_of
 from services.intake.reference.repository import category_of
 
 
@@ -47,7 +47,7 @@ def open_mediation(command: OpenMediation, uow: UnitOfWork) -> CaseReceipt:
     outcome = steps.open_mediation(case, command, uow.principal, now=uow.now)
     signature = {"department": case.lead, "signed_by": uow.principal.account or UNSET}
     receipt = save(outcome._replace(events=tuple(replace(each, **signature) for each in outcome.events)), uow)
-    if command.violence and not mediation_of(case).violence:
+    if command.violence and not get_mediation(case).violence:
         _report_apart(case, uow)
     return receipt
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from chassis.local_time import local_day
 from chassis.principal import COMMUNITY_WORK, Principal, own_account
-from chassis.refusal import Forbidden, IllegalTransition, Invalid
+from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.mediation import (
     MIN_PARTIES,
@@ -25,15 +25,15 @@ from contracts.vocabulary import Role
 from services.intake.case import guards, validation
 from services.intake.case.advancing import Actor, Outcome, advance, followed_by
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import transition
-from services.intake.case.permissions import actor_for, check_version
-from services.intake.case.states import By, Step
+from services.intake.case.guard_input import Implied, Meeting
+from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.records import get_mediation, get_record
+from services.intake.case.states import Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.proceedings.common.conclusion import record_conclusion
-from services.intake.proceedings.common.record import is_lead, proceeding_of, record_step, with_worker
-from services.intake.proceedings.mediation.rules import can_be_mediated, check_consent, mediation_of
+from services.intake.proceedings.common.workers import with_worker
 from services.refusals import OccurredInFuture
 
 
@@ -102,10 +102,8 @@ def _report(
 def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outcome:
     """当场调解: answer a new dispute as the community's work, without an order."""
     actor = actor_for(case, Step.MEDIATE_AT_DOOR, _as_recorder(principal), None, now=now)
-    row = transition(
-        case.state, Step.MEDIATE_AT_DOOR, guards.GuardInput(by=actor.by, now=now, confirmed=True)
-    )
-    record = proceeding_of(case)
+    row = check_step(case, Step.MEDIATE_AT_DOOR, actor, request=Implied())
+    record = get_record(case)
     consents = tuple(PartyConsent(person_id=each.person_id, agrees=True) for each in record.persons)
     mediation = Mediation(
         consents=consents if len(consents) >= MIN_PARTIES else (), mediator_id=principal.account
@@ -115,14 +113,14 @@ def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outco
         row,
         actor,
         changes={"lead": COMMUNITY_WORK, "proceeding": replace(record, mediation=mediation)},
-        detail={},
         event_fields={"department": COMMUNITY_WORK},
     )
 
 
 def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, now: datetime) -> Outcome:
     """受理调解: record or correct the parties and the mediator, who then may not do the follow-up."""
-    actor = _lead(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
+    actor = actor_for(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
+    row = check_step(case, Step.OPEN_MEDIATION, actor)
     parties, lay = [each.person_id for each in command.parties], command.lay_mediator_id
     mediator = lay or command.mediator_id or own_account(principal)
     if len(parties) < MIN_PARTIES or len({*parties, mediator}) <= len(parties):
@@ -132,9 +130,9 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
     if lay is None:
         colleague = Principal(subject=str(mediator), roles=frozenset(command.mediator_roles))
         case = with_worker(case, principal if mediator == principal.account else colleague)
-    before = mediation_of(case)
+    before = get_mediation(case)
     record = replace(
-        proceeding_of(case),
+        get_record(case),
         persons=_persons(parties, PersonPart.PARTY) + _persons(filter(None, [lay]), PersonPart.MEDIATOR),
         mediation=replace(
             before,
@@ -148,53 +146,44 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
         "parties": str(len(parties)),
         "consenting": str(sum(each.agrees for each in command.parties)),
     }
-    return record_step(case, actor, Step.OPEN_MEDIATION, record, detail, news="mediation_opened")
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"proceeding": record},
+        detail=detail,
+        event_fields={"news": "mediation_opened"},
+    )
 
 
 def record_meeting(
     case: Case, command: RecordMediationMeeting, principal: Principal, *, now: datetime
 ) -> Outcome:
     """调解记录: record a meeting of parties who have all consented."""
-    actor = _lead(case, Step.RECORD_MEDIATION_MEETING, principal, command.expected_version, now=now)
-    if not command.violence:
-        check_consent(case, field="text")
-    if command.on > local_day(now):
-        raise OccurredInFuture
+    actor = actor_for(case, Step.RECORD_MEDIATION_MEETING, principal, command.expected_version, now=now)
     return _with_meeting(with_worker(case, principal), command, actor)
 
 
 def _with_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:
-    text, before = validation.cleaned(command.text, "text"), mediation_of(case)
-    guards.check_length(text)
+    text, before = validation.cleaned(command.text, "text"), get_mediation(case)
+    row = check_step(case, Step.RECORD_MEDIATION_MEETING, actor, text=text, request=Meeting(command.violence))
+    if command.on > local_day(actor.now):
+        raise OccurredInFuture
     meetings = (*before.meetings, MediationMeeting(on=command.on, position=case.version + 1))
     mediation = replace(before, meetings=meetings, violence=before.violence or command.violence)
     detail = {"met_on": command.on.isoformat()} | ({"department": case.lead} if case.lead else {})
     # The reporter may be the aggressor, so an account of violence goes only into the confidential case.
     detail |= {} if command.violence else {"text": text}
-    return record_step(
-        case,
-        actor,
-        Step.RECORD_MEDIATION_MEETING,
-        replace(proceeding_of(case), mediation=mediation),
-        detail,
-        news=None if command.violence else "mediation_meeting",
+    changes = {"proceeding": replace(get_record(case), mediation=mediation)}
+    return advance(
+        case, row, actor, changes=changes, detail=detail, event_fields={"news": "mediation_meeting"}
     )
 
 
 def with_violence(case: Case) -> Case:
     """Return a dispute whose record says that violence has been reported."""
-    mediation = replace(mediation_of(case), violence=True)
-    return replace(case, proceeding=replace(proceeding_of(case), mediation=mediation))
-
-
-def _lead(case: Case, step: Step, principal: Principal, version: int | None, *, now: datetime) -> Actor:
-    """Authorize the lead of a dispute. Raises: Forbidden, IllegalTransition, StaleVersion."""
-    if not is_lead(case, principal):
-        raise Forbidden
-    if not can_be_mediated(case):
-        raise IllegalTransition(case.state, step)
-    check_version(case, version)
-    return Actor(By.DEPARTMENT, now, principal.account)
+    mediation = replace(get_mediation(case), violence=True)
+    return replace(case, proceeding=replace(get_record(case), mediation=mediation))
 
 
 def _persons(ids: Iterable[UUID], part: PersonPart) -> tuple[CasePerson, ...]:

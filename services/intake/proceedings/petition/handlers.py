@@ -9,7 +9,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from chassis.refusal import Conflict, Forbidden, IllegalTransition, NotFound
+from chassis.refusal import Conflict, Forbidden, NotFound
 from contracts.intake.commands import petitions as commands
 from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.proceeding_queries import ListOpenPetitions
@@ -21,10 +21,13 @@ from services.intake.case import reads
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
 from services.intake.case.disclosure import department_disclosure, disclosure_for
+from services.intake.case.lifecycle import Row
 from services.intake.case.lists.conditions import PROCEDURE
+from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
+from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
-from services.intake.case.states import State
+from services.intake.case.states import State, Step
 from services.intake.case.steps import danger, splitting
 from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.petition import rules, steps
@@ -48,16 +51,16 @@ def name_leader(command: commands.NamePetitionLeader, uow: UnitOfWork) -> CaseRe
 
 def link(command: commands.LinkPetition, uow: UnitOfWork) -> CaseReceipt:
     """Name the dispute from which a petition arose; that case is neither locked nor changed."""
-    case, actor = _load(command, uow)
+    case, row, actor = _load(command, uow)
     origin = None if command.origin_case_id is None else reads.case_of(uow.connection, command.origin_case_id)
     if command.origin_case_id is not None and (origin is None or not disclosure_for(uow.principal, origin)):
         raise NotFound
-    return save(steps.link(case, actor, origin), uow)
+    return save(steps.link(case, row, actor, origin), uow)
 
 
 def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> CaseReceipt:
     """请求复查: report the review as a case of its own, for which the centre chooses a department."""
-    case, actor = _load(command, uow)
+    case, row, actor = _load(command, uow)
     text, review_id = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH), uuid5(case.case_id, "review")
     if uow.store(CaseStore).get(review_id) is not None:
         raise Conflict("a review has been requested already; add your words to that case")
@@ -66,7 +69,7 @@ def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> 
     review = steps.review_case(case, actor, request, answer=_written_answer(case, uow))
     review = danger.flag_report(review, recogniser_of(uow).recognise(text), now=uow.now)
     if case.state is not State.ARCHIVED:
-        save(steps.note_review(case, actor, review), uow)
+        save(steps.note_review(case, row, actor, review), uow)
     save(splitting.record_second(review, case, grid, splitting.report_evidence(case), now=uow.now), uow)
     return load_for_command(uow, review_id).receipt_with_danger()
 
@@ -85,23 +88,21 @@ def open_petitions(database: Database, principal: Principal, _query: ListOpenPet
             backlog=each.category == BACKLOG,
             lead=each.lead,
             due_on=rules.next_due(each),
-            petition=rules.petition_of(each),
+            petition=get_petition(each),
         )
         for each in cases
     )
     return OpenPetitions(items=tuple(sorted(items, key=lambda each: (each.due_on or date.max, each.number))))
 
 
-def _load(command: CaseCommand, uow: UnitOfWork) -> tuple[Case, Actor]:
+def _load(command: CaseCommand, uow: UnitOfWork) -> tuple[Case, Row, Actor]:
     """Load a petition and authorize the caller for a step. Raises: NotFound, Forbidden, IllegalTransition."""
     case, principal = load_for_command(uow, command.case_id), uow.principal
     if not (disclosure_for(principal, case) or department_disclosure(principal, case)):
         raise NotFound
-    if (by := rules.role_for(case, principal, command.method)) is None:
-        raise Forbidden
-    if not rules.is_possible(case, command.method):
-        raise IllegalTransition(case.state, command.method)
-    return case, Actor(by, uow.now, principal.account)
+    step = Step(command.method)
+    actor = actor_for(case, step, principal, None, now=uow.now)
+    return case, check_step(case, step, actor), actor
 
 
 def _written_answer(case: Case, uow: UnitOfWork) -> str:

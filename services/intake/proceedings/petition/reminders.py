@@ -6,13 +6,17 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from contracts.intake.commands.petitions import AcceptPetition
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
+from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
+from services.intake.case.guard_input import GuardInput
+from services.intake.case.lifecycle import CASE
 from services.intake.case.lists.conditions import PROCEDURE
 from services.intake.case.persistence import save
+from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import By, Step
 from services.intake.case.time_limits import end_of
 from services.intake.proceedings.petition import rules, steps
 
@@ -41,6 +45,7 @@ def remind_of_notices(database: Database) -> None:
 def _remind(case: Case, uow: UnitOfWork) -> None:
     due_at = end_of(rules.notice_by(case), uow.store(WorkingYears).calendar).at
     card = Card.RED if uow.now > due_at else Card.YELLOW
-    is_new = rules.petition_of(case).notice_card not in {card, Card.RED}
-    if is_new and rules.is_possible(case, AcceptPetition.method):
+    is_new = get_petition(case).notice_card not in {card, Card.RED}
+    facts = GuardInput(Actor(By.DISPATCHER, uow.now), case)
+    if is_new and CASE.is_offered(case.state, Step.ACCEPT_PETITION, facts):
         save(steps.remind(case, card, due_at, now=uow.now), uow)

@@ -8,73 +8,75 @@ from msgspec.structs import replace
 from chassis.local_time import local_day
 from chassis.refusal import Conflict, Invalid
 from contracts.intake.commands.petitions import MAX_POST_LENGTH
-from contracts.intake.events import CaseReminded
 from contracts.intake.views.petitions import BACKLOG, Petition, PetitionStage
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
-from services.intake.case.advancing import Actor, Outcome, record_event
+from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
+from services.intake.case.lifecycle import Row
+from services.intake.case.permissions import check_timer_step
+from services.intake.case.records import get_petition, get_record
 from services.intake.case.states import By, Step
 from services.intake.case.steps.splitting import SecondCase, second_case
-from services.intake.proceedings.common.record import proceeding_of, record_step
 from services.intake.proceedings.petition import rules
-from services.intake.proceedings.petition.rules import petition_of
 from services.wording import fit_text
 
 
-def accept(case: Case, actor: Actor, leader_post: str) -> Outcome:
+def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     """受理: set the day for the answer; a late notice gains no time. Raises: Conflict, Invalid."""
-    petition, today = petition_of(case), local_day(actor.now)
+    petition, today = get_petition(case), local_day(actor.now)
     rules.check_reviewer(case)
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.category == BACKLOG and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")
     limit = rules.ANSWER_WITHIN + timedelta(days=petition.extended_days)
     answer_by = petition.answer_by or min(today, rules.notice_by(case)) + limit
-    record = _changed(case, accepted_on=today, accepted_by=case.lead, answer_by=answer_by, leader_post=leader)
+    record = _change_petition(
+        case, accepted_on=today, accepted_by=case.lead, answer_by=answer_by, leader_post=leader
+    )
     detail = {"answer_by": answer_by.isoformat()} | ({"leader_post": leader} if leader else {})
-    return record_step(case, actor, Step.ACCEPT_PETITION, record, detail, news="accepted")
+    return advance(
+        case, row, actor, changes={"proceeding": record}, detail=detail, event_fields={"news": "accepted"}
+    )
 
 
 def remind(case: Case, card: Card, due_at: datetime, *, now: datetime) -> Outcome:
     """催办: remind the lead and the centre of the notice of acceptance."""
     reminder: dict[str, str] = {"card": card, "waits_for": By.DISPATCHER}
-    return record_event(
-        replace(case, proceeding=_changed(case, notice_card=card)),
+    return advance(
+        case,
+        check_timer_step(case, Step.REMIND, now),
         Actor(By.SYSTEM, now),
-        step=Step.REMIND,
-        emits=CaseReminded,
+        changes={"proceeding": _change_petition(case, notice_card=card)},
         detail={**reminder, "due_at": due_at.isoformat()},
         event_fields={**reminder, "state": case.state, "due_at": due_at, "lead": case.lead},
     )
 
 
-def name_leader(case: Case, actor: Actor, leader_post: str) -> Outcome:
+def name_leader(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     """领导包案: name who answers for the petition. Raises: TextTooShort, TextTooLong."""
     leader = fit_text(leader_post, "leader_post", 1, MAX_POST_LENGTH)
-    return record_step(
-        case, actor, Step.NOTE_PETITION, _changed(case, leader_post=leader), {"leader_post": leader}
-    )
+    changes = {"proceeding": _change_petition(case, leader_post=leader)}
+    return advance(case, row, actor, changes=changes, detail={"leader_post": leader})
 
 
-def link(case: Case, actor: Actor, origin: Case | None) -> Outcome:
+def link(case: Case, row: Row, actor: Actor, origin: Case | None) -> Outcome:
     """Name the dispute from which the petition arose, or take that back. Raises: Invalid."""
     if origin is not None and (
         origin.procedure is not Procedure.DISPUTE or origin.reported_at > case.reported_at
     ):
         raise Invalid("choose a dispute that was reported before the petition", field="origin_case_id")
     # A merged report counts with its main case.
-    record = _changed(case, origin_case_id=origin and (origin.master_id or origin.case_id))
-    return record_step(
-        case, actor, Step.NOTE_PETITION, record, {"from_dispute": "true" if origin else "false"}
-    )
+    record = _change_petition(case, origin_case_id=origin and (origin.master_id or origin.case_id))
+    detail = {"from_dispute": "true" if origin else "false"}
+    return advance(case, row, actor, changes={"proceeding": record}, detail=detail)
 
 
 def review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -> Case:
     """Build the case of a review, which quotes what its lead could not read otherwise. Raises: Conflict."""
-    petition, today = petition_of(case), local_day(actor.now)
+    petition, today = get_petition(case), local_day(actor.now)
     if actor.by is By.REPORTER and today > local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
         raise Conflict("the 30 days for a review are over; ask the guidance centre if the answer came late")
     is_first = petition.stage is PetitionStage.FIRST
@@ -92,16 +94,18 @@ def review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -
         category=case.category,
         kind=case.kind,
         urgency=case.urgency,
-        proceeding=CaseProceeding(persons=proceeding_of(case).persons, petition=review),
+        proceeding=CaseProceeding(persons=get_record(case).persons, petition=review),
     )
 
 
-def note_review(case: Case, actor: Actor, review: Case) -> Outcome:
+def note_review(case: Case, row: Row, actor: Actor, review: Case) -> Outcome:
     """Link a petition to its review, as two cases from one report."""
-    linked = replace(case, split_with=(*case.split_with, review.case_id))
-    record = _changed(case, review_id=review.case_id)
-    return record_step(linked, actor, Step.NOTE_PETITION, record, {"review_asked": "true"})
+    changes = {
+        "split_with": (*case.split_with, review.case_id),
+        "proceeding": _change_petition(case, review_id=review.case_id),
+    }
+    return advance(case, row, actor, changes=changes, detail={"review_asked": "true"})
 
 
-def _changed(case: Case, **changes: Any) -> CaseProceeding:
-    return replace(proceeding_of(case), petition=replace(petition_of(case), **changes))
+def _change_petition(case: Case, **changes: Any) -> CaseProceeding:
+    return replace(get_record(case), petition=replace(get_petition(case), **changes))

@@ -1,0 +1,101 @@
+"""Conditions of applications, mediations, petitions and their conclusions. Pure."""
+
+from chassis.refusal import Invalid
+from contracts.intake.events import Closure
+from contracts.intake.views.petitions import PetitionStage
+from contracts.procedures import Procedure
+from services.intake.case.case import Case
+from services.intake.case.guard_input import GuardInput, Meeting
+from services.intake.case.records import get_application, get_mediation, get_petition
+
+
+def papers_missing(facts: GuardInput) -> bool:
+    """The case is an application that lacks a paper."""
+    application = get_application(facts.case)
+    return application is not None and bool(application.missing) and not application.voided
+
+
+def certificate_in_force(facts: GuardInput) -> bool:
+    """The window has issued a certificate, and has not voided it."""
+    application = get_application(facts.case)
+    return application is not None and facts.case.closure is Closure.SELF and not application.voided
+
+
+def open_dispute(facts: GuardInput) -> bool:
+    """The case is a dispute, and is not confidential."""
+    return facts.case.procedure is Procedure.DISPUTE and not facts.case.confidential
+
+
+def peaceful_meeting(facts: GuardInput) -> bool:
+    """The meeting reveals no violence."""
+    return not facts.get_request(Meeting).reveals_violence
+
+
+def peaceful_meeting_of_open_dispute(facts: GuardInput) -> bool:
+    """The case is a dispute that is not confidential, and the meeting reveals no violence."""
+    return open_dispute(facts) and peaceful_meeting(facts)
+
+
+def violent_meeting_of_open_dispute(facts: GuardInput) -> bool:
+    """The case is a dispute that is not confidential, and the meeting reveals violence."""
+    return open_dispute(facts) and not peaceful_meeting(facts)
+
+
+def all_consent(facts: GuardInput) -> bool:
+    """The parties are known, and all accept the mediation."""
+    return _has_consent(facts.case)
+
+
+def consent_given(facts: GuardInput) -> None:
+    """All parties accept the mediation (人民调解法 17). Raises: Invalid."""
+    check_consent(facts.case, field="text")
+
+
+def check_consent(case: Case, *, field: str) -> None:
+    """Check that the parties are known, and that all accept the mediation. Raises: Invalid."""
+    if not _has_consent(case):
+        raise Invalid(
+            "mediation needs the consent of every party; record the parties and their consent first",
+            field=field,
+        )
+
+
+def _has_consent(case: Case) -> bool:
+    consents = get_mediation(case).consents
+    return bool(consents) and all(each.agrees for each in consents)
+
+
+def petition(facts: GuardInput) -> bool:
+    """The case is a petition."""
+    return facts.case.procedure is Procedure.PETITION
+
+
+def unaccepted_petition(facts: GuardInput) -> bool:
+    """The case is a petition that its lead has neither accepted nor returned."""
+    return petition(facts) and not facts.case.returned and not get_petition(facts.case).accepted_on
+
+
+def first_petition(facts: GuardInput) -> bool:
+    """The case is a petition, and not the review of one."""
+    return petition(facts) and get_petition(facts.case).review_of is None
+
+
+def reviewable_petition(facts: GuardInput) -> bool:
+    """The case is a petition that is not final, and has no review yet."""
+    record = get_petition(facts.case)
+    return petition(facts) and record.stage is not PetitionStage.FINAL and record.review_id is None
+
+
+def order_needs_conclusion(facts: GuardInput) -> bool:
+    """The procedure ends with a conclusion, and the case has an order."""
+    return bool(facts.case.restriction.rules.findings) and facts.case.order_id is not None
+
+
+def conclusion_missing(facts: GuardInput) -> bool:
+    """The procedure ends with a conclusion, and the case has none yet."""
+    return bool(facts.case.restriction.rules.findings) and facts.case.conclusion is None
+
+
+def conclusion_recorded(facts: GuardInput) -> bool:
+    """The case has a conclusion, which the step corrects."""
+    return bool(facts.case.restriction.rules.findings) and facts.case.conclusion is not None

@@ -1,0 +1,59 @@
+"""The record of a case's application, mediation or petition, and how the loop's steps affect it. Pure."""
+
+from msgspec.structs import replace
+
+from contracts.intake.views.applications import Application
+from contracts.intake.views.mediation import Mediation
+from contracts.intake.views.petitions import Petition
+from contracts.intake.views.proceedings import CaseProceeding
+from contracts.procedures import AGREEMENTS, Procedure
+from services.intake.case.case import Case
+from services.intake.case.states import State
+
+
+def get_record(case: Case) -> CaseProceeding:
+    """Return a case's record, or an empty one."""
+    return case.proceeding or CaseProceeding()
+
+
+def get_application(case: Case) -> Application | None:
+    """Return a case's application, unless its category has made it another kind of matter."""
+    return get_record(case).application if case.procedure is Procedure.APPLICATION else None
+
+
+def get_mediation(case: Case) -> Mediation:
+    """Return a case's mediation, or an empty one."""
+    return get_record(case).mediation or Mediation()
+
+
+def get_petition(case: Case) -> Petition:
+    """Return a case's petition, or an empty one."""
+    return get_record(case).petition or Petition()
+
+
+def clear_outdated(before: Case, after: Case) -> Case:
+    """Clear the conclusion of a former cycle, lead or procedure, and the waiting day of a former state.
+
+    A step that writes the record itself is left alone.
+    """
+    record = after.proceeding
+    if record is None or record is not before.proceeding:
+        return after
+    has_changed_hands = after.returned or (before.procedure, before.lead) != (after.procedure, after.lead)
+    if has_changed_hands or after.cycle != before.cycle:
+        return replace(after, proceeding=replace(record, waits_until=None, conclusion=None))
+    if before.waits_until is not None and after.state is not before.state:
+        return replace(after, proceeding=replace(record, waits_until=None))
+    return after
+
+
+def judge_agreement(before: Case, after: Case) -> Case:
+    """Record a mediated agreement as kept or broken by its check, or as undecided if the case is reopened."""
+    agreement, is_redone = before.conclusion, after.cycle != before.cycle
+    is_check = before.state is State.ANSWERED
+    if agreement is None or agreement.finding not in AGREEMENTS or not (is_check or is_redone):
+        return after
+    kept = not is_redone if is_check else None
+    mediation = replace(get_mediation(after), kept=kept)
+    broken = agreement if kept is False else None
+    return replace(after, proceeding=replace(get_record(after), mediation=mediation, broken_agreement=broken))

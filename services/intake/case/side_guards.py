@@ -1,0 +1,104 @@
+"""Conditions of the steps beside the loop: privacy, publicity, urging and rulings. Pure."""
+
+from chassis.refusal import Forbidden, Invalid
+from contracts.intake.views.cases import KeptFor
+from contracts.procedures import CaseAudience
+from contracts.vocabulary import MediaKind, Role
+from services.intake.case.errors import NoLiveDanger, NotOverdue, NotPublic, NotWithDepartment, UrgedToday
+from services.intake.case.guard_input import GuardInput
+from services.intake.case.states import UNRESOLVED, By
+
+
+def not_confidential(facts: GuardInput) -> bool:
+    """The case is not confidential."""
+    return not facts.case.confidential
+
+
+def confidential(facts: GuardInput) -> None:
+    """The case is confidential. Raises: Invalid."""
+    if not facts.case.confidential:
+        raise Invalid("this case is not confidential")
+
+
+def mark_may_be_lifted(facts: GuardInput) -> None:
+    """The case is no complaint, and only the reporter lifts the reporter's mark. Raises: Forbidden."""
+    if facts.case.is_complaint:
+        raise Forbidden("a report of wrongdoing is always confidential")
+    if facts.case.confidential_by is By.REPORTER and facts.by is not By.REPORTER:
+        raise Forbidden("the reporter has asked for confidentiality; only the reporter can lift it")
+
+
+def withheld_from_readers(facts: GuardInput) -> None:
+    """The case is confidential, or a danger that the community may not read. Raises: Invalid."""
+    if not (facts.case.is_personal_danger or (facts.case.danger and facts.case.audience)):
+        confidential(facts)
+
+
+def releasable(facts: GuardInput) -> bool:
+    """The case is not confidential, and holds later text or has an audience that a dispatcher may widen.
+
+    An unread report is released by its classification instead.
+    """
+    case = facts.case
+    if case.confidential:
+        return False
+    if case.kept_for is KeptFor.LATER_WORDS:
+        return True
+    is_from_hidden = case.privacy.inherited.audience is CaseAudience.HIDDEN
+    return case.audience is not None and not (case.privacy.unread or is_from_hidden)
+
+
+def has_accused(facts: GuardInput) -> bool:
+    """The case is a complaint, or has inherited an exclusion that may have to be corrected."""
+    inherited = facts.case.privacy.inherited
+    return facts.case.is_complaint or bool(inherited.accused_role or inherited.accused_department)
+
+
+def time_claimed(facts: GuardInput) -> bool:
+    """The result arrived long after its department says that the work was done."""
+    return facts.case.time_claim is not None
+
+
+def listed_publicly(facts: GuardInput) -> None:
+    """Anybody may know of the case. Raises: NotPublic."""
+    if not facts.related.is_public:
+        raise NotPublic
+
+
+def has_photo(facts: GuardInput) -> bool:
+    """The case has a photo."""
+    return any(each.kind is MediaKind.PHOTO for each in facts.case.documents)
+
+
+def photo_released(facts: GuardInput) -> bool:
+    """A photo of the case is public."""
+    return facts.case.released_photo is not None
+
+
+def not_yet_answered(facts: GuardInput) -> None:
+    """The case is open, and no department has answered it. Raises: NoLiveDanger."""
+    if facts.case.state not in UNRESOLVED:
+        raise NoLiveDanger
+
+
+def somebody_to_urge(facts: GuardInput) -> None:
+    """The case is overdue; a dispatcher urges any department at work.
+
+    Raises: NotOverdue, NotWithDepartment.
+    """
+    if facts.by is By.DISPATCHER and not facts.related.is_with_department:
+        raise NotWithDepartment
+    if facts.by is not By.DISPATCHER and not facts.related.is_overdue:
+        raise NotOverdue
+
+
+def not_urged_today(facts: GuardInput) -> None:
+    """The caller has not urged the case today. Raises: UrgedToday."""
+    if facts.actor.account in facts.case.list_urgers_on_day(facts.actor.now):
+        raise UrgedToday
+
+
+def has_urging_screen(facts: GuardInput) -> bool:
+    """The caller urges as staff, as a resident or as a grid worker."""
+    is_follower = facts.by in {By.REPORTER, By.RESIDENT}
+    return not (is_follower and facts.actor.roles.isdisjoint({Role.RESIDENT, Role.GRID_WORKER}))

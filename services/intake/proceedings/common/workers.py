@@ -1,0 +1,15 @@
+"""Records who has worked on an application, a mediation or a petition. Pure."""
+
+from msgspec.structs import replace
+
+from chassis.principal import Principal
+from contracts.procedures import STAFF
+from services.intake.case.case import Case
+
+
+def with_worker(case: Case, principal: Principal) -> Case:
+    """Return a case in which the caller has had a hand, and so may not approve the result."""
+    workers = {*case.interests.workers, *filter(None, [principal.account])}
+    roles = {*case.interests.worker_roles, *(each for each in STAFF if principal.has(each))}
+    interests = replace(case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles)))
+    return replace(case, interests=interests)
