@@ -24,11 +24,10 @@ from services.registry.messaging.delivery.message import (
 )
 from services.registry.messaging.delivery.settings import delivery_settings
 from services.registry.messaging.delivery.sms_variables import changes_to
-from services.registry.messaging.delivery.tencent_cloud import TencentCloud
 from services.registry.messaging.delivery.warning_layout import is_whole
 from services.registry.messaging.delivery.wechat import Wechat
 from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
-from services.registry.messaging.sender import clients
+from services.registry.messaging.sender import clients, find_sms_client
 
 
 def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
@@ -71,9 +70,8 @@ def _shown(query: PreviewAnnouncement, channel: Channel) -> list[str] | None:
     # Any name keeps the text out of a field for the sender.
     config = ChannelConfig((channel,), delivery_settings().approved, {}, district="-")
     match sample_announcement(query.text, channel, "", config, danger=query.danger):
-        case TextMessage() as message:
-            client = clients()[TextMessage]
-            return client.preview(message) if isinstance(client, TencentCloud) else [*message.values.values()]
+        case TextMessage() as message if sms := find_sms_client():
+            return sms.preview(message)
         case TemplateMessage() as message if isinstance(client := clients()[TemplateMessage], Wechat):
             return client.preview(message)
     return None

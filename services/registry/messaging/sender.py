@@ -8,10 +8,11 @@ the same channel, unless it is urgent and the vendor drops duplicates.
 import math
 import time
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from datetime import date
 from functools import lru_cache, partial
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 from uuid import UUID
 
 import structlog
@@ -41,7 +42,12 @@ from services.registry.messaging.delivery.message import (
     urgent_outcome,
 )
 from services.registry.messaging.delivery.repository import ClaimedDelivery, Failures, Result
-from services.registry.messaging.delivery.settings import DeliverySettings, configured, delivery_settings
+from services.registry.messaging.delivery.settings import (
+    DeliverySettings,
+    SmsSettings,
+    configured,
+    delivery_settings,
+)
 from services.registry.messaging.delivery.webhook import Webhook
 from services.registry.messaging.delivery.wechat import Wechat
 from services.registry.messaging.delivery.wecom import Wecom
@@ -145,7 +151,7 @@ def _send_all(due: list[ClaimedDelivery], threads: ThreadPoolExecutor) -> list[O
         if isinstance(each.content, TextMessage) and each.content.mailing and not each.expired:
             mailings[each.content.mailing][each.delivery_id] = each.content
     found: dict[UUID, Outcome | None] = {}
-    if isinstance(client := clients().get(TextMessage), AlibabaCloud):
+    if (client := find_sms_client()) is not None:
         sent = threads.map(client.send_mailing, mailings, [[*each.values()] for each in mailings.values()])
         found = {key: outcome for keys, outcome in zip(mailings.values(), sent, strict=True) for key in keys}
     alone = threads.map(_send_one, [each for each in due if not found.get(each.delivery_id)])
@@ -162,8 +168,8 @@ def _send_one(delivery: ClaimedDelivery) -> Outcome:
 def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
     interrupted = delivery.state is State.SENDING
     known = Outcome(State.UNKNOWN, "interrupted") if interrupted else Outcome(delivery.state, delivery.reason)
-    client = clients().get(type(delivery.content))
-    if not isinstance(client, AlibabaCloud) or not isinstance(delivery.content, TextMessage):
+    client = find_sms_client()
+    if client is None or not isinstance(delivery.content, TextMessage):
         return known
     found = client.inquire(delivery.delivery_id, delivery.content, on=local_day(delivery.attempted_at))
     return known if found is None else found
@@ -206,7 +212,8 @@ def _result_with_retry_delay(channel: Channel, delivery: ClaimedDelivery, outcom
 
 
 def _has_receipts(channel: Channel) -> bool:
-    return channel is Channel.SMS and not isinstance(clients().get(TextMessage), tencent_cloud.TencentCloud)
+    client = find_sms_client()
+    return channel is Channel.SMS and (client is None or client.has_receipts)
 
 
 def _limit_other_channels(database: Database, channel: Channel, results: Iterable[Result]) -> None:
@@ -246,6 +253,26 @@ class Client(Protocol):
         """Return why the channel cannot send, or an empty string."""
 
 
+class SmsClient(Client, Protocol):
+    """The interface of a vendor of text messages."""
+
+    has_receipts: bool
+
+    def send_mailing(self, mailing: UUID, messages: Sequence[TextMessage], /) -> Outcome | None:
+        """Send one text to several phones in one request; return None if each must be sent by itself."""
+
+    def inquire(self, delivery_id: UUID, message: TextMessage, /, *, on: date) -> Outcome | None:
+        """Fetch the receipt of a message that was sent on a day; return None if there is none."""
+
+    def preview(self, message: TextMessage, /) -> list[str]:
+        """Return the values that a message would be sent with."""
+
+
+def find_sms_client() -> SmsClient | None:
+    """Return this process's client for text messages, or None if they are not set up."""
+    return cast("SmsClient | None", clients().get(TextMessage))
+
+
 @lru_cache(maxsize=1)
 def clients() -> Mapping[type[Content], Client]:
     """Return this process's clients by message type, for the configured channels."""
@@ -256,10 +283,7 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     """Return the clients of the channels that are set up."""
     found: dict[type[Content], Client] = {}
     if settings.sms is not None:
-        app = settings.sms.tencent
-        found[TextMessage] = (
-            AlibabaCloud(settings.sms) if app is None else tencent_cloud.TencentCloud(settings.sms, app)
-        )
+        found[TextMessage] = _make_sms_client(settings.sms)
     if settings.email is not None:
         found[Email] = MailServer(settings.email)
     if settings.wechat is not None:
@@ -269,3 +293,9 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     if settings.webhook is not None:
         found[WebhookMessage] = Webhook(settings.webhook)
     return found
+
+
+def _make_sms_client(settings: SmsSettings) -> SmsClient:
+    if settings.tencent is None:
+        return AlibabaCloud(settings)
+    return tencent_cloud.TencentCloud(settings, settings.tencent)

@@ -40,6 +40,8 @@ _RECEIPTS = {1: State.ACCEPTED, 2: State.FAILED, 3: State.DELIVERED}
 class AlibabaCloud:
     """A client that sends text messages and fetches their delivery receipts."""
 
+    has_receipts = True
+
     def __init__(self, settings: SmsSettings) -> None:
         self._settings = settings
 
@@ -69,6 +71,10 @@ class AlibabaCloud:
         """
         outcome = self.send(mailing, replace(messages[0], phone=",".join(each.phone for each in messages)))
         return None if outcome.reason in OF_ONE_PHONE else outcome
+
+    def preview(self, message: TextMessage) -> list[str]:
+        """Return the values that a message would be sent with."""
+        return list(message.values.values())
 
     def problem(self) -> str:
         """Check the templates without sending anything; return an error code, or an empty string.

@@ -7,7 +7,8 @@ Receipts are not fetched: a message stays `accepted`. Sources: cloud.tencent.com
 import hmac
 import json
 import re
-from datetime import UTC, datetime
+from collections.abc import Sequence
+from datetime import UTC, date, datetime
 from hashlib import sha256
 from http import HTTPStatus
 from typing import Any
@@ -53,6 +54,8 @@ OF_ONE_PHONE = (
 class TencentCloud:
     """A client that sends text messages."""
 
+    has_receipts = False
+
     def __init__(self, settings: SmsSettings, app: TencentApp) -> None:
         self._settings, self._app = settings, app
         self._longest = app.variable_length or LONGEST[Channel.SMS]
@@ -71,6 +74,14 @@ class TencentCloud:
         if outcome.reason == _TOO_LONG and self._longest > SHORTEST_VARIABLE:
             return self._send(delivery_id, message, _values(message, content, SHORTEST_VARIABLE))
         return outcome
+
+    def send_mailing(self, _mailing: UUID, _messages: Sequence[TextMessage]) -> Outcome | None:
+        """Return None, because this client sends each message by itself."""
+        return None
+
+    def inquire(self, _delivery_id: UUID, _message: TextMessage, *, on: date) -> Outcome | None:  # noqa: ARG002
+        """Return None, because this client fetches no receipts."""
+        return None
 
     def preview(self, message: TextMessage) -> list[str]:
         """Return the values that a message would be sent with."""
