@@ -127,6 +127,13 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         self._loaded.update(found)
         return list(found.values())
 
+    def lock_selected(self, query: sa.Select[*tuple[Any, ...]]) -> list[V]:
+        """Load values by a query that was started with `select` and locks its rows."""
+        rows = (dict(zip(self._columns, row, strict=True)) for row in self.connection.execute(query))
+        found = self._index_by_key(rows)
+        self._loaded.update(found)
+        return list(found.values())
+
     def load_many(self, keys: list[K]) -> dict[K, V]:
         """Load the values that exist for `keys`."""
         return self.find(self.connection, keys, lock=self._sql.lock)
@@ -166,8 +173,12 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
     def _load_by_key(
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> dict[K, V]:
+        return cls._index_by_key(cls._iter_rows(connection, clause, parameters))
+
+    @classmethod
+    def _index_by_key(cls, rows: Iterable[dict[str, Any]]) -> dict[K, V]:
         found: dict[Any, V] = {}
-        for row in cls._iter_rows(connection, clause, parameters):
+        for row in rows:
             first, *rest = (row[name] for name in cls._sql.key)
             found[(first, *rest) if rest else first] = cls.from_row(row)
         return found

@@ -10,6 +10,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
+from chassis.data.sql import (
+    Query,
+)
 from chassis.data.table_store import TableStore
 from services.registry.accounts.account import Account
 from services.registry.definitions import DefinitionStore
@@ -53,13 +56,15 @@ failed_sign_ins = sa.Table(
     sa.Index("failed_sign_in_of_login", "login_hash", "at"),
 )
 
-_WHO = (
-    "SELECT coalesce(login, '') AS login, coalesce(password_hash, '') AS password_hash, "
-    "account_id, display_name, roles, community, grid, department, appointments, closed_at FROM account "
-)
-_BY_LOGIN = sa.text(_WHO + "JOIN credential USING (account_id) WHERE login = :login")
 # Users who sign in with a code have no credential.
-_BY_ID = sa.text(_WHO + "LEFT JOIN credential USING (account_id) WHERE account_id = :account_id")
+_LOGIN_ACCOUNTS = sa.select(
+    sa.func.coalesce(credentials.c.login, "").label("login"),
+    sa.func.coalesce(credentials.c.password_hash, "").label("password_hash"),
+    *accounts.c["account_id", "display_name", "roles", "community", "grid", "department"],
+    *accounts.c["appointments", "closed_at"],
+).outerjoin_from(accounts, credentials, credentials.c.account_id == accounts.c.account_id)
+_BY_LOGIN = _LOGIN_ACCOUNTS.where(credentials.c.login == sa.bindparam("login"))
+_BY_ID = _LOGIN_ACCOUNTS.where(accounts.c.account_id == sa.bindparam("account_id"))
 _LOCK = sa.text("SELECT pg_advisory_xact_lock(:key)")
 _FAILURES = sa.text(
     "SELECT count(*), coalesce(extract(epoch FROM min(at) + :window - clock_timestamp()), 0) "
@@ -114,9 +119,7 @@ def find_by_id(connection: Connection, account_id: UUID) -> LoginAccount | None:
     return _find_login_account(connection, _BY_ID, account_id=account_id)
 
 
-def _find_login_account(
-    connection: Connection, statement: sa.TextClause, **given: object
-) -> LoginAccount | None:
+def _find_login_account(connection: Connection, statement: Query, **given: object) -> LoginAccount | None:
     row = connection.execute(statement, given).mappings().one_or_none()
     return (
         None

@@ -6,45 +6,49 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONPATH
 
+from chassis.data.sql import (
+    Condition,
+    equals_any,
+)
 from contracts.registry.views.accounts import AccountState
 from services.registry.accounts.account import Account
+from services.registry.accounts.identity_repository import identities
+from services.registry.accounts.invitation_repository import invitations
+from services.registry.accounts.repository import accounts, credentials
+from services.registry.accounts.second_factor_repository import second_factors
 from services.registry.messaging.delivery.message import State
+from services.registry.messaging.delivery.repository import deliveries
 
-_LOGINS = "(SELECT login, account_id, unused FROM credential WHERE of_member IS NULL)"
-_STAFF = f"""
-SELECT c.login, a.account_id, a.display_name, a.roles, a.community, a.grid, a.department, a.appointments,
-       a.closed_at, i.account_id IS NOT NULL AND p.account_id IS NULL AS invited,
-       c.unused IS NOT TRUE AS signed_in, f.sealed IS NOT NULL AS second_factor, d.state AS mail
-FROM {_LOGINS} c JOIN account a USING (account_id) LEFT JOIN invitation i USING (account_id)
-LEFT JOIN identity p USING (account_id) LEFT JOIN second_factor f USING (account_id)
-LEFT JOIN delivery d USING (delivery_id)
-"""  # noqa: S608 - our own words
-_ONE = sa.text(f"{_STAFF} WHERE a.account_id = :account_id")
-_ALL = sa.text(f"{_STAFF} ORDER BY c.login")
-# An appointment is found by its place and its role even before it begins.
-_PAGE = sa.text(
-    f"{_STAFF} WHERE c.login > :after AND (:closed OR a.closed_at IS NULL) "
-    "AND (CAST(:role AS text) IS NULL OR a.roles ? :role OR jsonb_path_exists(a.appointments, "
-    "'$[*].roles[*] ? (@ == $wanted)', jsonb_build_object('wanted', CAST(:role AS text)))) "
-    "AND (CAST(:place AS text) IS NULL OR :place IN (a.community, a.grid, a.department) OR "
-    "jsonb_path_exists(a.appointments, '$[*] ? (@.community == $wanted || @.grid == $wanted || "
-    "@.department == $wanted)', jsonb_build_object('wanted', CAST(:place AS text)))) "
-    "ORDER BY c.login LIMIT :limit"
+_account, _login = accounts.c, credentials.c.login
+_STAFF = accounts.join(
+    credentials, (credentials.c.account_id == _account.account_id) & credentials.c.of_member.is_(None)
 )
-_AT_WORK = sa.text(
-    f"SELECT account_id FROM account JOIN {_LOGINS} c USING (account_id) LEFT JOIN invitation i "  # noqa: S608
-    "USING (account_id) LEFT JOIN identity p USING (account_id) WHERE closed_at IS NULL "
-    "AND (i.account_id IS NULL OR p.account_id IS NOT NULL) ORDER BY account_id"
+_STAFF_AND_INVITATIONS = _STAFF.outerjoin(
+    invitations, invitations.c.account_id == _account.account_id
+).outerjoin(identities, identities.c.account_id == _account.account_id)
+_IS_INVITED = invitations.c.account_id.is_not(None) & identities.c.account_id.is_(None)
+_COLUMNS = _account[
+    "account_id", "display_name", "roles", "community", "grid", "department", "appointments", "closed_at"
+]
+_ACCOUNTS = sa.select(*_COLUMNS, _account.further_grids).select_from(_STAFF)
+_MEMBERS = (
+    sa.select(
+        _login,
+        *_COLUMNS,
+        _IS_INVITED.label("invited"),
+        credentials.c.unused.is_not(sa.true()).label("signed_in"),
+        second_factors.c.sealed.is_not(None).label("second_factor"),
+        deliveries.c.state.label("mail"),
+    )
+    .select_from(_STAFF_AND_INVITATIONS)
+    .outerjoin(second_factors, second_factors.c.account_id == _account.account_id)
+    .outerjoin(deliveries, deliveries.c.delivery_id == invitations.c.delivery_id)
+    .order_by(_login)
 )
-
-
-_ACCOUNTS = (
-    "SELECT a.account_id, display_name, roles, community, grid, department, further_grids, "  # noqa: S608
-    f"appointments, closed_at FROM account a JOIN {_LOGINS} c USING (account_id)"
-)
-_OPEN = sa.text(f"{_ACCOUNTS} WHERE closed_at IS NULL")
-_OF_IDS = sa.text(f"{_ACCOUNTS} WHERE a.account_id = ANY(:ids)")
+_APPOINTED_TO_ROLE = "$[*].roles[*] ? (@ == $wanted)"
+_APPOINTED_TO_PLACE = "$[*] ? (@.community == $wanted || @.grid == $wanted || @.department == $wanted)"
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
@@ -70,40 +74,59 @@ class Member(msgspec.Struct, frozen=True, kw_only=True):
 
 def member(connection: Connection, account_id: UUID) -> Member | None:
     """Return a staff account by id, or None."""
-    row = connection.execute(_ONE, {"account_id": account_id}).mappings().one_or_none()
+    row = connection.execute(_MEMBERS.where(_account.account_id == account_id)).mappings().one_or_none()
     return None if row is None else _member_from_row(row)
 
 
 def members(connection: Connection) -> Sequence[Member]:
     """Return all staff accounts, including closed ones, ordered by login."""
-    return [_member_from_row(row) for row in connection.execute(_ALL).mappings()]
+    return [_member_from_row(row) for row in connection.execute(_MEMBERS).mappings()]
 
 
 def page(
     connection: Connection, *, after: str, role: str | None, place: str | None, closed: bool, limit: int
 ) -> Sequence[Member]:
     """Return a page of staff accounts, ordered by login and starting after `after`."""
-    given = {"after": after, "role": role, "place": place, "closed": closed, "limit": limit}
-    return [_member_from_row(row) for row in connection.execute(_PAGE, given).mappings()]
+    query = _MEMBERS.where(_login > after).limit(limit)
+    if not closed:
+        query = query.where(_account.closed_at.is_(None))
+    if role is not None:
+        has_role = _account.roles.has_key(sa.literal(role, sa.Text))
+        query = query.where(has_role | _has_appointment(_APPOINTED_TO_ROLE, role))
+    if place is not None:
+        works_there = sa.literal(place).in_([_account.community, _account.grid, _account.department])
+        query = query.where(works_there | _has_appointment(_APPOINTED_TO_PLACE, place))
+    return [_member_from_row(row) for row in connection.execute(query).mappings()]
+
+
+def _has_appointment(path: str, wanted: str) -> Condition:
+    """Build the condition that one of an account's appointments, even a future one, matches a JSON path."""
+    variables = sa.func.jsonb_build_object("wanted", sa.literal(wanted, sa.Text))
+    return sa.func.jsonb_path_exists(
+        _account.appointments, sa.cast(path, JSONPATH), variables, type_=sa.Boolean
+    )
 
 
 def active_account_ids(connection: Connection) -> Sequence[UUID]:
     """Return the ids of the accounts that can sign in."""
-    return list(connection.execute(_AT_WORK).scalars())
+    query = sa.select(_account.account_id).select_from(_STAFF_AND_INVITATIONS)
+    query = query.where(_account.closed_at.is_(None), ~_IS_INVITED).order_by(_account.account_id)
+    return list(connection.scalars(query))
 
 
 def open_accounts(connection: Connection) -> Sequence[Account]:
     """Return all staff accounts that are not closed; a district has a few hundred."""
-    return [msgspec.convert(dict(row), Account) for row in connection.execute(_OPEN).mappings()]
+    found = connection.execute(_ACCOUNTS.where(_account.closed_at.is_(None))).mappings()
+    return [msgspec.convert(row, Account) for row in found]
 
 
 def accounts_of(connection: Connection, account_ids: Collection[UUID]) -> Sequence[Account]:
     """Return the staff accounts with these ids, including closed ones."""
-    found = connection.execute(_OF_IDS, {"ids": list(account_ids)}).mappings()
-    return [msgspec.convert(dict(row), Account) for row in found]
+    found = connection.execute(_ACCOUNTS.where(equals_any(_account.account_id, account_ids))).mappings()
+    return [msgspec.convert(row, Account) for row in found]
 
 
 def _member_from_row(row: sa.RowMapping) -> Member:
     fields = {name: row[name] for name in ("login", "invited", "signed_in", "second_factor")}
     mail = None if row["mail"] is None else State(row["mail"])
-    return Member(account=msgspec.convert(dict(row), Account), mail=mail, **fields)
+    return Member(account=msgspec.convert(row, Account), mail=mail, **fields)

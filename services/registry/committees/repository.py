@@ -44,11 +44,12 @@ handover_entries = sa.Table(
 # A row lock would not cover a community's first record.
 _LOCK = "SELECT pg_advisory_xact_lock(hashtext('committees'))"
 _FORGET_LOGIN = (
-    "UPDATE credential SET login = 'deleted-' || account_id WHERE account_id = %(id)s",
-    "DELETE FROM invitation WHERE account_id = %(id)s",
-    "DELETE FROM contact WHERE account_id = %(id)s",
-    "DELETE FROM identity WHERE account_id = %(id)s",
+    "UPDATE credential SET login = 'deleted-' || account_id WHERE account_id = :id",
+    "DELETE FROM invitation WHERE account_id = :id",
+    "DELETE FROM contact WHERE account_id = :id",
+    "DELETE FROM identity WHERE account_id = :id",
 )
+_REVISION = sa.text("SELECT coalesce(sum(revision), 0) FROM committee")
 _NAMING = "WHERE strpos(concat(terms, supervisors), %(id)s) > 0 ORDER BY community"
 
 
@@ -121,10 +122,10 @@ def entries_of(connection: Connection, election_ids: Collection[UUID]) -> list[H
 
 def revision(connection: Connection) -> int:
     """Return a counter that increases whenever the rights of a committee's members change."""
-    return int(direct.rows(connection, "SELECT coalesce(sum(revision), 0) FROM committee", {})[0][0])
+    return int(connection.scalar(_REVISION))
 
 
 def forget_login(connection: Connection, account_id: UUID) -> None:
     """Replace an account's login, which spells its owner's name, and delete its invitation and contacts."""
     for statement in _FORGET_LOGIN:
-        direct.execute(connection, statement, {"id": account_id})
+        connection.execute(sa.text(statement), {"id": account_id})

@@ -7,7 +7,6 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.data import direct
 from chassis.data.table_store import TableStore
 from services.registry.accounts import staff_reads
 from services.registry.care.community.repository import Listings
@@ -41,14 +40,15 @@ reorganisations = sa.Table(
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 
-_IS_DUE = """
+_IS_DUE = sa.text("""
 SELECT EXISTS (SELECT FROM reorganisation
                WHERE state = 'elected' AND effective_on <= (cell_now() AT TIME ZONE 'Asia/Shanghai')::date)
-"""
-_HOUSEHOLDS = """
+""")
+_COUNT_IN_FORCE = sa.text("SELECT count(in_force_on) FROM reorganisation")
+_HOUSEHOLDS = sa.text("""
 SELECT doorway.parent, count(*) FROM place home JOIN place doorway ON doorway.code = home.parent
 WHERE home.tier = 'household' AND home.valid_to IS NULL GROUP BY 1
-"""
+""")
 
 
 class Reorganisations(TableStore[UUID, Reorganisation], table=reorganisations, upsert=True):
@@ -68,12 +68,12 @@ def load_all(connection: Connection) -> list[Reorganisation]:
 
 def is_due(connection: Connection) -> bool:
     """Return whether a reorganisation has reached its effective date."""
-    return bool(direct.rows(connection, _IS_DUE, {})[0][0])
+    return bool(connection.scalar(_IS_DUE))
 
 
 def count_in_force(connection: Connection) -> int:
     """Return how many reorganisations have come into force."""
-    return int(direct.rows(connection, "SELECT count(in_force_on) FROM reorganisation", {})[0][0])
+    return int(connection.scalar(_COUNT_IN_FORCE))
 
 
 def district(connection: Connection) -> District:
@@ -83,7 +83,7 @@ def district(connection: Connection) -> District:
     planned = (each.definition for each in Versions.read(connection, "WHERE number IS NULL", {}))
     return District(
         places={each.value.code: each.value for each in places},
-        households=dict(direct.rows(connection, _HOUSEHOLDS, {})),
+        households={row[0]: row[1] for row in connection.execute(_HOUSEHOLDS)},
         staff={each.account_id: each for each in staff_reads.open_accounts(connection)},
         listings={each.listing_id: each for each in listed},
         departments=frozenset(each.code for each in all_departments(connection)),

@@ -3,101 +3,167 @@
 import json
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.data import direct
-from contracts.registry.events import Tier
-from services.registry.places.organisation.community import bodies_of
-from services.registry.reorganisation.tree import TreeChange
-
-
-def _heir(column: str) -> str:
-    """Return the SQL for the heir of the place in a column, or for the place itself if it does not end."""
-    return f"coalesce(%(heirs)s::jsonb ->> {column}, {column})"
-
-
-def _home(person: str) -> str:
-    """Return the SQL for the community in which a person lives now."""
-    return (
-        "(SELECT place_above(household, 'community') FROM residence "  # noqa: S608 - our own words
-        f"WHERE residence.person_id = {person} AND valid_to IS NULL)"
-    )
-
-
-_OURS = "community = ANY(%(units)s)"
-_GRID = f"coalesce(place_above(household, 'grid'), {_heir('grid')})"
-_STATEMENTS = (
-    # What is owed to a household goes with it; the rest with the grid, or to the heir.
-    f"""UPDATE commitment SET grid = {_GRID},
-        community = coalesce(place_above({_GRID}, 'community'), {_heir("community")})
-        WHERE {_OURS} AND (ended_at IS NULL OR kind = 'pledge')""",  # noqa: S608
-    f"UPDATE diary_entry SET grid = {_GRID} WHERE grid = ANY(%(giving)s) AND grid <> {_GRID}",  # noqa: S608
-    f"""UPDATE resident_group SET community = coalesce((
-            SELECT mode() WITHIN GROUP (ORDER BY place_above(household, 'community'))
-            FROM grouped_household WHERE group_code = code
-        ), {_heir("community")}) WHERE {_OURS}""",  # noqa: S608
-    f"UPDATE team SET community = {_heir('community')} WHERE {_OURS}",  # noqa: S608
-    f"UPDATE roll_ruling SET community = {_heir('community')} WHERE {_OURS}",  # noqa: S608
-    f"UPDATE agreement SET community = {_heir('community')} WHERE {_OURS}",  # noqa: S608
-    f"""UPDATE data_request SET community = coalesce({_home("data_request.person_id")}, {_heir("community")})
-        WHERE {_OURS} AND state IN ('open', 'checked')""",  # noqa: S608
-    f"""UPDATE party_offer SET community = coalesce({_home("party_offer.person_id")}, {_heir("community")})
-        WHERE {_OURS} AND ended_at IS NULL""",  # noqa: S608
-    """INSERT INTO text_allowance (community, monthly_texts, month, used)
-       SELECT new.key, monthly_texts, month, 0 FROM jsonb_each_text(%(unit_predecessors)s::jsonb) AS new
-       JOIN text_allowance ON community = new.value ON CONFLICT DO NOTHING""",
-    # A grid that is divided keeps its branch until the Party committee decides otherwise.
-    """INSERT INTO party_link (place, unit_id, since)
-       SELECT new.key, unit_id, %(on)s FROM jsonb_each_text(%(predecessors)s::jsonb) AS new
-       JOIN party_link ON place = new.value AND until IS NULL ON CONFLICT DO NOTHING""",
-    "UPDATE party_link SET until = %(on)s WHERE until IS NULL AND %(heirs)s::jsonb ? place",
-    "DELETE FROM party_secretary WHERE %(heirs)s::jsonb ? organisation",
-    """UPDATE community_body SET valid_to = greatest(%(on)s, valid_from + 1)
-       WHERE %(heirs)s::jsonb ? community AND valid_to IS NULL""",
+from chassis.data.sql import (
+    Expression,
+    equals_any,
+    inline,
+    is_one_of,
 )
-_STAFF = "SELECT FROM account JOIN credential USING (account_id) ORDER BY account_id FOR UPDATE OF account"
-_BODY = """
-UPDATE community_body SET name_zh = %(name_zh)s, name_en = %(name_en)s, valid_to = NULL WHERE code = %(code)s
-"""
-_RESIDENTS = f"""
-SELECT account_id, moved FROM (
-    SELECT account_id, community, coalesce({_home("account_id")}, {_heir("community")}) AS moved
-    FROM account WHERE {_OURS} AND roles = '["resident"]' AND appointments = '[]'
-) AS residents WHERE moved <> community
-"""  # noqa: S608
+from contracts.registry.events import Tier
+from services.registry.accounts.repository import accounts
+from services.registry.care.agreements.repository import agreements
+from services.registry.care.party.repository import party_offers
+from services.registry.care.rounds.repository import commitments, entries
+from services.registry.care.volunteers.repository import teams
+from services.registry.places.organisation.community import bodies_of
+from services.registry.places.organisation.models import grouped_households, groups
+from services.registry.reorganisation.tree import TreeChange
+from services.registry.residents.electors.repository import rulings
+from services.registry.residents.people.models import residences
+from services.registry.sql import place_above
+
+# The model of this table is in `privacy`, which this package may not import.
+_data_requests = sa.table(
+    "data_request", sa.column("community", sa.Text), sa.column("person_id"), sa.column("state")
+)
+_COPY_ALLOWANCES = sa.text("""
+INSERT INTO text_allowance (community, monthly_texts, month, used)
+SELECT new.key, monthly_texts, month, 0 FROM jsonb_each_text(CAST(:unit_predecessors AS jsonb)) AS new
+JOIN text_allowance ON community = new.value ON CONFLICT DO NOTHING
+""")
+# A grid that is divided keeps its branch until the Party committee decides otherwise.
+_COPY_PARTY_LINKS = sa.text("""
+INSERT INTO party_link (place, unit_id, since)
+SELECT new.key, unit_id, :on FROM jsonb_each_text(CAST(:predecessors AS jsonb)) AS new
+JOIN party_link ON place = new.value AND until IS NULL ON CONFLICT DO NOTHING
+""")
+_END_PARTY_LINKS = sa.text("UPDATE party_link SET until = :on WHERE until IS NULL AND place = ANY(:ended)")
+_DELETE_SECRETARIES = sa.text("DELETE FROM party_secretary WHERE organisation = ANY(:ended)")
+_END_BODIES = sa.text("""
+UPDATE community_body SET valid_to = greatest(:on, valid_from + 1)
+WHERE community = ANY(:ended) AND valid_to IS NULL
+""")
+_RENAME_BODY = sa.text(
+    "UPDATE community_body SET name_zh = :name_zh, name_en = :name_en, valid_to = NULL WHERE code = :code"
+)
+_LOCK_STAFF = sa.text(
+    "SELECT 1 FROM account JOIN credential USING (account_id) ORDER BY account_id FOR UPDATE OF account"
+)
+_LOCK_LISTINGS = sa.text("LOCK listing IN EXCLUSIVE MODE")
 
 
 def lock_staff_and_listings(connection: Connection) -> None:
     """Lock the staff accounts and the directory until the transaction ends."""
-    direct.execute(connection, _STAFF, {})
-    direct.execute(connection, "LOCK listing IN EXCLUSIVE MODE", {})
+    connection.execute(_LOCK_STAFF)
+    connection.execute(_LOCK_LISTINGS)
 
 
 def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
     """Move open records to the communities and grids that are now responsible."""
-    given = _sql_parameters(tree)
-    for statement in _STATEMENTS:
-        direct.execute(connection, statement, given)
+    for transfer in (*_build_grid_transfers(tree), *_build_community_transfers(tree)):
+        connection.execute(transfer)
+    params = {
+        "on": tree.on,
+        "ended": list(tree.heirs),
+        "predecessors": _encode_predecessors(tree, Tier.GRID),
+        "unit_predecessors": _encode_predecessors(tree, Tier.COMMUNITY),
+    }
+    for statement in (
+        _COPY_ALLOWANCES,
+        _COPY_PARTY_LINKS,
+        _END_PARTY_LINKS,
+        _DELETE_SECRETARIES,
+        _END_BODIES,
+    ):
+        connection.execute(statement, params)
     for body in bodies_of(each for code, each in tree.changed.items() if code in tree.after):
-        direct.execute(
-            connection, _BODY, {"code": body.code, "name_zh": body.name_zh, "name_en": body.name_en}
+        connection.execute(
+            _RENAME_BODY, {"code": body.code, "name_zh": body.name_zh, "name_en": body.name_en}
         )
 
 
 def residents_moved(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
     """Return the new community by account id, for the residents whose community has changed."""
-    return dict(direct.rows(connection, _RESIDENTS, _sql_parameters(tree)))
+    account = accounts.c
+    moved = sa.func.coalesce(
+        _select_home_community(account.account_id), _follow_heir(account.community, tree)
+    )
+    query = sa.select(account.account_id, moved).where(
+        equals_any(account.community, tree.units()),
+        account.roles == ["resident"],
+        account.appointments == inline("[]"),
+        moved != account.community,
+    )
+    return {row[0]: row[1] for row in connection.execute(query)}
 
 
-def _sql_parameters(tree: TreeChange) -> dict[str, object]:
+def _build_grid_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
+    """Build the updates of commitments and diary entries, which follow their household or else their grid."""
+
+    def find_new_grid(table: sa.Table) -> sa.ColumnElement[str]:
+        return sa.func.coalesce(place_above(table.c.household, "grid"), _follow_heir(table.c.grid, tree))
+
     buildings = (tree.before[code] for code, each in tree.changed.items() if each.tier is Tier.BUILDING)
-    new_grids = (each.code for each in tree.founded() if each.tier is Tier.GRID)
-    new_units = (each.code for each in tree.founded() if each.tier is Tier.COMMUNITY)
-    return {
-        "on": tree.on,
-        "units": tree.units(),
-        "heirs": json.dumps(tree.heirs),
-        "giving": [*tree.heirs, *(each.parent for each in buildings)],
-        "predecessors": json.dumps({code: tree.predecessor(code) for code in new_grids}),
-        "unit_predecessors": json.dumps({code: tree.predecessor(code) for code in new_units}),
-    }
+    giving_grids = [*tree.heirs, *(each.parent for each in buildings)]
+    commitment, grid = commitments.c, find_new_grid(commitments)
+    community = sa.func.coalesce(place_above(grid, "community"), _follow_heir(commitment.community, tree))
+    is_open = commitment.ended_at.is_(None) | (commitment.kind == "pledge")
+    return (
+        sa.update(commitments)
+        .where(equals_any(commitment.community, tree.units()), is_open)
+        .values(grid=grid, community=community),
+        sa.update(entries)
+        .where(equals_any(entries.c.grid, giving_grids), entries.c.grid != find_new_grid(entries))
+        .values(grid=find_new_grid(entries)),
+    )
+
+
+def _build_community_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
+    """Build the updates of a community's records, which follow their people or else go to its heir."""
+
+    def transfer(table: sa.TableClause, *preferred: Expression) -> sa.Update:
+        community = sa.func.coalesce(*preferred, _follow_heir(table.c.community, tree))
+        return sa.update(table).where(equals_any(table.c.community, tree.units())).values(community=community)
+
+    community_of_most_households = (
+        sa.select(sa.func.mode().within_group(place_above(grouped_households.c.household, "community")))
+        .where(grouped_households.c.group_code == groups.c.code)
+        .scalar_subquery()
+    )
+    request, offer = _data_requests.c, party_offers.c
+    return (
+        transfer(groups, community_of_most_households),
+        transfer(teams),
+        transfer(rulings),
+        transfer(agreements),
+        transfer(_data_requests, _select_home_community(request.person_id)).where(
+            is_one_of(request.state, ("open", "checked"))
+        ),
+        transfer(party_offers, _select_home_community(offer.person_id)).where(offer.ended_at.is_(None)),
+    )
+
+
+def _follow_heir(place: Expression, tree: TreeChange) -> sa.ColumnElement[str]:
+    """Build the expression for the heir of a place, or for the place itself if it does not end."""
+    heir = sa.literal(dict(tree.heirs), JSONB).op("->>", return_type=sa.Text)(place)
+    return sa.func.coalesce(heir, place)
+
+
+def _select_home_community(person_id: Expression) -> sa.ColumnElement[str]:
+    """Build a subquery for the community in which a person lives now."""
+    return (
+        sa.select(place_above(residences.c.household, "community"))
+        .where(residences.c.person_id == person_id, residences.c.valid_to.is_(None))
+        .scalar_subquery()
+    )
+
+
+def _encode_predecessors(tree: TreeChange, tier: Tier) -> str:
+    """Return a JSON object with the predecessor of each new place of a tier."""
+    return json.dumps(
+        {each.code: tree.predecessor(each.code) for each in tree.founded() if each.tier is tier}
+    )

@@ -1,6 +1,6 @@
 """Lists the updates to the register for a grid's workers and its service centre."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 from uuid import UUID
 
@@ -9,9 +9,12 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    Condition,
+    equals_any,
+)
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
@@ -28,6 +31,7 @@ from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import carer, require_carer
 from services.registry.care.rounds.queries import LARGEST_PAGE, grids_in_care
+from services.registry.places.organisation.models import places
 from services.registry.residents.people import masking
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
@@ -35,15 +39,7 @@ from services.registry.updates.matching import Matches, find_matches
 from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.update import RegisterUpdate
 
-_IN_GRIDS = "building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
-_PAGE = f"""
-WHERE {_IN_GRIDS} ORDER BY settled_at DESC NULLS FIRST, submitted_at, update_id
-LIMIT %(limit)s OFFSET %(offset)s
-"""
-_COUNT = f"""
-SELECT count(*), count(*) FILTER (WHERE due_at < %(now)s) FROM register_update
-WHERE settled_at IS NULL AND {_IN_GRIDS}
-"""  # noqa: S608 - a constant
+_update = RegisterUpdates.table.c
 _LAST_HOME = sa.text("""
 SELECT household, valid_to IS NOT NULL FROM residence WHERE person_id = :person_id
 ORDER BY valid_to DESC NULLS FIRST LIMIT 1
@@ -67,8 +63,12 @@ def list_updates(database: Database, principal: Principal, query: ListRegisterUp
         raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
     offset = min(abs((CURSORS.decode(query.cursor) or Cursor(0)).offset), _LARGEST_OFFSET)
     with database.reading() as connection:
-        given = {"grids": list(grids_in_care(connection, principal)), "limit": query.limit + 1}
-        found = RegisterUpdates.read(connection, _PAGE, given | {"offset": offset})
+        select = (
+            RegisterUpdates.select()
+            .where(_is_in_grids(grids_in_care(connection, principal)))
+            .order_by(_update.settled_at.desc().nulls_first(), _update.submitted_at, _update.update_id)
+        )
+        found = RegisterUpdates.fetch(connection, select.limit(query.limit + 1).offset(offset))
         updates, further = CURSORS.page(found, query.limit, lambda _: Cursor(offset + query.limit))
         to_decide = {
             each.update_id: find_matches(connection, each.content.details)
@@ -86,9 +86,16 @@ def count_updates(
     """Count the updates that wait in the caller's grids. Raises: Forbidden."""
     require_carer(principal)
     with database.reading() as connection:
-        given = {"grids": list(grids_in_care(connection, principal)), "now": cell_now(connection)}
-        ((waiting, late),) = direct.rows(connection, _COUNT, given)
+        is_late = _update.due_at < cell_now(connection)
+        select = sa.select(sa.func.count(), sa.func.count().filter(is_late)).where(
+            _update.settled_at.is_(None), _is_in_grids(grids_in_care(connection, principal))
+        )
+        waiting, late = connection.execute(select).one()
     return RegisterUpdateCount(waiting=waiting, late=late)
+
+
+def _is_in_grids(grids: Collection[str]) -> Condition:
+    return _update.building.in_(sa.select(places.c.code).where(equals_any(places.c.parent, grids)))
 
 
 def _views(

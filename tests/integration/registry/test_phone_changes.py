@@ -120,6 +120,14 @@ def test_inspectors_see_a_change_shortly_before_a_roll(estate, resident, days, l
         list_changes(estate, CLERK, ListPhoneChanges())
 
 
+def test_the_changes_of_one_person_leave_out_those_of_others(estate, resident):
+    other = uuid4()
+    resident.after(registering(NEXT_DOOR, person_id=other, name="赵小河", phone=None, id_number=None))
+    for command in WAYS["form"]:
+        resident.after(command)
+    assert [len(changes(estate, person_id=each)) for each in (PERSON, other)] == [1, 0]
+
+
 def test_inspectors_see_a_number_of_two_households_but_not_one_of_a_family(estate, resident):
     for home, name, expected in ((HOME, "李大山", []), (NEXT_DOOR, "赵小河", [(2, 3)])):
         resident.after(

@@ -20,6 +20,7 @@ from contracts.registry.commands.rounds import (
     PlanVisits,
     TakeErrand,
     WriteEntry,
+    WriteEntryOfCase,
 )
 from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
 from contracts.registry.views.rounds import Errand, Met, Round
@@ -132,6 +133,24 @@ def test_what_was_written_about_a_home_is_deleted_with_who_lived_there(estate: D
         delete_person(uow, person_id, at=uow.now)
     assert rows(estate, "SELECT household FROM diary_entry") == [(NEXT_DOOR,)]
     assert rows(estate, "SELECT 1 FROM commitment") == []
+
+
+def test_the_diary_is_read_page_by_page_by_case_and_from_a_day_on(estate: Database) -> None:
+    case_id = uuid4()
+    wrote(estate, heard="第一条")
+    do(
+        estate,
+        WriteEntryOfCase(command_id=uuid4(), entry_id=uuid4(), heard="第二条", case_id=case_id),
+        by=WORKER,
+    )
+
+    def read(**filters: Any) -> list[str]:
+        return [each.heard for each in queries.list_entries(estate, WORKER, ListEntries(**filters)).items]
+
+    cursor = queries.list_entries(estate, WORKER, ListEntries(limit=1)).next_cursor
+    assert (read(limit=1), read(cursor=cursor)) == (["第二条"], ["第一条"])
+    assert read(case_id=case_id) == ["第二条"]
+    assert [len(read(since=today(estate) + timedelta(days=days))) for days in (-1, 1)] == [2, 0]
 
 
 def test_only_those_who_look_after_a_household_see_and_write_about_it(estate: Database) -> None:

@@ -4,6 +4,7 @@ from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
+import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -21,6 +22,7 @@ from contracts.registry.queries.organisation import (
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.queries.rounds import GetCertificate
 from services import retention
+from services.registry.care.party.handlers import end_left_offers
 from services.registry.demo import account_id_of
 from services.registry.privacy.deletion import delete_person
 from tests.integration.registry.test_people import everything
@@ -154,6 +156,22 @@ def test_an_offer_that_is_declined_leaves_no_trace_and_neither_does_a_deleted_pe
     with led.databases["registry"].writing(Context.for_system()) as uow:
         delete_person(uow, UUID(member.subject), at=uow.now)
     assert led.rows("registry", "SELECT * FROM party_offer") == []
+
+
+def test_a_death_deletes_a_new_offer_and_ends_an_accepted_one(led):
+    members = [
+        led.resident("east-1a"),
+        led.resident("east-1b", "司马小草"),
+        led.resident("east-2a", "欧阳小河"),
+    ]
+    _, accepted, untouched = (an_offer(led, each) for each in members)
+    led.does(SECRETARY, party.AcceptOffer, offer_id=accepted)
+    died = sa.text("UPDATE person SET died_on = current_date WHERE person_id = ANY(:ids)")
+    with led.databases["registry"].engine.begin() as connection:
+        connection.execute(died, {"ids": [each.account for each in members[:2]]})
+    end_left_offers(led.databases["registry"])
+    found = led.rows("registry", "SELECT offer_id, state FROM party_offer ORDER BY state")
+    assert found == [(accepted, "ended"), (untouched, "offered")]
 
 
 @pytest.mark.parametrize("as_volunteer", [True, False])

@@ -10,6 +10,10 @@ from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    Expression,
+    Query,
+)
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -24,30 +28,32 @@ from contracts.registry.views.phones import (
     SharedPhones,
 )
 from contracts.vocabulary import Name
+from services.registry.accounts.repository import accounts
 from services.registry.residents.people import masking, reads
 from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.models import phone_changes
 from services.registry.residents.people.phone_changes import IS_PENDING
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
+from services.registry.residents.roll.repository import electors, rolls
 
 _LAST = 2**63 - 1
+_change = phone_changes.c
 # Registry knows when a roll was compiled, but not when it was frozen or its vote ended. The period therefore
 # covers every change that can bar an online ballot, and some more.
-_CHANGES = sa.text(f"""
-SELECT c.change_id, c.position, c.person_id, c.changed_at, c.is_removal, c.old_number_told, c.confirmed_at,
-    c.checked, near.vote_id, {IS_PENDING} AS is_pending,
-    (SELECT display_name FROM account WHERE account_id = c.changed_by) AS changed_by,
-    (SELECT display_name FROM account WHERE account_id = c.confirmed_by) AS confirmed_by
-FROM phone_change c LEFT JOIN LATERAL (
-    SELECT vote_id FROM roll_elector e JOIN roll USING (roll_id) WHERE e.person_id = c.person_id
-    AND c.changed_at BETWEEN answered_at - :before AND greatest(answered_at, as_of) + :lasts
-    ORDER BY answered_at DESC LIMIT 1
-) near ON true
-WHERE c.position < :below AND (CAST(:person_id AS uuid) IS NULL OR c.person_id = :person_id)
-AND (NOT :pending OR {IS_PENDING}) AND (NOT :near_vote OR near.vote_id IS NOT NULL)
-ORDER BY c.position DESC LIMIT :limit
-""")  # noqa: S608 - our own words
+_NEAR_VOTE = (
+    sa.select(rolls.c.vote_id)
+    .join_from(electors, rolls, rolls.c.roll_id == electors.c.roll_id)
+    .where(
+        electors.c.person_id == _change.person_id,
+        _change.changed_at >= rolls.c.answered_at - BEFORE_ROLL,
+        _change.changed_at <= sa.func.greatest(rolls.c.answered_at, rolls.c.as_of) + reads.VOTE_LASTS,
+    )
+    .order_by(rolls.c.answered_at.desc())
+    .limit(1)
+    .lateral("near")
+)
 _SHARED = sa.text("""
 WITH shared AS (
     SELECT count(DISTINCT coalesce(household, p.person_id::text)) AS households,
@@ -85,19 +91,49 @@ def list_changes(database: Database, principal: Principal, query: ListPhoneChang
     if query.person_id is None and not principal.has(*CENTRE):
         raise Forbidden
     (below,) = _CHANGE_CURSORS.decode(query.cursor) or (_LAST,)
-    given = {"below": below, "limit": query.limit + 1, "before": BEFORE_ROLL, "lasts": reads.VOTE_LASTS}
     with database.reading() as connection:
         if query.person_id and not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
-        found = connection.execute(_CHANGES, msgspec.structs.asdict(query) | given).all()
-        rows, further = _CHANGE_CURSORS.page(found, query.limit, lambda last: _ChangeCursor(last.position))
-        persons = _holders(connection, {each.person_id for each in rows})
+        found = connection.execute(_select_changes(query, below=below)).mappings().all()
+        rows, further = _CHANGE_CURSORS.page(found, query.limit, lambda last: _ChangeCursor(last["position"]))
+        persons = _holders(connection, {each["person_id"] for each in rows})
     items = (
-        msgspec.convert(each._asdict() | {"person": persons[each.person_id]}, PhoneChangeView)
-        for each in rows
-        if each.person_id in persons
+        _build_change_view(each, persons[each["person_id"]]) for each in rows if each["person_id"] in persons
     )
     return PhoneChanges(items=tuple(items), next_cursor=further)
+
+
+def _build_change_view(row: sa.RowMapping, person: PhoneHolderView) -> PhoneChangeView:
+    # SQLAlchemy's names of columns are of a subclass of str, which msgspec does not accept as a key.
+    fields = {str(name): value for name, value in row.items()}
+    return msgspec.convert(fields | {"person": person}, PhoneChangeView)
+
+
+def _select_changes(query: ListPhoneChanges, *, below: int) -> Query:
+    """Build the query for a page of changes, with one more row to show whether another page follows."""
+    select = (
+        sa.select(
+            *_change["change_id", "position", "person_id", "changed_at", "is_removal", "old_number_told"],
+            *_change["confirmed_at", "checked"],
+            _NEAR_VOTE.c.vote_id,
+            IS_PENDING.label("is_pending"),
+            _select_display_name(_change.changed_by).label("changed_by"),
+            _select_display_name(_change.confirmed_by).label("confirmed_by"),
+        )
+        .outerjoin_from(phone_changes, _NEAR_VOTE, sa.true())
+        .where(_change.position < below)
+    )
+    if query.person_id is not None:
+        select = select.where(_change.person_id == query.person_id)
+    if query.pending:
+        select = select.where(IS_PENDING)
+    if query.near_vote:
+        select = select.where(_NEAR_VOTE.c.vote_id.is_not(None))
+    return select.order_by(_change.position.desc()).limit(query.limit + 1)
+
+
+def _select_display_name(account_id: Expression) -> Query:
+    return sa.select(accounts.c.display_name).where(accounts.c.account_id == account_id)
 
 
 def list_shared(database: Database, principal: Principal, query: ListSharedPhones) -> SharedPhones:

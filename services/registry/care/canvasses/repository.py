@@ -15,13 +15,20 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
+from chassis.data.sql import (
+    Condition,
+    equals_any,
+)
 from chassis.data.table_store import TableStore
 from chassis.local_time import local_day
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.privacy import HomeNote
 from services.registry.care.canvasses.canvass import Canvass, Target
+from services.registry.places.organisation import models as organisation
+from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.sealed_store import SealedStore
 from services.registry.residents.property.buildings import BuildingRecords, blank_record
+from services.registry.sql import place_above
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -73,41 +80,21 @@ WHERE doorway.parent = ANY(:buildings) AND home.valid_to IS NULL
 """)
 _GRID = sa.text("SELECT place_above(:place, 'grid')")
 _BUILDING = sa.text("SELECT place_above(:place, 'building')")
-_PRESENT_HOME = """
-SELECT r.household FROM residence r JOIN person USING (person_id)
-WHERE r.person_id = t.person_id AND r.valid_to IS NULL AND died_on IS NULL
-AND (r.household = t.household
-    OR place_above(r.household, 'community') = place_above(t.building, 'community'))
-"""
-_HAS_LEFT = f"t.person_id IS NOT NULL AND NOT EXISTS ({_PRESENT_HOME})"
-_HOMES = sa.text(f"""
-SELECT target_id, ({_PRESENT_HOME}) FROM canvass_target t WHERE target_id = ANY(:ids)
-""")  # noqa: S608 - a constant
+# The household in which a target lives now, if the person is alive and still in the community.
+_PRESENT_HOME = sa.select(residences.c.household).where(
+    residences.c.person_id == targets.c.person_id,
+    persons.c.person_id == residences.c.person_id,
+    residences.c.valid_to.is_(None),
+    persons.c.died_on.is_(None),
+    (residences.c.household == targets.c.household)
+    | (place_above(residences.c.household, "community") == place_above(targets.c.building, "community")),
+)
+_HAS_LEFT = targets.c.person_id.is_not(None) & ~_PRESENT_HOME.exists()
 _DOORS_OF_PERSON = sa.text("""
 SELECT target_id, valid_from, valid_to FROM canvass_target t JOIN residence r USING (household)
 WHERE r.person_id = :person_id AND t.person_id IS NULL ORDER BY target_id
 """)
-_DEPARTED = sa.text(f"""
-SELECT target_id FROM canvass_target t
-WHERE canvass_id = :canvass_id AND building = ANY(:buildings) AND NOT is_done AND {_HAS_LEFT}
-""")  # noqa: S608 - a constant
-_PROGRESS = sa.text(f"""
-SELECT canvass_id, array_agg(DISTINCT building ORDER BY building), bool_and(ended_at IS NOT NULL),
-    count(target_id), count(*) FILTER (WHERE NOT is_done AND NOT ({_HAS_LEFT})),
-    count(*) FILTER (WHERE is_refused)
-FROM canvass_part JOIN place ON code = building LEFT JOIN canvass_target t USING (canvass_id, building)
-WHERE parent = ANY(:grids) AND (CAST(:only AS uuid) IS NULL OR canvass_id = :only)
-AND (NOT :running OR ended_at IS NULL) GROUP BY canvass_id
-""")  # noqa: S608 - a constant
-_IN_BUILDINGS = """
-WHERE canvass_id = %(canvass_id)s AND building = ANY(%(buildings)s)
-"""
-_OF_PERSON = """
-WHERE canvass_id IN (
-    SELECT canvass_id FROM canvass_target JOIN place ON code = building
-    WHERE person_id = %(person_id)s AND (%(grids)s::text[] IS NULL OR parent = ANY(%(grids)s))
-) ORDER BY started_at DESC
-"""
+_places = organisation.places
 
 
 class Part(msgspec.Struct, frozen=True, kw_only=True):
@@ -195,7 +182,9 @@ def follow_moves(connection: Connection, found: Collection[Target]) -> list[Targ
     They stay on the list of the building where the canvass found them.
     """
     ids = [each.target_id for each in found if each.person_id and not each.is_done]
-    homes = {row[0]: row[1] for row in connection.execute(_HOMES, {"ids": ids})}
+    key = targets.c.target_id
+    query = sa.select(key, _PRESENT_HOME.scalar_subquery()).where(equals_any(key, ids))
+    homes = {row[0]: row[1] for row in connection.execute(query)}
     return [replace(each, household=homes.get(each.target_id) or each.household) for each in found]
 
 
@@ -203,13 +192,35 @@ def progress(
     connection: Connection, grids: Collection[str], *, only: UUID | None = None, running: bool = False
 ) -> list[Progress]:
     """Return the progress in these grids of all canvasses, the `running` ones, or `only` one."""
-    given = {"grids": list(grids), "only": only, "running": running}
-    return [Progress(*row) for row in connection.execute(_PROGRESS, given)]
+    part, target = parts.c, targets.c
+    query = (
+        sa.select(
+            part.canvass_id,
+            sa.func.array_agg(part.building.distinct()).aggregate_order_by(part.building),
+            sa.func.bool_and(part.ended_at.is_not(None)),
+            sa.func.count(target.target_id),
+            sa.func.count().filter(~target.is_done, ~_HAS_LEFT),
+            sa.func.count().filter(target.is_refused),
+        )
+        .join_from(parts, _places, _places.c.code == part.building)
+        .outerjoin(targets, (target.canvass_id == part.canvass_id) & (target.building == part.building))
+        .where(equals_any(_places.c.parent, grids))
+        .group_by(part.canvass_id)
+    )
+    if only is not None:
+        query = query.where(part.canvass_id == only)
+    if running:
+        query = query.where(part.ended_at.is_(None))
+    return [Progress(*row) for row in connection.execute(query)]
+
+
+def _is_target_of(found: Progress) -> Condition:
+    return (targets.c.canvass_id == found.canvass_id) & equals_any(targets.c.building, found.buildings)
 
 
 def targets_of(connection: Connection, found: Progress) -> list[Target]:
     """Return the targets of a canvass in some grids, by address."""
-    stored = Targets.read(connection, _IN_BUILDINGS, found._asdict())
+    stored = Targets.fetch(connection, Targets.select().where(_is_target_of(found)))
     return sorted(follow_moves(connection, stored), key=_walking_order)
 
 
@@ -221,12 +232,19 @@ def _walking_order(target: Target) -> tuple[str, UUID]:
 
 def departed(connection: Connection, found: Progress) -> set[UUID]:
     """Return the ids of the targets who died or left the community before they were reached."""
-    return set(connection.scalars(_DEPARTED, found._asdict()))
+    query = sa.select(targets.c.target_id).where(_is_target_of(found), ~targets.c.is_done, _HAS_LEFT)
+    return set(connection.scalars(query))
 
 
 def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
     """Return a note for each canvass that lists a person; its answers are among the diary's notes."""
-    found = Canvasses.read(connection, _OF_PERSON, {"person_id": person_id, "grids": grids})
+    listing = sa.select(targets.c.canvass_id).where(
+        targets.c.person_id == person_id, _places.c.code == targets.c.building
+    )
+    if grids is not None:
+        listing = listing.where(equals_any(_places.c.parent, grids))
+    query = Canvasses.select().where(canvasses.c.canvass_id.in_(listing))
+    found = Canvasses.fetch(connection, query.order_by(canvasses.c.started_at.desc()))
     return tuple(
         HomeNote(at=each.started_at, text=" · ".join((f"列入排查：{each.title}", *each.questions)))
         for each in found

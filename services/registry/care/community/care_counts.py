@@ -2,7 +2,8 @@
 
 from datetime import timedelta
 
-from chassis.data import direct
+import sqlalchemy as sa
+
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import first_moment
@@ -14,17 +15,17 @@ from contracts.vocabulary import Role
 
 # As `contracts/retention.py` keeps the records behind each count.
 _KEPT_DAYS = {"visits": 730, "promises": 730, "errands": 365, "help": 730}
-_COUNTS = """
+_COUNTS = sa.text("""
 SELECT (
-        SELECT count(*) FROM diary_entry WHERE community = %(community)s AND met IN ('spoke', 'phoned')
-        AND withdrawn_at IS NULL AND at >= %(begin)s AND at < %(end)s
+        SELECT count(*) FROM diary_entry WHERE community = :community AND met IN ('spoke', 'phoned')
+        AND withdrawn_at IS NULL AND at >= :begin AND at < :end
     ) AS visits,
     count(*) FILTER (WHERE kind = 'promise') AS promises,
     count(*) FILTER (WHERE kind = 'errand') AS errands,
     count(*) FILTER (WHERE kind = 'help') AS help
 FROM commitment
-WHERE community = %(community)s AND state = 'kept' AND ended_at >= %(begin)s AND ended_at < %(end)s
-"""
+WHERE community = :community AND state = 'kept' AND ended_at >= :begin AND ended_at < :end
+""")
 
 
 def care_counts(database: Database, principal: Principal, query: GetCareCounts) -> CareCounts:
@@ -34,7 +35,8 @@ def care_counts(database: Database, principal: Principal, query: GetCareCounts) 
     begin, end = first_moment(query.since), first_moment(query.until)
     with database.reading() as connection:
         age = cell_now(connection) - begin
-        (found,) = direct.records(connection, _COUNTS, {"community": query.code, "begin": begin, "end": end})
+        params = {"community": query.code, "begin": begin, "end": end}
+        found = connection.execute(_COUNTS, params).mappings().one()
     return CareCounts(
         **{name: found[name] if age <= timedelta(days=days) else None for name, days in _KEPT_DAYS.items()}
     )

@@ -8,7 +8,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.data import direct
+from chassis.data.sql import (
+    fetch_values,
+)
 from chassis.data.table_store import TableStore
 from contracts.registry.views.community import CommunityFigure, Listing
 from contracts.vocabulary import Point
@@ -31,30 +33,30 @@ listings = sa.Table(
 )
 
 # A household lies at the nearest place above it that has a position.
-_BUILDINGS = """
+_BUILDINGS = sa.text("""
 WITH RECURSIVE below AS (
-    SELECT code, tier, code AS located FROM place WHERE code = %(community)s
+    SELECT code, tier, code AS located FROM place WHERE code = :community
     UNION ALL SELECT p.code, p.tier,
         CASE WHEN p.longitude_deg IS NULL OR p.tier = 'household' THEN located ELSE p.code END
-    FROM place p JOIN below ON p.parent = below.code WHERE p.valid_to IS NULL OR %(today)s < p.valid_to
+    FROM place p JOIN below ON p.parent = below.code WHERE p.valid_to IS NULL OR :today < p.valid_to
 )
 SELECT p.code, longitude_deg, latitude_deg, count(*) FROM below JOIN place p ON p.code = located
 WHERE below.tier = 'household' GROUP BY p.code ORDER BY p.code
-"""
-_FIGURES = """
+""")
+_FIGURES = sa.text("""
 WITH owed AS (
     SELECT kind, state, household, due_on, timezone('Asia/Shanghai', ended_at)::date AS ended_on
-    FROM commitment WHERE community = %(community)s AND (due_on >= %(since)s OR ended_at IS NULL)
+    FROM commitment WHERE community = :community AND (due_on >= :since OR ended_at IS NULL)
 )
 SELECT wanted AS name, coalesce(sum(amount), 0)::int AS numerator, coalesce(sum(times), 0)::int AS denominator
 FROM unnest(ARRAY['settled_at_once', 'minutes_to_door']) AS wanted
-LEFT JOIN community_count ON name = wanted AND community = %(community)s AND day >= %(since)s GROUP BY wanted
+LEFT JOIN community_count ON name = wanted AND community = :community AND day >= :since GROUP BY wanted
 UNION ALL SELECT 'promises_kept', count(*) FILTER (WHERE state = 'kept' AND ended_on <= due_on), count(*)
-FROM owed WHERE kind = 'promise' AND (due_on < %(today)s OR state = 'kept')
+FROM owed WHERE kind = 'promise' AND (due_on < :today OR state = 'kept')
 UNION ALL SELECT 'papers_returned', count(ended_on), count(*) FROM owed WHERE kind = 'errand'
 UNION ALL SELECT 'requests_met', count(*) FILTER (WHERE state = 'kept'), count(*)
 FROM owed WHERE kind = 'help' AND household IS NOT NULL
-"""
+""")
 
 
 class Listings(TableStore[UUID, StoredListing], table=listings, lock="UPDATE", upsert=True):
@@ -69,7 +71,7 @@ def all_listings(connection: Connection) -> list[Listing]:
 
 def buildings(connection: Connection, community: str, *, today: date) -> list[Building]:
     """Return a community's buildings with their positions and numbers of households."""
-    rows = direct.rows(connection, _BUILDINGS, {"community": community, "today": today})
+    rows = connection.execute(_BUILDINGS, {"community": community, "today": today})
     return [
         Building(code, None if east is None else Point(longitude_deg=east, latitude_deg=north), households)
         for code, east, north, households in rows
@@ -78,6 +80,6 @@ def buildings(connection: Connection, community: str, *, today: date) -> list[Bu
 
 def figures(connection: Connection, community: str, *, since: date, today: date) -> list[CommunityFigure]:
     """Return a community's service figures for the period from `since` to today."""
-    return direct.values(
+    return fetch_values(
         connection, CommunityFigure, _FIGURES, {"community": community, "since": since, "today": today}
     )

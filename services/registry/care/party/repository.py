@@ -11,12 +11,17 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from chassis.data import direct
+from chassis.data.sql import (
+    Condition,
+)
 from chassis.data.store import Change, Journal
 from chassis.data.table_store import TableStore
 from contracts.registry.events import Tier
 from contracts.registry.views.organisation import BranchView
 from contracts.registry.views.party import OfferState, PartyService
+from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.sealed_store import SealedStore
+from services.registry.sql import place_above
 
 metadata = sa.MetaData()
 
@@ -41,11 +46,11 @@ party_offers = sa.Table(
 )
 
 # A branch belongs to the community of its grids, so it goes with them.
-_UNITS = """
+_UNITS = sa.text("""
 SELECT place_above(place, 'community'), unit_id, name, array_agg(place ORDER BY place)
 FROM party_link JOIN party_unit USING (unit_id) JOIN place ON code = place
-WHERE until IS NULL AND tier = %(tier)s AND valid_to IS NULL GROUP BY 1, 2, 3 ORDER BY 4
-"""
+WHERE until IS NULL AND tier = :tier AND valid_to IS NULL GROUP BY 1, 2, 3 ORDER BY 4
+""")
 _SAVE_UNIT = (
     """INSERT INTO party_unit VALUES (%(unit_id)s, %(name)s)
        ON CONFLICT (unit_id) DO UPDATE SET name = %(name)s""",
@@ -55,26 +60,19 @@ _SAVE_UNIT = (
     """INSERT INTO party_link (place, unit_id, since)
        SELECT unnest(%(places)s::text[]), %(unit_id)s, %(today)s ON CONFLICT DO NOTHING""",
 )
-_TIERS = """
+_TIERS = sa.text("""
 SELECT code, tier FROM place
-WHERE code = ANY(%(codes)s) AND valid_to IS NULL AND place_above(code, 'community') = %(community)s
-"""
-# The member has died, or lives there no more.
-_LEFT = """
-ended_at IS NULL AND NOT EXISTS (
-    SELECT FROM residence r JOIN person p USING (person_id) WHERE r.person_id = party_offer.person_id
-    AND r.valid_to IS NULL AND p.died_on IS NULL
-    AND place_above(r.household, 'community') = party_offer.community
+WHERE code = ANY(:codes) AND valid_to IS NULL AND place_above(code, 'community') = :community
+""")
+_offer = party_offers.c
+# The member is alive and still lives in the community of the offer.
+_MEMBER_IS_PRESENT = sa.exists().where(
+    residences.c.person_id == _offer.person_id,
+    persons.c.person_id == residences.c.person_id,
+    residences.c.valid_to.is_(None),
+    persons.c.died_on.is_(None),
+    place_above(residences.c.household, "community") == _offer.community,
 )
-"""
-_END_LEFT = (
-    f"DELETE FROM party_offer WHERE state = 'offered' AND {_LEFT}",  # noqa: S608 - a constant
-    f"UPDATE party_offer SET state = 'ended', ended_at = cell_now() WHERE {_LEFT}",  # noqa: S608
-)
-_FOLLOWED = f"""
-WHERE ended_at IS NULL AND NOT ({_LEFT})
-AND (community = %(community)s OR home = %(department)s AND state = 'active') ORDER BY state DESC, offer_id
-"""
 
 
 class Secretary(msgspec.Struct, frozen=True, kw_only=True):
@@ -158,14 +156,15 @@ def secretaries(connection: Connection) -> dict[str, UUID]:
 def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchView]]:
     """Return the branches (tier grid) or the groups (tier building) by community."""
     found = defaultdict[str, list[BranchView]](list)
-    for community, unit_id, name, places in direct.rows(connection, _UNITS, {"tier": tier.value}):
+    for community, unit_id, name, places in connection.execute(_UNITS, {"tier": tier.value}):
         found[community].append(BranchView(unit_id=unit_id, name=name, places=tuple(places)))
     return found
 
 
 def tiers(connection: Connection, community: str, codes: list[str]) -> dict[str, str]:
     """Return the tier of each of these places that is in the community."""
-    return dict(direct.rows(connection, _TIERS, {"community": community, "codes": codes}))
+    rows = connection.execute(_TIERS, {"community": community, "codes": codes})
+    return {row.code: row.tier for row in rows}
 
 
 def offers_of(connection: Connection, person_id: UUID) -> list[Offer]:
@@ -176,11 +175,22 @@ def offers_of(connection: Connection, person_id: UUID) -> list[Offer]:
 
 def offers_to(connection: Connection, *, community: str | None, department: str | None) -> list[Offer]:
     """Return the offers to a community, or the accepted offers of a department's members."""
-    given = {"community": community, "department": department}
-    return [each for each in Offers.read(connection, _FOLLOWED, given) if each]
+    is_wanted: list[Condition] = []
+    if community is not None:
+        is_wanted.append(_offer.community == community)
+    if department is not None:
+        is_wanted.append((_offer.home == department) & (_offer.state == "active"))
+    query = Offers.select().where(
+        _offer.ended_at.is_(None), _MEMBER_IS_PRESENT, sa.or_(sa.false(), *is_wanted)
+    )
+    found = Offers.fetch(connection, query.order_by(_offer.state.desc(), _offer.offer_id))
+    return [each for each in found if each]
 
 
 def end_offers_of_departed(connection: Connection) -> None:
     """End the offers of members who have died or moved away."""
-    for statement in _END_LEFT:
-        direct.execute(connection, statement, {})
+    has_left = _offer.ended_at.is_(None) & ~_MEMBER_IS_PRESENT
+    connection.execute(sa.delete(party_offers).where(has_left, _offer.state == "offered"))
+    connection.execute(
+        sa.update(party_offers).where(has_left).values(state="ended", ended_at=sa.func.cell_now())
+    )

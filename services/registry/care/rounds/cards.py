@@ -8,6 +8,11 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    Condition,
+    equals_any,
+    inline,
+)
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -20,17 +25,29 @@ from services.registry.accounts import staff_reads
 from services.registry.accounts.grids import in_charge
 from services.registry.care.rounds.authority import require_carer
 from services.registry.care.rounds.queries import grids_in_care
+from services.registry.places.organisation.models import places
 
-_DOORWAYS = "place d JOIN place b ON b.code = d.parent AND d.tier = 'doorway' AND d.valid_to IS NULL"
-_MAKE = sa.text(f"""
+_CREATE_MISSING = sa.text("""
 INSERT INTO service_card (code, doorway) SELECT left(md5(CAST(gen_random_uuid() AS text)), 16), d.code
-FROM {_DOORWAYS} WHERE b.parent = ANY(:grids) ORDER BY d.code ON CONFLICT DO NOTHING
-""")  # noqa: S608 - a constant
-_CARDS = sa.text(f"""
-SELECT card.code, d.name_zh, d.name_en, b.code AS building, b.parent AS grid
-FROM {_DOORWAYS} JOIN service_card card ON card.doorway = d.code
-WHERE b.parent = ANY(:grids) OR card.code = :code ORDER BY d.code
-""")  # noqa: S608 - a constant
+FROM place d JOIN place b ON b.code = d.parent
+WHERE d.tier = 'doorway' AND d.valid_to IS NULL AND b.parent = ANY(:grids)
+ORDER BY d.code ON CONFLICT DO NOTHING
+""")
+_cards = sa.table("service_card", sa.column("code", sa.Text), sa.column("doorway", sa.Text))
+_doorways, _buildings = places.alias("doorway"), places.alias("building")
+_CARDS = (
+    sa.select(
+        _cards.c.code,
+        _doorways.c.name_zh,
+        _doorways.c.name_en,
+        _buildings.c.code.label("building"),
+        _buildings.c.parent.label("grid"),
+    )
+    .join_from(_doorways, _buildings, _buildings.c.code == _doorways.c.parent)
+    .join(_cards, _cards.c.doorway == _doorways.c.code)
+    .where(_doorways.c.tier == inline("doorway"), _doorways.c.valid_to.is_(None))
+    .order_by(_doorways.c.code)
+)
 
 
 def cards(database: Database, principal: Principal, _query: ListServiceCards) -> ServiceCards:
@@ -38,21 +55,21 @@ def cards(database: Database, principal: Principal, _query: ListServiceCards) ->
     require_carer(principal)
     with database.engine.begin() as connection:
         grids = list(grids_in_care(connection, principal))
-        connection.execute(_MAKE, {"grids": grids})
-        return ServiceCards(items=_load_cards(connection, grids=grids, code=""))
+        connection.execute(_CREATE_MISSING, {"grids": grids})
+        return ServiceCards(items=_load_cards(connection, equals_any(_buildings.c.parent, grids)))
 
 
 def card(database: Database, query: GetServiceCard) -> ServiceCard:
     """Return the card with this code; no sign-in is needed. Raises: NotFound."""
     with database.reading() as connection:
-        found = _load_cards(connection, grids=[], code=query.code)
+        found = _load_cards(connection, _cards.c.code == query.code)
     if not found:
         raise NotFound
     return found[0]
 
 
-def _load_cards(connection: Connection, *, grids: list[str], code: str) -> tuple[ServiceCard, ...]:
-    rows = connection.execute(_CARDS, {"grids": grids, "code": code}).all()
+def _load_cards(connection: Connection, condition: Condition) -> tuple[ServiceCard, ...]:
+    rows = connection.execute(_CARDS.where(condition)).all()
     today = local_day(cell_now(connection))
     charges = in_charge(staff_reads.open_accounts(connection), today) if rows else {}
     return tuple(

@@ -9,12 +9,23 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
+from chassis.data.sql import (
+    Condition,
+    Expression,
+    Query,
+    equals_any,
+    inline,
+    is_one_of,
+)
 from contracts.registry.views.privacy import HomeNote
 from contracts.registry.views.rounds import Doorstep, HouseholdDeath
 from contracts.vocabulary import Name
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry, Version
+from services.registry.places.organisation.models import places
+from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.sealed_store import SealedStore
+from services.registry.sql import to_local_date
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -97,35 +108,8 @@ WHERE code = :code AND (tier = 'household' OR tier = 'grid')
 _VISITS = (
     "WHERE household = %(household)s AND kind = 'visit' AND state = 'open' ORDER BY commitment_id FOR UPDATE"
 )
-# Those whom it is owed to: the person, or else all who lived there when it was agreed.
-_OWED_TO = """
-SELECT FROM residence r JOIN person p USING (person_id) WHERE r.household = commitment.household
-AND coalesce(r.person_id = commitment.person_id, r.valid_from <= timezone('Asia/Shanghai', made_at)::date
-    AND (r.valid_to IS NULL OR timezone('Asia/Shanghai', made_at)::date <= r.valid_to))
-"""
-# They have all died or moved away.
-LEFT = f"""
-kind IN ('visit', 'watch', 'help') AND EXISTS ({_OWED_TO})
-AND NOT EXISTS ({_OWED_TO} AND r.valid_to IS NULL AND p.died_on IS NULL)
-"""
-# A watch is ended instead, and its grid worker is told.
-_FORGET_LEFT = sa.text(f"""
-DELETE FROM commitment WHERE ended_at IS NULL AND kind <> 'watch' AND {LEFT} RETURNING commitment_id
-""")  # noqa: S608 - a constant
-_LAPSED = sa.text(f"""
-SELECT commitment_id FROM commitment WHERE commitment_id = ANY(:ids)
-AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
-""")  # noqa: S608 - a constant
-# The rows that a `Reader` may see; `authority.may_read_confidential` is the same rule for one row.
-_READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
-# The death of a household's only resident awaits confirmation.
-_PAUSED = """{visits}.kind = 'visit' AND EXISTS (
-    SELECT FROM register_update u WHERE u.paused_household = {visits}.household
-    AND u.person_id IS NOT NULL AND NOT EXISTS (
-        SELECT FROM residence r WHERE r.household = u.paused_household AND r.valid_to IS NULL
-        AND r.person_id <> u.person_id
-    )
-)"""
+# The updates' own model is in a higher layer.
+_updates = sa.table("register_update", sa.column("paused_household"), sa.column("person_id"))
 _DEATHS = sa.text("""
 SELECT household, 'confirmed' AS death FROM residence JOIN person USING (person_id)
 WHERE household = ANY(:households) AND died_on >= CAST(:today AS date) - 90
@@ -133,33 +117,8 @@ AND (valid_to IS NULL OR died_on <= valid_to)
 UNION SELECT paused_household, 'reported' FROM register_update WHERE paused_household = ANY(:households)
 ORDER BY death
 """)
-_DUE = f"""
-WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
-AND (kind = 'errand' OR kind IN ('visit', 'promise') AND due_on <= %(until)s)
-AND NOT ({_PAUSED.format(visits="commitment")})
-AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
-"""
 _GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
-# OFFSET 0 keeps the planner to the index: it would otherwise scan the whole district for each tier.
-_DOORSTEPS = sa.text(f"""
-WITH RECURSIVE below AS (
-    SELECT code, parent, tier, name_zh, name_en, valid_to, code AS grid, parent AS grandparent
-    FROM place WHERE code = ANY(:grids)
-    UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to, below.grid, below.parent
-    FROM below, LATERAL (SELECT * FROM place WHERE parent = below.code OFFSET 0) p
-    WHERE below.tier <> 'household'
-)
-SELECT below.code, below.name_zh, below.name_en, below.grid, below.grandparent AS building,
-    c.commitment_id AS visits, c.every_days AS visits_every_days,
-    CASE WHEN c.due_on IS NOT NULL AND NOT ({_PAUSED.format(visits="c")}) THEN c.due_on END AS visits_due_on
-FROM below LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
-WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
-""")  # noqa: S608 - a constant
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
-_OF_PERSON = """
-WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
-AND NOT EXISTS (SELECT FROM diary_entry e WHERE e.entry_id = {table}.entry_id AND e.withdrawn_at IS NOT NULL)
-"""
 _VISITED = """
 WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s
 AND withdrawn_at IS NULL FOR UPDATE
@@ -176,22 +135,44 @@ SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(ca
     count(DISTINCT household) AS households
 FROM diary_entry WHERE written_by = :by AND at >= :since AND withdrawn_at IS NULL
 """)
-_PAGE = f"""
-WHERE {_READABLE.format(author="written_by")} AND (%(household)s::text IS NULL OR household = %(household)s)
-AND (%(since)s::timestamptz IS NULL OR at >= %(since)s)
-AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s) AND (%(withdrawn)s OR withdrawn_at IS NULL)
-AND (%(at)s::timestamptz IS NULL OR (at, entry_id) < (%(at)s, %(last)s))
-ORDER BY at DESC, entry_id DESC LIMIT %(limit)s
-"""
-_ERRANDS = f"""
-WHERE kind = 'errand' AND {_READABLE.format(author="made_by")}
-AND (%(household)s::text IS NULL OR household = %(household)s)
-AND (%(only)s::uuid IS NULL OR commitment_id = %(only)s)
-AND (%(at)s::timestamptz IS NULL OR (made_at, commitment_id) < (%(at)s, %(last)s))
-ORDER BY made_at DESC, commitment_id DESC LIMIT %(limit)s
-"""
 _ADDRESSES = sa.text("SELECT code, name_zh, name_en FROM place WHERE code = ANY(:codes)")
 _NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id = ANY(:ids)")
+
+
+def _is_owed_to_anybody(*conditions: Condition) -> Condition:
+    """Build the condition that a commitment is owed to somebody who meets these conditions.
+
+    It is owed to the person that it names, or else to all who lived in the household when it was made.
+    """
+    made_on = to_local_date(commitments.c.made_at)
+    lived_there = (residences.c.valid_from <= made_on) & (
+        residences.c.valid_to.is_(None) | (residences.c.valid_to >= made_on)
+    )
+    return sa.exists().where(
+        residences.c.household == commitments.c.household,
+        persons.c.person_id == residences.c.person_id,
+        sa.func.coalesce(residences.c.person_id == commitments.c.person_id, lived_there),
+        *conditions,
+    )
+
+
+# Everybody to whom the commitment is owed has died or moved away.
+EVERYBODY_HAS_LEFT = sa.and_(
+    is_one_of(commitments.c.kind, ("visit", "watch", "help")),
+    _is_owed_to_anybody(),
+    ~_is_owed_to_anybody(residences.c.valid_to.is_(None), persons.c.died_on.is_(None)),
+)
+_EVERYBODY_HAS_DIED = _is_owed_to_anybody() & ~_is_owed_to_anybody(persons.c.died_on.is_(None))
+# Regular visits are paused while the death of a household's only resident awaits confirmation.
+_IS_PAUSED = (commitments.c.kind == inline("visit")) & sa.exists().where(
+    _updates.c.paused_household == commitments.c.household,
+    _updates.c.person_id.is_not(None),
+    ~sa.exists().where(
+        residences.c.household == _updates.c.paused_household,
+        residences.c.valid_to.is_(None),
+        residences.c.person_id != _updates.c.person_id,
+    ),
+)
 
 
 class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE", upsert=True):
@@ -235,6 +216,16 @@ class Reader(NamedTuple):
     grids: list[str]
     worked: list[str]
 
+    def can_read(self, table: sa.Table, *, author: Expression) -> Condition:
+        """Build the condition for the rows that this reader may see.
+
+        `authority.may_read_confidential` is the same rule for one row.
+        """
+        is_author = author == sa.literal(self.account, sa.UUID)
+        return equals_any(table.c.grid, self.grids) & sa.or_(
+            ~table.c.confidential, equals_any(table.c.grid, self.worked), is_author
+        )
+
 
 class ActivityCounts(NamedTuple):
     """The numbers of entries, visits, kept promises, cases and households that one account has recorded."""
@@ -261,15 +252,62 @@ def grids_of(connection: Connection, community: str) -> tuple[str, ...]:
 
 def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
     """Return the households of these grids."""
-    rows = connection.execute(_DOORSTEPS, {"grids": list(grids)}).mappings().all()
+    rows = connection.execute(_select_doorsteps(grids)).mappings().all()
     plans = Commitments.read(connection, _BY_ID, {"ids": [row["visits"] for row in rows if row["visits"]]})
     reasons = {each.commitment_id: each.about for each in plans}
     return tuple(Doorstep(**row, visits_about=reasons.get(row["visits"])) for row in rows)
 
 
+def _select_doorsteps(grids: Sequence[str]) -> Query:
+    """Build the query for the households of these grids, with their regular visits."""
+    columns = places.c["code", "parent", "tier", "name_zh", "name_en", "valid_to"]
+    below = (
+        sa.select(*columns, places.c.code.label("grid"), places.c.parent.label("grandparent"))
+        .where(equals_any(places.c.code, grids))
+        .cte("below", recursive=True)
+    )
+    # OFFSET 0 keeps the planner to the index: it would otherwise scan the whole district for each tier.
+    children = (
+        sa.select(*columns)
+        .where(places.c.parent == below.c.code)
+        .correlate(below)
+        .offset(inline(0))
+        .lateral("children")
+    )
+    below = below.union_all(
+        sa.select(children, below.c.grid, below.c.parent)
+        .join_from(below, children, sa.true())
+        .where(below.c.tier != inline("household"))
+    )
+    visits = commitments.c
+    is_open_visit = (visits.kind == inline("visit")) & (visits.state == inline("open"))
+    return (
+        sa.select(
+            *below.c["code", "name_zh", "name_en", "grid"],
+            below.c.grandparent.label("building"),
+            visits.commitment_id.label("visits"),
+            visits.every_days.label("visits_every_days"),
+            sa.case((visits.due_on.is_not(None) & ~_IS_PAUSED, visits.due_on)).label("visits_due_on"),
+        )
+        .outerjoin_from(below, commitments, (visits.household == below.c.code) & is_open_visit)
+        .where(below.c.tier == inline("household"), below.c.valid_to.is_(None))
+        .order_by(below.c.code)
+    )
+
+
 def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
     """Return the commitments due by `until` in a reader's grids, earliest first."""
-    return Commitments.read(connection, _DUE, {**reader._asdict(), "until": until, "limit": limit})
+    row = commitments.c
+    is_due = is_one_of(row.kind, ("visit", "promise")) & (row.due_on <= until)
+    query = Commitments.select().where(
+        row.ended_at.is_(None),
+        reader.can_read(commitments, author=row.made_by),
+        (row.kind == inline("errand")) | is_due,
+        ~_IS_PAUSED,
+        ~EVERYBODY_HAS_LEFT,
+    )
+    query = query.order_by(row.due_on, row.household, row.commitment_id)
+    return Commitments.fetch(connection, query.limit(limit))
 
 
 def errands(
@@ -282,14 +320,28 @@ def errands(
     limit: int = 1,
 ) -> list[Commitment]:
     """Return the errands in a reader's grids, newest first, or `only` one of them."""
-    at, last = behind or (None, None)
-    given = {**reader._asdict(), "only": only, "household": household, "at": at, "last": last}
-    return Commitments.read(connection, _ERRANDS, {**given, "limit": limit})
+    row = commitments.c
+    query = Commitments.select().where(
+        row.kind == inline("errand"), reader.can_read(commitments, author=row.made_by)
+    )
+    if household is not None:
+        query = query.where(row.household == household)
+    if only is not None:
+        query = query.where(row.commitment_id == only)
+    if behind is not None:
+        query = query.where(sa.tuple_(row.made_at, row.commitment_id) < behind)
+    query = query.order_by(row.made_at.desc(), row.commitment_id.desc())
+    return Commitments.fetch(connection, query.limit(limit))
 
 
 def delete_for_departed(connection: Connection) -> set[UUID]:
     """Delete the visits and requests of people who have died or moved away; return their ids."""
-    return set(connection.scalars(_FORGET_LEFT))
+    row = commitments.c
+    # A watch is ended instead, and its grid worker is notified.
+    statement = sa.delete(commitments).where(
+        row.ended_at.is_(None), row.kind != inline("watch"), EVERYBODY_HAS_LEFT
+    )
+    return set(connection.scalars(statement.returning(row.commitment_id)))
 
 
 def recent_deaths(
@@ -302,7 +354,8 @@ def recent_deaths(
 
 def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
     """Return the ids of the errands whose authorisation was ended by death (Civil Code, article 173)."""
-    return set(connection.scalars(_LAPSED, {"ids": [each.commitment_id for each in found if each.errand]}))
+    key, ids = commitments.c.commitment_id, [each.commitment_id for each in found if each.errand]
+    return set(connection.scalars(sa.select(key).where(equals_any(key, ids), _EVERYBODY_HAS_DIED)))
 
 
 def notes_of(
@@ -312,11 +365,8 @@ def notes_of(
 
     `grids=None` means all grids.
     """
-    given = {"person_id": person_id, "grids": grids}
-    diary, agreed = (
-        Entries.read(connection, _OF_PERSON.format(table=entries.name), given),
-        Commitments.read(connection, _OF_PERSON.format(table=commitments.name), given),
-    )
+    diary = Entries.fetch(connection, _select_notes(entries, person_id, grids))
+    agreed = Commitments.fetch(connection, _select_notes(commitments, person_id, grids))
     notes = [
         *(
             HomeNote(at=each.at, text=each.heard)
@@ -326,6 +376,14 @@ def notes_of(
         *(HomeNote(at=each.made_at, text=_note_text(each)) for each in agreed),
     ]
     return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
+
+
+def _select_notes(table: sa.Table, person_id: UUID, grids: list[str] | None) -> Query:
+    """Build the query for a person's entries or commitments that are neither confidential nor withdrawn."""
+    entry = entries.alias("entry")
+    is_withdrawn = sa.exists().where(entry.c.entry_id == table.c.entry_id, entry.c.withdrawn_at.is_not(None))
+    query = sa.select(table).where(table.c.person_id == person_id, ~table.c.confidential, ~is_withdrawn)
+    return query if grids is None else query.where(equals_any(table.c.grid, grids))
 
 
 def _note_text(commitment: Commitment) -> str:
@@ -356,9 +414,19 @@ def page(
     limit: int,
 ) -> list[Entry]:
     """Return entries of the diary, newest first."""
-    at, last = behind or (None, None)
-    given = {**reader._asdict(), "household": household, "case_id": case_id, "at": at, "last": last}
-    return Entries.read(connection, _PAGE, {**given, "since": since, "withdrawn": withdrawn, "limit": limit})
+    row = entries.c
+    query = Entries.select().where(reader.can_read(entries, author=row.written_by))
+    if household is not None:
+        query = query.where(row.household == household)
+    if since is not None:
+        query = query.where(row.at >= since)
+    if case_id is not None:
+        query = query.where(row.case_id == case_id)
+    if not withdrawn:
+        query = query.where(row.withdrawn_at.is_(None))
+    if behind is not None:
+        query = query.where(sa.tuple_(row.at, row.entry_id) < behind)
+    return Entries.fetch(connection, query.order_by(row.at.desc(), row.entry_id.desc()).limit(limit))
 
 
 def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:

@@ -9,23 +9,26 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    equals_any,
+)
 from chassis.principal import Principal
 from contracts.registry.views.people import Relation
 from contracts.registry.views.rounds import Dweller
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import home
-from services.registry.residents.people import masking
+from services.registry.residents.people import masking, models
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
 
-_LIVING = "FROM residence JOIN person USING (person_id) WHERE valid_to IS NULL AND died_on IS NULL"
-_HOUSEHOLD = sa.text(f"SELECT household {_LIVING} AND person_id = :person_id")
-_LIVING_IN = sa.text(f"SELECT person_id, household, relation {_LIVING} AND household = ANY(:households)")
+_residence, _person = models.residences.c, models.persons.c
+_LIVING = sa.select(_residence.person_id, _residence.household, _residence.relation).where(
+    _person.person_id == _residence.person_id, _residence.valid_to.is_(None), _person.died_on.is_(None)
+)
 _HAS_LIVED = sa.text(
     "SELECT EXISTS (SELECT FROM residence WHERE person_id = :person_id AND household = :household)"
 )
-_STILL = sa.text(f"SELECT person_id {_LIVING} AND person_id = ANY(:ids) AND valid_from <= :since ORDER BY 1")
 # An open page asks again with every change, so the looks of a day are one entry.
 _LOOK = sa.text("""
 INSERT INTO reveal (person_id, revealed_to, fields, reason)
@@ -40,15 +43,16 @@ AND CAST(person_id AS text) <> :by AND NOT EXISTS (
 
 def home_of(connection: Connection, person_id: UUID | None) -> Home | None:
     """Return a person's home; None if they have died or are not on the register."""
-    household = connection.scalar(_HOUSEHOLD, {"person_id": person_id})
-    return None if household is None else home(connection, household)
+    row = connection.execute(_LIVING.where(_residence.person_id == person_id)).first()
+    return None if row is None else home(connection, row.household)
 
 
 def living_in(
     connection: Connection, households: list[str], *, today: date
 ) -> dict[str, tuple[Dweller, ...]]:
     """Return the residents by household, oldest first; empty households are left out."""
-    rows = {row.person_id: row for row in connection.execute(_LIVING_IN, {"households": households})}
+    query = _LIVING.where(equals_any(_residence.household, households))
+    rows = {row.person_id: row for row in connection.execute(query)}
     found: dict[str, tuple[Dweller, ...]] = {}
     for each in dwellers(connection, rows, today=today):
         _, household, relation = rows[each.person_id]
@@ -63,7 +67,8 @@ def has_lived_in(connection: Connection, person_id: UUID, household: str | None)
 
 def still_at_home(connection: Connection, person_ids: Iterable[UUID], *, since: date) -> tuple[UUID, ...]:
     """Return the ids of the persons who have not moved since a day."""
-    return tuple(connection.scalars(_STILL, {"ids": list(person_ids), "since": since}))
+    query = _LIVING.where(equals_any(_residence.person_id, person_ids), _residence.valid_from <= since)
+    return tuple(connection.scalars(query.order_by(_residence.person_id)))
 
 
 def dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:

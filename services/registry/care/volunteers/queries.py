@@ -1,13 +1,20 @@
 """Query handlers for volunteer teams, tasks and certificates."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
+from datetime import timedelta
 from hashlib import sha256
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    Query,
+    equals_any,
+    inline,
+)
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -20,18 +27,14 @@ from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.queries import grids_in_care
-from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
 from services.registry.care.volunteers import repository
 from services.registry.care.volunteers.repository import Member, Team
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.repository import PersonStore, log_reveal
 
-_TASKS = f"""
-WHERE kind = 'help' AND (ended_at IS NULL OR ended_at > cell_now() - interval '14 days') AND (
-    grid = ANY(%(grids)s) OR person_id = %(account)s
-    OR state = 'offered' AND (team_id = ANY(%(teams)s) OR helpers ? %(account)s::text)
-) AND NOT ({rounds.LEFT}) ORDER BY ended_at DESC NULLS FIRST, due_on, commitment_id LIMIT 100
-"""
+_ENDED_TASKS_SHOWN_FOR = timedelta(days=14)
+_MAX_TASKS = 100
 
 
 def volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
@@ -45,8 +48,7 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
         )
         grids = grids_in_care(connection, principal)
         joined = [each.team_id for each in members if each.person_id == principal.account]
-        given = {"grids": list(grids), "account": principal.account, "teams": joined}
-        found = Commitments.read(connection, _TASKS, given)
+        found = Commitments.fetch(connection, _select_tasks(principal.account, grids, joined))
         addresses = rounds.addresses(connection, {each.household or each.grid for each in found})
         named = {one for each in found for one in each.helpers} | {each.person_id for each in members}
         people = residents.dwellers(connection, named, today=today)
@@ -65,6 +67,26 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
     )
     return Volunteering(
         teams=tuple(_team_view(each, principal, members, people) for each in teams), tasks=tasks
+    )
+
+
+def _select_tasks(account: UUID | None, grids: Collection[str], teams: Collection[UUID]) -> Query:
+    """Build the query for the tasks in the caller's grids, their own, and those that they can help with."""
+    task = commitments.c
+    is_visible, can_help = equals_any(task.grid, grids), equals_any(task.team_id, teams)
+    if account is not None:
+        is_visible |= task.person_id == account
+        can_help |= task.helpers.has_key(str(account))
+    return (
+        Commitments.select()
+        .where(
+            task.kind == inline("help"),
+            task.ended_at.is_(None) | (task.ended_at > sa.func.cell_now() - _ENDED_TASKS_SHOWN_FOR),
+            is_visible | ((task.state == inline("offered")) & can_help),
+            ~EVERYBODY_HAS_LEFT,
+        )
+        .order_by(task.ended_at.desc().nulls_first(), task.due_on, task.commitment_id)
+        .limit(_MAX_TASKS)
     )
 
 

@@ -9,6 +9,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
+from chassis.data.sql import (
+    fetch_values,
+)
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
 from contracts.registry.views.volunteers import ServiceLine
@@ -32,12 +35,12 @@ WHERE team_id = %(team_id)s AND person_id = %(person_id)s AND accepted_at IS NUL
 """
 _LEAD = "UPDATE team_member SET leads = (person_id = %(person_id)s) WHERE team_id = %(team_id)s"
 # Whoever has died or left the community is no member.
-_MEMBERS = """
+_MEMBERS = sa.text("""
 SELECT team_id, person_id, accepted_at IS NOT NULL AS accepted, leads
 FROM team JOIN team_member USING (team_id) JOIN person USING (person_id) JOIN residence USING (person_id)
-WHERE team.community = %(community)s AND died_on IS NULL AND valid_to IS NULL
+WHERE team.community = :community AND died_on IS NULL AND valid_to IS NULL
 AND place_above(household, 'community') = team.community
-"""
+""")
 _LEAVE = "DELETE FROM team_member WHERE team_id = %(team_id)s AND person_id = %(person_id)s"
 _RECORD = """
 INSERT INTO volunteer_service (person_id, commitment_id, community, day, task, minutes, recorded_by)
@@ -48,11 +51,11 @@ DO UPDATE SET minutes = EXCLUDED.minutes, recorded_by = EXCLUDED.recorded_by
 _STRIKE = (
     "DELETE FROM volunteer_service WHERE (person_id, commitment_id) = (%(person_id)s, %(commitment_id)s)"
 )
-_LINES = """
+_LINES = sa.text("""
 SELECT day AS "on", task, minutes, json_build_object('zh', name_zh, 'en', name_en) AS issuer
-FROM volunteer_service JOIN place ON code = community WHERE person_id = %(person_id)s
+FROM volunteer_service JOIN place ON code = community WHERE person_id = :person_id
 ORDER BY day, commitment_id
-"""
+""")
 
 
 class Team(msgspec.Struct, frozen=True, kw_only=True):
@@ -144,9 +147,9 @@ def teams_of(connection: Connection, community: str | None) -> list[Team]:
 
 def members_of(connection: Connection, community: str | None) -> list[Member]:
     """Return the members of all teams of a community."""
-    return direct.values(connection, Member, _MEMBERS, {"community": community})
+    return fetch_values(connection, Member, _MEMBERS, {"community": community})
 
 
 def services_of(connection: Connection, person_id: UUID) -> tuple[ServiceLine, ...]:
     """Return a volunteer's service records, earliest first."""
-    return tuple(direct.values(connection, ServiceLine, _LINES, {"person_id": person_id}))
+    return tuple(fetch_values(connection, ServiceLine, _LINES, {"person_id": person_id}))

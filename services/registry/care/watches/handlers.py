@@ -20,34 +20,39 @@ from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.community.counts import Count, Counts
-from services.registry.care.rounds import repository, residents, watch
+from services.registry.care.rounds import residents, watch
 from services.registry.care.rounds.authority import Carer, carer
 from services.registry.care.rounds.commitment import Commitment, row_for
 from services.registry.care.rounds.errors import UnknownCommitment
 from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
-from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
+from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.settings import person_settings
+from services.registry.sql import to_local_date
 
-_DUE = f"""
-WHERE alarm_at <= %(now)s AND NOT ({repository.LEFT}) ORDER BY alarm_at LIMIT 200 FOR UPDATE SKIP LOCKED
-"""
-_PERSON_GONE = f"WHERE alarm_at IS NOT NULL AND {repository.LEFT} FOR UPDATE SKIP LOCKED"
-# Which helpers are neighbours is encrypted, so this also finds relatives who have moved.
-_HELPER_GONE = f"""
-WHERE alarm_at IS NOT NULL AND EXISTS (
-    SELECT FROM jsonb_array_elements_text(helpers) AS helper WHERE NOT EXISTS (
-        SELECT FROM residence r JOIN person p USING (person_id)
-        WHERE r.person_id = helper::uuid AND r.valid_to IS NULL AND p.died_on IS NULL
-        AND r.valid_from <= timezone('Asia/Shanghai', made_at)::date
+_BATCH_SIZE = 200
+_alarm_at = commitments.c.alarm_at
+_RUNNING = Commitments.select().where(_alarm_at.is_not(None)).with_for_update(skip_locked=True)
+_helpers = sa.func.jsonb_array_elements_text(commitments.c.helpers).table_valued("value")
+_HELPER_IS_AT_HOME = (
+    sa.exists()
+    .where(
+        residences.c.person_id == sa.cast(_helpers.c.value, sa.UUID),
+        persons.c.person_id == residences.c.person_id,
+        residences.c.valid_to.is_(None),
+        persons.c.died_on.is_(None),
+        residences.c.valid_from <= to_local_date(commitments.c.made_at),
     )
-) AND NOT ({repository.LEFT}) FOR UPDATE SKIP LOCKED
-"""  # noqa: S608 - a constant
+    .correlate(commitments, _helpers)
+)
+# Which helpers are neighbours is encrypted, so this is also true if a relative has moved.
+_A_HELPER_HAS_LEFT = sa.exists().select_from(_helpers).where(~_HELPER_IS_AT_HOME)
 _HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :person_id")
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
 
@@ -142,7 +147,8 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
 def raise_alarms(database: Database) -> None:
     """Escalate every watch whose alarm time has passed."""
     with database.writing(Context.for_system()) as uow:
-        for commitment in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
+        due = _RUNNING.where(_alarm_at <= uow.now, ~EVERYBODY_HAS_LEFT).order_by(_alarm_at).limit(_BATCH_SIZE)
+        for commitment in uow.store(Commitments).lock_selected(due):
             moved = watch.alarm(commitment, now=uow.now, case_id=uuid4())
             save(moved, uow)
             report_alarm(moved, uow)
@@ -152,12 +158,12 @@ def apply_deaths_and_moves(database: Database) -> None:
     """End the watches over people who have died or moved, and remove neighbours who have done so."""
     with database.writing(Context.for_system()) as uow:
         store = uow.store(Commitments)
-        for commitment in store.lock_where(_PERSON_GONE, {}):
+        for commitment in store.lock_selected(_RUNNING.where(EVERYBODY_HAS_LEFT)):
             has_died = uow.connection.scalar(_HAS_DIED, {"person_id": commitment.person_id})
             ended = watch.lapse(commitment, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
             save(ended, uow)
             report_end(ended, uow)
-        for commitment in store.lock_where(_HELPER_GONE, {}):
+        for commitment in store.lock_selected(_RUNNING.where(_A_HELPER_HAS_LEFT, ~EVERYBODY_HAS_LEFT)):
             if gone := {*watch.terms(commitment).neighbours} - {*neighbours_of(uow.connection, commitment)}:
                 save(watch.remove_helpers(commitment, gone), uow)
                 report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)

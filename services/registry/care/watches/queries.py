@@ -1,13 +1,20 @@
 """Queries about the caller's neighbour watches."""
 
 from collections.abc import Collection
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import (
+    Condition,
+    Query,
+    equals_any,
+    inline,
+)
 from chassis.local_time import local_day
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer, answer_in_context
@@ -18,27 +25,13 @@ from contracts.vocabulary import Name, Role
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.queries import grids_in_care
-from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
 from services.registry.care.rounds.watch import role_in, short_absence_until, terms
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
 from services.registry.care.watches.contacts import reveal_contacts
 
 _PAIR = 2
-_CONCERNING = f"""
-WHERE alarm_at IS NOT NULL AND (
-    person_id = %(account)s OR helpers ? %(subject)s OR grid = ANY(%(grids)s)
-    OR %(any_case)s AND case_id IS NOT NULL
-) AND NOT ({repository.LEFT}) ORDER BY due_on, alarm_at
-"""
-_ENDED = """
-WHERE kind = 'watch' AND ended_at > %(now)s - interval '7 days'
-AND (person_id = %(account)s OR helpers ? %(subject)s OR grid = ANY(%(grids)s))
-AND (%(household)s::text IS NULL OR household = %(household)s)
-AND NOT EXISTS (
-    SELECT FROM commitment running
-    WHERE running.alarm_at IS NOT NULL AND running.person_id = commitment.person_id
-) ORDER BY ended_at DESC
-"""
+_ENDED_SHOWN_FOR = timedelta(days=7)
 
 
 def watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
@@ -53,22 +46,16 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
         if query.case_id is not None and principal.working_community is not None:
             grids += repository.grids_of(connection, principal.working_community)
         now, account = cell_now(connection), principal.account
-        given = {
-            "account": account,
-            "subject": principal.subject,
-            "grids": grids,
-            "any_case": any_case,
-            "household": query.household,
-            "now": now,
-        }
+        concerns_caller = _concerns(principal, grids)
         found = []
-        for each in Commitments.read(connection, _CONCERNING, given):
+        for each in Commitments.fetch(connection, _select_running(concerns_caller, any_case=any_case)):
             is_own = takes_part(connection, each, account)
             if (is_own or any_case or each.grid in grids) and _matches_query(
                 connection, each, query, is_own=is_own, now=now
             ):
                 found.append(each)
-        recent = [] if query.case_id else Commitments.read(connection, _ENDED, given)
+        lately_ended = _select_ended(concerns_caller, household=query.household, now=now)
+        recent = [] if query.case_id else Commitments.fetch(connection, lately_ended)
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
         addresses = repository.addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
@@ -82,6 +69,36 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
             _ended_watch_view(each, addresses[each.household], is_carer=each.grid in grids) for each in ended
         ),
     )
+
+
+def _concerns(principal: Principal, grids: Collection[str]) -> Condition:
+    """Build the condition that a watch is over the caller, has them as a helper, or is in these grids."""
+    watch = commitments.c
+    is_own = watch.person_id == sa.literal(principal.account, sa.UUID)
+    return sa.or_(is_own, watch.helpers.has_key(principal.subject), equals_any(watch.grid, grids))
+
+
+def _select_running(wanted: Condition, *, any_case: bool) -> Query:
+    """Build the query for the running watches that are `wanted`; `any_case` adds all that have a case."""
+    watch = commitments.c
+    if any_case:
+        wanted |= watch.case_id.is_not(None)
+    query = Commitments.select().where(watch.alarm_at.is_not(None), wanted, ~EVERYBODY_HAS_LEFT)
+    return query.order_by(watch.due_on, watch.alarm_at)
+
+
+def _select_ended(wanted: Condition, *, household: str | None, now: datetime) -> Query:
+    """Build the query for the `wanted` watches that ended lately, unless the person has a new one."""
+    watch, running = commitments.c, commitments.alias("running").c
+    query = Commitments.select().where(
+        watch.kind == inline("watch"),
+        watch.ended_at > now - _ENDED_SHOWN_FOR,
+        wanted,
+        ~sa.exists().where(running.alarm_at.is_not(None), running.person_id == watch.person_id),
+    )
+    if household is not None:
+        query = query.where(watch.household == household)
+    return query.order_by(watch.ended_at.desc())
 
 
 def _matches_query(

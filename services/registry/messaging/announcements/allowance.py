@@ -7,7 +7,6 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.table_store import TableStore
 from contracts.registry.views.announcements import TextAllowance
 from services.registry.messaging.announcements.repository import text_allowances
@@ -15,9 +14,9 @@ from services.registry.messaging.announcements.repository import text_allowances
 DEFAULT_MONTHLY_TEXTS = 10_000
 # A community has no row to lock before its first announcement.
 _LOCK = sa.text("SELECT pg_advisory_xact_lock(hashtext('text allowances'))")
-_COMMUNITIES = """
-SELECT code FROM place WHERE tier = 'community' AND (valid_to IS NULL OR %(on)s < valid_to) ORDER BY code
-"""
+_COMMUNITIES = sa.text("""
+SELECT code FROM place WHERE tier = 'community' AND (valid_to IS NULL OR :on < valid_to) ORDER BY code
+""")
 
 
 class Allowance(msgspec.Struct, frozen=True, kw_only=True):
@@ -62,7 +61,7 @@ class Allowances(TableStore[str, Allowance], table=text_allowances):
 
 def allowances_on(connection: Connection, day: date) -> dict[str, Allowance]:
     """Return the allowance of every community in the month of a day."""
-    codes = [code for (code,) in direct.rows(connection, _COMMUNITIES, {"on": day})]
+    codes = list(connection.scalars(_COMMUNITIES, {"on": day}))
     stored = Allowances.find(connection, codes)
     return {code: _in_month(stored.get(code), code, day) for code in codes}
 

@@ -3,9 +3,9 @@
 from datetime import datetime
 from uuid import UUID, uuid5
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 
-from chassis.data import direct
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import SHANGHAI, local_day
 from chassis.processing.events import EventRoute, on
@@ -26,8 +26,8 @@ from services.registry.messaging.delivery.repository import EndedAnnouncements
 
 _NOBODY = UUID(int=0)
 _REPLACED = "请以最新通知为准。"
-_CATEGORY = "SELECT name_zh FROM category WHERE code = %(code)s"
-_NAMES = "SELECT name_zh, name_en FROM place WHERE code = ANY(%(places)s) ORDER BY code"
+_CATEGORY = sa.text("SELECT name_zh FROM category WHERE code = :code")
+_NAMES = sa.text("SELECT name_zh, name_en FROM place WHERE code = ANY(:places) ORDER BY code")
 
 
 def incident_told(event: IncidentTold, uow: UnitOfWork) -> None:
@@ -72,9 +72,9 @@ def _end_earlier(event: IncidentTold, uow: UnitOfWork) -> None:
 
 
 def _announcement(event: IncidentTold, uow: UnitOfWork) -> Announcement:
-    named = direct.rows(uow.connection, _CATEGORY, {"code": event.category})
-    text = _text(event, named[0][0] if named else "突发事件")
-    names = direct.rows(uow.connection, _NAMES, {"places": list(event.places)})
+    category = uow.connection.scalar(_CATEGORY, {"code": event.category})
+    text = _text(event, "突发事件" if category is None else category)
+    names = uow.connection.execute(_NAMES, {"places": list(event.places)})
     made = Announcement(
         announcement_id=_announcement_id(event, event.position),
         places=tuple(Name(zh=zh, en=en) for zh, en in names),

@@ -8,12 +8,19 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TIMESTAMP
 
-from chassis.data import direct
+from chassis.data.sql import (
+    equals_any,
+    inline,
+)
 from chassis.data.table_store import TableJournal, TableStore
 from contracts.vocabulary import Name
 from services.refusals import UnknownPlace
+from services.registry.places.organisation import models as organisation
+from services.registry.places.organisation.repository import select_places_within
+from services.registry.residents.people.models import persons, residences
+from services.registry.sql import is_valid_on
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -51,49 +58,22 @@ recipients = sa.Table(
 )
 
 # The numbers of one household would tell who lives alone.
-_NAMES = """
+_NAMES = sa.text("""
 SELECT code, name_zh, name_en FROM place
-WHERE code = ANY(%(places)s) AND tier <> 'household' AND (valid_to IS NULL OR %(on)s < valid_to)
-"""
-_LIVING = """
-WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = ANY(%(places)s)
-    UNION SELECT p.code FROM place p JOIN below ON p.parent = below.code
-), living AS (
-    SELECT person_id, household FROM residence JOIN below ON code = household JOIN person USING (person_id)
-    WHERE valid_from <= %(on)s AND (valid_to IS NULL OR %(on)s < valid_to) AND died_on IS NULL
-)
-"""
-_RESIDENTS = f"{_LIVING} SELECT person_id FROM living ORDER BY household"  # noqa: S608 - a constant
-_AUDIENCE = f"""{_LIVING}
-SELECT count(DISTINCT household), count(*),
-    count(DISTINCT household) FILTER (WHERE channels ?| %(channels)s::text[])
-FROM living LEFT JOIN reach USING (person_id)
-"""  # noqa: S608 - a constant
-_BY_SMS = f"{_LIVING} SELECT count(*) FROM living JOIN reach USING (person_id) WHERE channels ? 'sms'"  # noqa: S608
-_TOLD = """
+WHERE code = ANY(:places) AND tier <> 'household' AND (valid_to IS NULL OR :on < valid_to)
+""")
+_TOLD = sa.text("""
 SELECT person_id FROM announced_to JOIN person USING (person_id)
-WHERE announcement_id = %(id)s AND died_on IS NULL
-"""
-_LATEST = "ORDER BY ended_at DESC NULLS FIRST, made_at DESC LIMIT 100"
-_OF_COMMUNITIES = f"WHERE community IS NULL OR community = ANY(%(communities)s) {_LATEST}"
-_OF_PERSON = f"JOIN announced_to USING (announcement_id) WHERE person_id = %(person_id)s {_LATEST}"
-# Flats are left out: no announcement names one, and which of them exist is not public.
-_PUBLIC = """
-WHERE ended_at IS NULL AND public_at <> '[]' AND (%(place)s::text IS NULL OR public_at ?| ARRAY(
-    WITH RECURSIVE asked AS (SELECT code, parent FROM place WHERE code = %(place)s AND tier <> 'household'),
-    above AS (
-        SELECT code, parent FROM asked
-        UNION SELECT p.code, p.parent FROM place p JOIN above ON p.code = above.parent
-    ), below AS (
-        SELECT code, '' AS tier FROM asked
-        UNION SELECT p.code, p.tier::text FROM place p JOIN below ON p.parent = below.code
-        WHERE below.tier <> 'doorway' AND p.tier <> 'household'
-    )
-    SELECT code::text FROM above UNION SELECT code::text FROM below
-))
-ORDER BY danger DESC, made_at DESC LIMIT 100
-"""
+WHERE announcement_id = :id AND died_on IS NULL
+""")
+_reach = sa.table("reach", sa.column("person_id", sa.UUID), sa.column("channels", JSONB))
+_announcement = announcements.c
+_MAX_LISTED = 100
+_LATEST = (
+    sa.select(announcements)
+    .order_by(_announcement.ended_at.desc().nulls_first(), _announcement.made_at.desc())
+    .limit(_MAX_LISTED)
+)
 
 
 class Announcement(msgspec.Struct, frozen=True, kw_only=True):
@@ -150,34 +130,56 @@ class Recipients(TableJournal[Recipient], table=recipients):
 
 def place_names(connection: Connection, places: Collection[str], *, on: date) -> tuple[Name, ...]:
     """Return the names of places. Raises: UnknownPlace."""
-    rows = direct.rows(connection, _NAMES, {"places": list(places), "on": on})
+    rows = connection.execute(_NAMES, {"places": list(places), "on": on})
     found = {code: Name(zh=zh, en=en) for code, zh, en in rows}
     if not places or found.keys() != set(places):
         raise UnknownPlace(field="places")
     return tuple(found[each] for each in sorted(found))
 
 
+def _select_residents(places: Collection[str], on: date) -> sa.CTE:
+    """Build a subquery for the `person_id` and `household` of the residents of these places on a day."""
+    below = select_places_within(places)
+    return (
+        sa.select(residences.c.person_id, residences.c.household)
+        .join(below, below.c.code == residences.c.household)
+        .join(persons, persons.c.person_id == residences.c.person_id)
+        .where(is_valid_on(residences, on), persons.c.died_on.is_(None))
+        .cte("living")
+    )
+
+
 def residents(connection: Connection, places: Collection[str], *, on: date) -> list[UUID]:
     """Return everybody who lives in these places, each once."""
-    return [row[0] for row in direct.rows(connection, _RESIDENTS, {"places": list(places), "on": on})]
+    living = _select_residents(places, on)
+    return list(connection.scalars(sa.select(living.c.person_id).order_by(living.c.household)))
 
 
 def audience(
     connection: Connection, places: Collection[str], *, on: date, channels: Collection[str]
 ) -> Audience:
     """Count the households and persons in these places, and the households that the channels reach."""
-    given = {"places": list(places), "on": on, "channels": [str(each) for each in channels]}
-    return Audience(*direct.rows(connection, _AUDIENCE, given)[0])
+    living = _select_residents(places, on)
+    households = sa.func.count(living.c.household.distinct())
+    is_reached = _reach.c.channels.has_any(sa.literal([str(each) for each in channels], ARRAY(sa.Text)))
+    query = sa.select(households, sa.func.count(), households.filter(is_reached)).outerjoin_from(
+        living, _reach, _reach.c.person_id == living.c.person_id
+    )
+    return Audience(*connection.execute(query).one())
 
 
 def most_texts(connection: Connection, places: Collection[str], *, on: date) -> int:
     """Return the most text messages that an announcement to these places and its ending can take."""
-    return 2 * int(direct.rows(connection, _BY_SMS, {"places": list(places), "on": on})[0][0])
+    living = _select_residents(places, on)
+    query = sa.select(sa.func.count()).where(
+        _reach.c.person_id == living.c.person_id, _reach.c.channels.has_key("sms")
+    )
+    return 2 * connection.execute(query).scalar_one()
 
 
 def recipient_ids(connection: Connection, announcement_id: UUID) -> list[UUID]:
     """Return the ids of an announcement's recipients who are still alive."""
-    return [row[0] for row in direct.rows(connection, _TOLD, {"id": announcement_id})]
+    return list(connection.scalars(_TOLD, {"id": announcement_id}))
 
 
 def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement]:
@@ -185,14 +187,44 @@ def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement
 
     If `told_to` is given, only the announcements sent to that person are returned.
     """
-    return AnnouncementStore.read(connection, _OF_PERSON if told_to else _LATEST, {"person_id": told_to})
+    query = _LATEST
+    if told_to is not None:
+        query = query.where(
+            recipients.c.announcement_id == _announcement.announcement_id, recipients.c.person_id == told_to
+        )
+    return AnnouncementStore.fetch(connection, query)
 
 
 def latest_of(connection: Connection, communities: Collection[str]) -> list[Announcement]:
     """Return the latest announcements of these communities and of the district, ongoing ones first."""
-    return AnnouncementStore.read(connection, _OF_COMMUNITIES, {"communities": list(communities)})
+    is_wanted = _announcement.community.is_(None) | equals_any(_announcement.community, communities)
+    return AnnouncementStore.fetch(connection, _LATEST.where(is_wanted))
 
 
 def public(connection: Connection, place: str | None) -> list[Announcement]:
     """Return the ongoing public announcements that concern a place, or those of the whole district."""
-    return AnnouncementStore.read(connection, _PUBLIC, {"place": place})
+    query = AnnouncementStore.select().where(
+        _announcement.ended_at.is_(None), _announcement.public_at != inline("[]")
+    )
+    if place is not None:
+        related = _select_places_above_and_below(place).scalar_subquery()
+        query = query.where(_announcement.public_at.has_any(sa.func.array(related)))
+    query = query.order_by(_announcement.danger.desc(), _announcement.made_at.desc())
+    return AnnouncementStore.fetch(connection, query.limit(_MAX_LISTED))
+
+
+def _select_places_above_and_below(code: str) -> sa.CompoundSelect[str]:
+    """Build the query for the codes of a place, of the places that contain it and of those within it.
+
+    Flats are left out: no announcement names one, and which of them exist is not public.
+    """
+    place = organisation.places.c
+    is_no_flat = place.tier != inline("household")
+    start = sa.select(place.code, place.parent, place.tier).where(place.code == code, is_no_flat)
+    step = sa.select(place.code, place.parent, place.tier)
+    above, below = start.cte("above", recursive=True), start.cte("below", recursive=True)
+    above = above.union(step.where(place.code == above.c.parent))
+    below = below.union(
+        step.where(place.parent == below.c.code, below.c.tier != inline("doorway"), is_no_flat)
+    )
+    return sa.union(sa.select(above.c.code), sa.select(below.c.code))

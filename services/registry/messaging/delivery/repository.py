@@ -12,6 +12,9 @@ from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
 from chassis.crypto.sealing import ColumnRef
 from chassis.data import direct
+from chassis.data.sql import (
+    fetch_values,
+)
 from chassis.data.store import Journal
 from contracts.notify.events import Notice, NoticesChosen
 from contracts.registry.views.accounts import Undelivered
@@ -64,24 +67,33 @@ FROM json_to_recordset(%(rows)s::json) AS given (
 ON CONFLICT DO NOTHING
 """
 # The lease is longer than any attempt. Whoever finds it expired knows that the process was killed meanwhile.
-_TAKE = """
+_TAKE_UNSENT = """
 WITH due AS (
     SELECT delivery_id, state, expires_at <= clock_timestamp() AS expired FROM delivery
-    WHERE channel = %(channel)s AND next_at <= statement_timestamp() AND {which}
-    LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+    WHERE channel = %(channel)s AND next_at <= statement_timestamp()
+    AND state = 'waiting' AND can_wait <= %(is_day)s
+    ORDER BY can_wait, next_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 )
-UPDATE delivery d
-SET next_at = clock_timestamp() + interval '2 minutes', changed_at = clock_timestamp(), {changes}
+UPDATE delivery d SET next_at = clock_timestamp() + interval '2 minutes', changed_at = clock_timestamp(),
+    state = 'sending', attempts = attempts + 1, attempted_at = clock_timestamp()
 FROM due WHERE d.delivery_id = due.delivery_id
 RETURNING
     d.delivery_id, due.state, due.expired, d.sealed, d.reason, d.receipt,
     d.attempts, d.inquiries, d.attempted_at, d.notice
 """
-_TAKE_UNSENT = _TAKE.format(
-    which="state = 'waiting' AND can_wait <= %(is_day)s ORDER BY can_wait, next_at",
-    changes="state = 'sending', attempts = attempts + 1, attempted_at = clock_timestamp()",
+_TAKE_SENT = """
+WITH due AS (
+    SELECT delivery_id, state, expires_at <= clock_timestamp() AS expired FROM delivery
+    WHERE channel = %(channel)s AND next_at <= statement_timestamp() AND state <> 'waiting'
+    ORDER BY next_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 )
-_TAKE_SENT = _TAKE.format(which="state <> 'waiting' ORDER BY next_at", changes="inquiries = inquiries + 1")
+UPDATE delivery d SET next_at = clock_timestamp() + interval '2 minutes', changed_at = clock_timestamp(),
+    inquiries = inquiries + 1
+FROM due WHERE d.delivery_id = due.delivery_id
+RETURNING
+    d.delivery_id, due.state, due.expired, d.sealed, d.reason, d.receipt,
+    d.attempts, d.inquiries, d.attempted_at, d.notice
+"""
 _RECORD = """
 UPDATE delivery d SET state = given.state, reason = given.reason, receipt = given.receipt,
     next_at = clock_timestamp() + pause_s * interval '1 s', changed_at = clock_timestamp(),
@@ -129,7 +141,7 @@ SELECT name, (
 WHERE (SELECT min(next_at) FROM delivery WHERE channel = name) <= statement_timestamp()
 """
 # The number of a daily message is how many news it has.
-_UNDELIVERED = """
+_UNDELIVERED = sa.text("""
 SELECT channel, state, reason, count(*) AS count, max(changed_at) AS last_at,
     (array_agg(
         CASE WHEN notice->>'template' <> 'daily' THEN nullif(notice->>'number', '') END
@@ -139,16 +151,16 @@ FROM delivery
 WHERE reason <> '' AND state IN ('waiting', 'unknown', 'failed', 'expired')
     AND changed_at > clock_timestamp() - interval '7 days'
 GROUP BY channel, state, reason ORDER BY count DESC, last_at DESC LIMIT 50
-"""
+""")
 # An urgent message counts once its minute is over, or it is refused.
-_FAILING = """
+_FAILING = sa.text("""
 WITH recent AS (
     SELECT channel, state, reason, attempted_at, fallback_at, notice->>'urgent' = 'true' AS is_urgent,
         max(attempted_at) FILTER (WHERE state IN ('accepted', 'delivered'))
             OVER (PARTITION BY channel) AS accepted_at
     FROM delivery WHERE changed_at > statement_timestamp() - interval '30 minutes'
 ), failing AS (
-    SELECT *, reason <> ALL(%(of_one_recipient)s)
+    SELECT *, reason <> ALL(:of_one_recipient)
         AND attempted_at > coalesce(accepted_at, '-infinity') AS is_new
     FROM recent WHERE reason <> '' AND state NOT IN ('accepted', 'delivered')
 )
@@ -157,7 +169,7 @@ SELECT channel,
     count(*) FILTER (WHERE is_new AND state NOT IN ('waiting', 'sending')),
     count(*) FILTER (WHERE is_urgent AND (fallback_at IS NULL OR state = 'failed'))
 FROM failing GROUP BY channel
-"""
+""")
 _FORGET = sa.text("DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window")
 
 
@@ -303,7 +315,7 @@ def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> di
     `of_one_recipient` lists the failure reasons that concern a single recipient. Such failures are counted
     only for urgent messages.
     """
-    rows = direct.rows(connection, _FAILING, {"of_one_recipient": list(of_one_recipient)})
+    rows = connection.execute(_FAILING, {"of_one_recipient": list(of_one_recipient)})
     return {Channel(name): Failures(*counts) for name, *counts in rows}
 
 
@@ -315,7 +327,7 @@ def channels_due(connection: Connection, *, is_day: bool, most: int) -> dict[Cha
 
 def undelivered(connection: Connection) -> list[Undelivered]:
     """Return a summary of the messages that were not delivered in the last seven days."""
-    return direct.values(connection, Undelivered, _UNDELIVERED)
+    return fetch_values(connection, Undelivered, _UNDELIVERED)
 
 
 def delete_old(connection: Connection, *, window: timedelta) -> None:

@@ -8,7 +8,6 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from contracts.registry.events import Reach
 from services.registry.messaging.delivery.contact_repository import contacts_in
 from services.registry.messaging.delivery.message import Channel
@@ -17,10 +16,10 @@ from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.repository import PersonStore
 
 # Whoever is reached by other channels than notify was told.
-_CHANGED = """
+_CHANGED = sa.text("""
 WITH own AS (
     SELECT person_id, 'sms' AS channel FROM person WHERE phone IS NOT NULL AND died_on IS NULL
-    UNION ALL SELECT caller_id, 'sms' FROM noted_caller WHERE guest_index IS NOT NULL AND noted_by = %(guest)s
+    UNION ALL SELECT caller_id, 'sms' FROM noted_caller WHERE guest_index IS NOT NULL AND noted_by = :guest
     UNION ALL
     SELECT account_id, channel FROM contact LEFT JOIN account USING (account_id)
     LEFT JOIN person ON person_id = account_id WHERE closed_at IS NULL AND died_on IS NULL
@@ -28,19 +27,19 @@ WITH own AS (
     SELECT person_id, jsonb_agg(DISTINCT channel ORDER BY channel) AS channels FROM (
         SELECT person_id, channel FROM own
         UNION ALL SELECT person_id, 'webhook' FROM own WHERE channel IN ('sms', 'email')
-    ) AS contacts WHERE channel = ANY(%(channels)s) GROUP BY person_id
+    ) AS contacts WHERE channel = ANY(:channels) GROUP BY person_id
 )
 SELECT person_id, coalesce(reach.version, 0) + 1, coalesce(present.channels, '[]')
 FROM present FULL JOIN reach USING (person_id)
 WHERE coalesce(present.channels, '[]') <> coalesce(reach.channels, '[]')
-LIMIT %(limit)s
-"""
-_TELL = """
+LIMIT :limit
+""")
+_TELL = sa.text("""
 INSERT INTO reach (person_id, version, channels)
 SELECT person_id, version, channels
-FROM json_to_recordset(%(rows)s::json) AS told (person_id uuid, version integer, channels jsonb)
+FROM json_to_recordset(CAST(:rows AS json)) AS told (person_id uuid, version integer, channels jsonb)
 ON CONFLICT (person_id) DO UPDATE SET version = EXCLUDED.version, channels = EXCLUDED.channels
-"""
+""")
 _ALONE = sa.text("SELECT pg_try_advisory_xact_lock(:key)")
 _ANYBODY = sa.text("SELECT EXISTS (SELECT FROM reach)")
 _LOCK_KEY = 0x51_71_A0_20
@@ -76,11 +75,11 @@ def record_reach_changes(
     if not channels and not connection.scalar(_ANYBODY):
         return ()
     given = {"channels": [each.value for each in channels], "guest": SIGNED_IN, "limit": limit}
-    rows = direct.rows(connection, _CHANGED, given)
+    rows = connection.execute(_CHANGED, given)
     found = tuple(
         Reach(person_id=row[0], version=row[1], channels=msgspec.convert(row[2], tuple[Channel, ...]))
         for row in rows
     )
     if found:
-        direct.execute(connection, _TELL, {"rows": msgspec.json.encode(found).decode()})
+        connection.execute(_TELL, {"rows": msgspec.json.encode(found).decode()})
     return found

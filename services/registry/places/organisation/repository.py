@@ -1,5 +1,6 @@
 """Places, departments and categories in PostgreSQL: locked when read by code, written by upsert."""
 
+from collections.abc import Collection
 from datetime import date
 from functools import cached_property
 from typing import ClassVar
@@ -10,6 +11,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import bulk
+from chassis.data.sql import (
+    equals_any,
+)
 from chassis.data.store import Journal
 from contracts.registry.events import Tier
 from contracts.registry.views.people import BodyView, CommunityView, GroupView
@@ -28,21 +32,11 @@ from services.registry.places.organisation.models import (
     places,
 )
 from services.registry.places.organisation.place import Place
+from services.registry.sql import TODAY, is_valid_on
 
 _ALONE = sa.text("SELECT pg_advisory_xact_lock(20120601)")
 _REMOVED = sa.text("SELECT code, emitted FROM removed_place")
 _RENAME = "ON CONFLICT (code) DO UPDATE SET name_zh = EXCLUDED.name_zh, name_en = EXCLUDED.name_en"
-_DAY = "(cell_now() AT TIME ZONE 'Asia/Shanghai')::date"
-_PLACES_ON = f"""
-JOIN (SELECT coalesce(%(day)s::date, {_DAY}) AS day) AS asked
-ON valid_from <= day AND (valid_to IS NULL OR day < valid_to OR %(ended)s)
-WHERE (%(parent)s::text IS NULL OR parent = %(parent)s) AND (%(tier)s::text IS NULL OR tier = %(tier)s)
-ORDER BY code LIMIT %(most)s
-"""
-_PLACES_NEAR = f"""
-WHERE latitude_deg BETWEEN %(south)s AND %(north)s AND longitude_deg BETWEEN %(west)s AND %(east)s
-AND valid_from <= {_DAY} AND (valid_to IS NULL OR {_DAY} < valid_to) ORDER BY code
-"""
 _AND_ABOVE = """
 WHERE code IN (
     WITH RECURSIVE up(code) AS (SELECT %(code)s::text UNION SELECT parent FROM place JOIN up USING (code))
@@ -53,16 +47,21 @@ _HOUSEHOLD_OF = sa.text("SELECT household FROM residence WHERE person_id = :acco
 _HOME_GRID_OF = sa.text(
     "SELECT place_above(household, 'grid') FROM residence WHERE person_id = :account AND valid_to IS NULL"
 )
-_STANDS = f"valid_from <= {_DAY} AND (valid_to IS NULL OR {_DAY} < valid_to)"
-_BODIES = sa.text(f"""
-SELECT code, kind, name_zh, name_en, valid_from FROM community_body
-WHERE community = :community AND {_STANDS} ORDER BY kind
-""")  # noqa: S608 - nothing that is given is written into it
-_GROUPS = sa.text(f"""
-SELECT code, name_zh, name_en,
-       (SELECT count(*) FROM grouped_household WHERE group_code = code) AS households
-FROM resident_group WHERE community = :community AND {_STANDS} ORDER BY code
-""")  # noqa: S608
+_BODIES = (
+    sa.select(*bodies.c["code", "kind", "name_zh", "name_en", "valid_from"])
+    .where(bodies.c.community == sa.bindparam("community"), is_valid_on(bodies, TODAY))
+    .order_by(bodies.c.kind)
+)
+_GROUPS = (
+    sa.select(
+        *groups.c["code", "name_zh", "name_en"],
+        sa.select(sa.func.count())
+        .where(grouped_households.c.group_code == groups.c.code)
+        .label("households"),
+    )
+    .where(groups.c.community == sa.bindparam("community"), is_valid_on(groups, TODAY))
+    .order_by(groups.c.code)
+)
 
 
 class PlaceStore(DefinitionStore[str, Place], table=places, lock="UPDATE", upsert=True):
@@ -133,15 +132,36 @@ def places_on(
 
     With `ended`, places that have ended by then are included.
     """
-    given = {"day": day, "parent": parent, "tier": None if tier is None else tier.value, "ended": ended}
-    return [known.value for known in PlaceStore.read(connection, _PLACES_ON, given | {"most": most})]
+    on = TODAY if day is None else day
+    query = PlaceStore.select().where(places.c.valid_from <= on if ended else is_valid_on(places, on))
+    if parent is not None:
+        query = query.where(places.c.parent == parent)
+    if tier is not None:
+        query = query.where(places.c.tier == tier.value)
+    return [known.value for known in PlaceStore.fetch(connection, query.order_by(places.c.code).limit(most))]
 
 
 def places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
     """Return the current places whose position is in a square around a point."""
     west, east, south, north = square(point, metres)
-    given = {"west": west, "east": east, "south": south, "north": north}
-    return [known.value for known in PlaceStore.read(connection, _PLACES_NEAR, given)]
+    query = PlaceStore.select().where(
+        places.c.latitude_deg.between(south, north),
+        places.c.longitude_deg.between(west, east),
+        is_valid_on(places, TODAY),
+    )
+    return [known.value for known in PlaceStore.fetch(connection, query.order_by(places.c.code))]
+
+
+def select_places_within(codes: Collection[str]) -> sa.CTE:
+    """Build a subquery for the `code` of these places and of all places within them, each once."""
+    below = sa.select(places.c.code).where(equals_any(places.c.code, codes)).cte("below", recursive=True)
+    return below.union(sa.select(places.c.code).where(places.c.parent == below.c.code))
+
+
+def select_subtree(root: str) -> sa.CTE:
+    """Build a subquery for the `code` of one place and of all places within it."""
+    below = sa.select(places.c.code).where(places.c.code == root).cte("below", recursive=True)
+    return below.union_all(sa.select(places.c.code).where(places.c.parent == below.c.code))
 
 
 def place_and_above(connection: Connection, code: str) -> list[Place]:

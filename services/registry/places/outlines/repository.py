@@ -6,11 +6,17 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
+from chassis.data.sql import (
+    equals_any,
+    inline,
+)
 from chassis.data.table_store import TableStore
 from contracts.registry.views.outlines import Position
+from services.registry.places.organisation.models import places
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.places.outlines.outline import Outline
+from services.registry.sql import TODAY, is_valid_on
 
 metadata = sa.MetaData()
 
@@ -22,14 +28,11 @@ outlines = sa.Table(
     sa.Column("fictional", sa.Boolean, nullable=False),
 )
 
-_TODAY = """
-JOIN place USING (code)
-JOIN (SELECT (cell_now() AT TIME ZONE 'Asia/Shanghai')::date AS day) AS asked
-ON valid_from <= day AND (valid_to IS NULL OR day < valid_to)
-"""
-_OF_TODAY = f"{_TODAY} ORDER BY code"
-_OF_GRIDS = (
-    f"{_TODAY} WHERE tier = 'grid' AND (%(codes)s::text[] IS NULL OR code = ANY(%(codes)s)) ORDER BY code"
+_OF_TODAY = (
+    sa.select(outlines)
+    .join(places, places.c.code == outlines.c.code)
+    .where(is_valid_on(places, TODAY))
+    .order_by(outlines.c.code)
 )
 _OUTLINED = """
 WHERE tier IN ('community', 'grid')
@@ -53,12 +56,15 @@ class OutlineStore(TableStore[str, Outline], table=outlines, upsert=True):
 
 def outlines_of_today(connection: Connection) -> list[Outline]:
     """Return the outlines of the places that exist today, by code."""
-    return OutlineStore.read(connection, _OF_TODAY, {})
+    return OutlineStore.fetch(connection, _OF_TODAY)
 
 
 def grid_outlines(connection: Connection, codes: list[str] | None = None) -> list[Outline]:
     """Return the outlines of today's grids by code: of all, or of those that are named."""
-    return OutlineStore.read(connection, _OF_GRIDS, {"codes": codes})
+    query = _OF_TODAY.where(places.c.tier == inline("grid"))
+    if codes is not None:
+        query = query.where(equals_any(outlines.c.code, codes))
+    return OutlineStore.fetch(connection, query)
 
 
 def outlined_places(connection: Connection) -> dict[str, Place]:

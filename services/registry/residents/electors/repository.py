@@ -8,6 +8,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
+from chassis.data.sql import (
+    inline,
+)
 from chassis.data.table_store import TableStore
 from services.registry.residents.electors.committee import Committee
 from services.registry.residents.electors.ruling import Ruling
@@ -47,23 +50,9 @@ _COUNT = sa.text("SELECT count(*) + count(revoked_at) FROM roll_ruling WHERE ele
 _STANDING = sa.text(
     "SELECT person_id, is_addition FROM roll_ruling WHERE election_id = :id AND revoked_at IS NULL"
 )
-_OTHERS = """
-WITH other AS (
-    SELECT election_id, (
-        SELECT roll_id FROM roll WHERE election_id = c.election_id ORDER BY answered_at DESC LIMIT 1
-    ) AS roll_id FROM election_committee c WHERE members <> '[]' AND election_id <> :id
-)
-"""
-# A revoked addition counts until the roll that has it is compiled again.
-_ADDED_ELSEWHERE = sa.text(f"""
-{_OTHERS} SELECT person_id FROM other JOIN roll_ruling r USING (election_id)
-WHERE is_addition AND (revoked_at IS NULL OR EXISTS (
-    SELECT FROM roll_elector e WHERE e.roll_id = other.roll_id AND e.person_id = r.person_id
-))
-""")  # noqa: S608 - our own words
-_ON_OTHER_ROLL = sa.text(f"""
-{_OTHERS} SELECT EXISTS (SELECT FROM other JOIN roll_elector USING (roll_id) WHERE person_id = :person_id)
-""")  # noqa: S608
+# The models of these tables are in `roll`, which imports this package.
+_rolls = sa.table("roll", sa.column("roll_id"), sa.column("election_id"), sa.column("answered_at"))
+_electors = sa.table("roll_elector", sa.column("roll_id"), sa.column("person_id", sa.UUID))
 
 
 class Committees(TableStore[UUID, Committee], table=committees, upsert=True):
@@ -113,14 +102,41 @@ def standing_rulings(connection: Connection, election_id: UUID) -> dict[UUID, bo
     return {row[0]: row[1] for row in connection.execute(_STANDING, {"id": election_id})}
 
 
+def _select_other_elections(election_id: UUID) -> sa.CTE:
+    """Build a subquery for the `election_id` and the latest `roll_id` of every other open election."""
+    latest_roll = (
+        sa.select(_rolls.c.roll_id)
+        .where(_rolls.c.election_id == committees.c.election_id)
+        .order_by(_rolls.c.answered_at.desc())
+        .limit(1)
+    )
+    return (
+        sa.select(committees.c.election_id, latest_roll.label("roll_id"))
+        .where(committees.c.members != inline("[]"), committees.c.election_id != election_id)
+        .cte("other")
+    )
+
+
 def added_elsewhere(connection: Connection, election_id: UUID) -> set[UUID]:
     """Return the persons whom the committees of other open elections have added."""
-    return set(connection.scalars(_ADDED_ELSEWHERE, {"id": election_id}))
+    other, ruling = _select_other_elections(election_id), rulings.c
+    # A revoked addition counts until the roll that has it is compiled again.
+    is_on_roll = sa.exists().where(
+        _electors.c.roll_id == other.c.roll_id, _electors.c.person_id == ruling.person_id
+    )
+    query = sa.select(ruling.person_id).where(
+        ruling.election_id == other.c.election_id,
+        ruling.is_addition,
+        ruling.revoked_at.is_(None) | is_on_roll,
+    )
+    return set(connection.scalars(query))
 
 
 def is_on_other_roll(connection: Connection, election_id: UUID, person_id: UUID) -> bool:
     """Return whether a person is on the latest roll of another open election."""
-    return bool(connection.scalar(_ON_OTHER_ROLL, {"id": election_id, "person_id": person_id}))
+    other = _select_other_elections(election_id)
+    is_on_roll = sa.exists().where(_electors.c.roll_id == other.c.roll_id, _electors.c.person_id == person_id)
+    return bool(connection.scalar(sa.select(is_on_roll)))
 
 
 def rulings_in(connection: Connection, election_id: UUID) -> list[Ruling]:

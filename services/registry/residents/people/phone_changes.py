@@ -6,18 +6,24 @@ from typing import ClassVar
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import (
+    equals_any,
+)
 from contracts.registry.views.phones import PhoneCheck
 from services.registry.residents.people.models import phone_changes
 from services.registry.residents.people.sealed_store import SealedStore
 
-IS_PENDING = """(c.confirmed_at IS NULL AND NOT c.is_removal AND NOT EXISTS (
-    SELECT FROM phone_change later WHERE later.person_id = c.person_id AND later.position > c.position))"""
-_UNCONFIRMED = f"""
-SELECT person_id, changed_at FROM phone_change c WHERE person_id = ANY(%(ids)s::uuid[]) AND {IS_PENDING}
-"""  # noqa: S608 - our own words
+_change, _later = phone_changes.c, phone_changes.alias("later").c
+# The change entered the person's present number, and nobody has confirmed it.
+IS_PENDING = sa.and_(
+    _change.confirmed_at.is_(None),
+    ~_change.is_removal,
+    ~sa.exists().where(_later.person_id == _change.person_id, _later.position > _change.position),
+)
+_UNCONFIRMED = sa.select(_change.person_id, _change.changed_at).where(IS_PENDING)
 _LATEST = "WHERE person_id = %(person_id)s ORDER BY position DESC LIMIT 1 FOR UPDATE"
 
 
@@ -51,4 +57,7 @@ class PhoneChangeStore(SealedStore[UUID, PhoneChange], table=phone_changes, lock
 
 def unconfirmed_since(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, datetime]:
     """Return when the number was entered, for those persons whose number awaits confirmation."""
-    return dict(direct.rows(connection, _UNCONFIRMED, {"ids": list(person_ids)})) if person_ids else {}
+    if not person_ids:
+        return {}
+    rows = connection.execute(_UNCONFIRMED.where(equals_any(_change.person_id, person_ids)))
+    return {row.person_id: row.changed_at for row in rows}

@@ -11,25 +11,20 @@ from sqlalchemy import Connection
 
 from chassis.crypto.sealing import HASH_BYTES
 from contracts.registry.views.people import RevealView
+from services.registry.places.organisation.models import places
+from services.registry.places.organisation.repository import select_subtree
+from services.registry.residents.people.models import persons, residences
 
-_PERSON = """
-SELECT p.person_id, p.name, p.birthday, p.id_number, p.id_kind, p.phone, p.address, p.died_on, p.facts,
-       r.household, r.relation, r.valid_from AS since,
-       (SELECT home.valid_from FROM place home WHERE home.code = r.household) AS home_since
-FROM person p LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
-"""
-_BELOW = """
-WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place
-    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+_person, _residence = persons.c, residences.c
+_PERSONS = sa.select(
+    *_person["person_id", "name", "birthday", "id_number", "id_kind", "phone", "address", "died_on", "facts"],
+    *_residence["household", "relation"],
+    _residence.valid_from.label("since"),
+    sa.select(places.c.valid_from).where(places.c.code == _residence.household).label("home_since"),
+).outerjoin_from(
+    persons, residences, (_residence.person_id == _person.person_id) & _residence.valid_to.is_(None)
 )
-"""
-_ONE = sa.text(f"{_PERSON} WHERE p.person_id = :person_id")
-_PAGE = sa.text(
-    f"{_BELOW} {_PERSON} JOIN below ON below.code = r.household "
-    "WHERE (r.household, p.person_id) > (:household, :person_id) "
-    "ORDER BY r.household, p.person_id LIMIT :limit"
-)
+_ONE = _PERSONS.where(_person.person_id == sa.bindparam("person_id"))
 # A person belongs to the community where they live, else where they own, else where they last lived,
 # else where an election committee has added them to its roll.
 _COMMUNITY = sa.text("""
@@ -43,13 +38,16 @@ SELECT place_above(place, 'community') FROM (
     UNION ALL SELECT 4, community, made_at::date FROM roll_ruling WHERE person_id = :person_id AND is_addition
 ) AS places ORDER BY rank, valid_from DESC LIMIT 1
 """)
-_EVERYBODY = """
+_NAMES = sa.text("""
+WITH RECURSIVE below AS (
+    SELECT code FROM place WHERE code = :place
+    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+)
 SELECT person_id, name FROM person WHERE person_id IN (
     SELECT person_id FROM residence JOIN below ON below.code = residence.household
     UNION SELECT person_id FROM ownership JOIN property_unit USING (unit_id) JOIN below ON below.code = place
 ) ORDER BY birthday, person_id
-"""
-_NAMES = sa.text(f"{_BELOW} {_EVERYBODY}")
+""")
 _WITH_NUMBER = sa.text(
     "SELECT person_id FROM person WHERE phone_index = ANY(:indexes) OR id_number_index = ANY(:indexes) "
     "ORDER BY birthday, person_id"
@@ -92,8 +90,9 @@ def page(
     connection: Connection, place: str, *, after: tuple[str, UUID], limit: int
 ) -> Sequence[sa.RowMapping]:
     """Return the persons who live within a place, ordered by household and starting after `after`."""
-    given = {"place": place, "household": after[0], "person_id": after[1], "limit": limit}
-    return connection.execute(_PAGE, given).mappings().all()
+    below, order = select_subtree(place), (_residence.household, _person.person_id)
+    query = _PERSONS.join(below, below.c.code == _residence.household).where(sa.tuple_(*order) > after)
+    return connection.execute(query.order_by(*order).limit(limit)).mappings().all()
 
 
 def names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:

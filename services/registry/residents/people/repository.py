@@ -76,27 +76,30 @@ _CORRECTIONS_AT_HOME = sa.text(
     "WHERE household = ANY(:homes) AND valid_to IS NULL"
 )
 _EARLIER = ColumnRef(corrections.name, UUID(int=0), "earlier")
-_CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
-_REVIEW = f"""
-INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL FROM {_CHANGES}
-"""  # noqa: S608 - our own words
+_QUEUE_REVIEWS = """
+INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL
+FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
+"""
 _SIGN_OUT = (
-    # Whoever has never signed in has no session to end.
-    f"""INSERT INTO sign_out (person_id, cause, signed_out_by)
-        SELECT person_id, cause, changed_by FROM {_CHANGES} JOIN person USING (person_id)
-        WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",  # noqa: S608
-    f"DELETE FROM contact USING {_CHANGES} WHERE account_id = person_id AND channel = 'wechat'",  # noqa: S608
+    # A person who has never signed in has no session to end.
+    """INSERT INTO sign_out (person_id, cause, signed_out_by) SELECT person_id, cause, changed_by
+       FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)
+       JOIN person USING (person_id)
+       WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",
+    """DELETE FROM contact USING json_to_recordset(%(rows)s::json) AS change (person_id uuid)
+       WHERE account_id = person_id AND channel = 'wechat'""",
     # A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so
     # that it goes to the next channel.
-    f"""UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
-        reason = '', sealed = NULL, next_at = NULL FROM {_CHANGES}
-        WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
-        AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",  # noqa: S608
+    """UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
+       reason = '', sealed = NULL, next_at = NULL
+       FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
+       WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
+       AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",
     # A locked code is being used: that sign-in waits for the person's row, and then reads the register again.
-    f"""UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
-        SELECT request_id FROM {_CHANGES} JOIN person p USING (person_id)
-        JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
-        WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",  # noqa: S608
+    """UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
+       SELECT request_id FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid)
+       JOIN person p USING (person_id) JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
+       WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",
 )
 
 
@@ -276,7 +279,7 @@ class RegisterChanges(Journal[RegisterChange]):
 
     def write_many(self, rows: list[RegisterChange]) -> None:
         """Queue reviews of the persons' accounts, and sign out those whose change has a cause."""
-        direct.execute(self.connection, _REVIEW, {"rows": msgspec.json.encode(rows).decode()})
+        direct.execute(self.connection, _QUEUE_REVIEWS, {"rows": msgspec.json.encode(rows).decode()})
         if signed_out := [each for each in rows if each.cause is not None]:
             given = {"rows": msgspec.json.encode(signed_out).decode()}
             for statement in _SIGN_OUT:

@@ -10,13 +10,24 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 
+from chassis.data.sql import (
+    array_of,
+    equals_any,
+    inline,
+    is_one_of,
+)
 from chassis.data.table_store import TableJournal, TableStore
 from contracts.vocabulary import Name
+from services.registry.places.organisation import models as organisation
+from services.registry.places.organisation.repository import select_places_within, select_subtree
 from services.registry.residents.electors.namesakes import LIVES_ELSEWHERE
+from services.registry.residents.people import models
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
+from services.registry.residents.property.repository import ownerships, units
 from services.registry.residents.roll.changes import Elector
 from services.registry.residents.roll.roll import Adult, Line, Roll, Share
+from services.registry.sql import is_valid_on
 
 metadata = sa.MetaData()
 
@@ -75,48 +86,9 @@ WHERE e.roll_id = ANY(:roll_ids)
 GROUP BY p.person_id, r.valid_from, r.valid_to HAVING count(*) = 1
 ORDER BY 7 DESC, p.birthday DESC, p.person_id
 """)
-_BELOW = """
-WITH RECURSIVE within AS (
-    SELECT code, cardinality(CAST(:parts AS text[])) = 0 OR code = ANY(CAST(:parts AS text[])) AS chosen
-    FROM place WHERE code = :place AND tier IN ('community', 'grid')
-    UNION ALL SELECT p.code, within.chosen OR p.code = ANY(CAST(:parts AS text[]))
-    FROM place p JOIN within ON p.parent = within.code
-), below AS (SELECT code FROM within WHERE chosen)
-"""
 # If a month lacks the day, PostgreSQL takes its last one: persons born on 29 February come of age on 1 March.
-_ADULTS = sa.text(f"""
-{_BELOW} SELECT r.household, r.person_id
-FROM below JOIN residence r ON r.household = below.code JOIN person p USING (person_id)
-WHERE r.valid_from <= :as_of AND (r.valid_to IS NULL OR :as_of < r.valid_to)
-AND p.birthday <= CAST(CAST(:as_of AS date) - interval '18 years' AS date)
-""")  # noqa: S608 - nothing that is given is written into it
-_SHARES = sa.text(f"""
-{_BELOW} SELECT u.unit_id, u.place, u.area_hundredths_m2, o.owner_id, o.person_id
-FROM below JOIN property_unit u ON u.place = below.code JOIN ownership o USING (unit_id)
-WHERE u.use <> 'parking' AND u.valid_from <= :as_of AND (u.valid_to IS NULL OR :as_of < u.valid_to)
-AND o.valid_from <= :as_of AND (o.valid_to IS NULL OR :as_of < o.valid_to)
-ORDER BY u.unit_id, o.owner_id
-""")  # noqa: S608
-
-
+_AGE_OF_MAJORITY = sa.literal_column("interval '18 years'", sa.Interval)
 _PLACE = sa.text("SELECT place FROM roll WHERE roll_id = :roll_id")
-_LISTED = """
-WHERE roll_id = %(roll_id)s AND (%(elector)s::uuid IS NULL OR %(elector)s::uuid = ANY(electors))
-AND (places[1], entitlement_id) > (%(home)s, %(after)s)
-AND (%(place)s::text IS NULL OR places && ARRAY(
-    WITH RECURSIVE below AS (
-        SELECT code FROM place WHERE code = %(place)s
-        UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
-    ) SELECT code FROM below))
-ORDER BY places[1], entitlement_id LIMIT %(limit)s
-"""
-_WITHIN = sa.text("""
-WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = ANY(:places)
-    UNION SELECT p.code FROM place p JOIN below ON p.parent = below.code
-)
-SELECT code FROM below
-""")
 _BY_PERSON = sa.text(
     "SELECT unnest(electors), entitlement_id FROM roll_listing WHERE roll_id = :roll_id ORDER BY 2"
 )
@@ -217,15 +189,15 @@ def entries_page(
     limit: int,
 ) -> list[StoredRollEntry]:
     """Return a page of entries ordered by place, optionally only one `elector`'s or within one `place`."""
-    given = {
-        "roll_id": roll_id,
-        "elector": elector,
-        "place": place,
-        "home": after[0],
-        "after": after[1],
-        "limit": limit,
-    }
-    return RollEntries.read(connection, _LISTED, given)
+    entry = listings.c
+    order = (entry.places[inline(1)], entry.entitlement_id)
+    query = RollEntries.select().where(entry.roll_id == roll_id, sa.tuple_(*order) > after)
+    if elector is not None:
+        query = query.where(sa.literal(elector, sa.UUID) == sa.any_(entry.electors))
+    if place is not None:
+        codes = array_of(sa.select(select_subtree(place)))
+        query = query.where(entry.places.overlap(codes))
+    return RollEntries.fetch(connection, query.order_by(*order).limit(limit))
 
 
 def entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
@@ -238,7 +210,7 @@ def entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
 
 def places_within(connection: Connection, places: list[str]) -> set[str]:
     """Return the codes of these places and of all places within them."""
-    return set(connection.scalars(_WITHIN, {"places": places}))
+    return set(connection.scalars(sa.select(select_places_within(places))))
 
 
 def entitlements_by_person(connection: Connection, roll_id: UUID) -> dict[UUID, UUID]:
@@ -258,9 +230,9 @@ def addresses(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[
 def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
     """Return the full names of persons and organisations by id."""
     listed, vault = list(found), person_settings().vault
-    people = [each for entry in listed for each in entry.electors]
+    person_ids = [each for entry in listed for each in entry.electors]
     others = [each for entry in listed for each in entry.organisations]
-    persons = connection.execute(_PERSONS, {"ids": people})
+    persons = connection.execute(_PERSONS, {"ids": person_ids})
     return {row[0]: decrypt_column(row[1], row[0], "name", vault) for row in persons} | {
         row[0]: row[1] for row in connection.execute(_ORGANISATIONS, {"ids": others})
     }
@@ -273,11 +245,43 @@ def unlogged(connection: Connection, people: list[UUID], *, caller: str, reason:
 
 def adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
     """Return the adults who lived within a place, or within these `parts` of it, on a day."""
-    given = {"place": place, "parts": list(parts), "as_of": as_of}
-    return [Adult(*row) for row in connection.execute(_ADULTS, given)]
+    chosen, residence, person = _select_chosen_places(place, parts), models.residences.c, models.persons.c
+    query = sa.select(residence.household, residence.person_id).where(
+        residence.household == chosen.c.code,
+        person.person_id == residence.person_id,
+        is_valid_on(models.residences, as_of),
+        person.birthday <= sa.cast(sa.literal(as_of) - _AGE_OF_MAJORITY, sa.Date),
+    )
+    return [Adult(*row) for row in connection.execute(query)]
 
 
 def shares(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Share]:
     """Return the ownerships within a place or these `parts` of it on a day, excluding parking spaces."""
-    given = {"place": place, "parts": list(parts), "as_of": as_of}
-    return [Share(*row) for row in connection.execute(_SHARES, given)]
+    chosen, unit, ownership = _select_chosen_places(place, parts), units.c, ownerships.c
+    query = sa.select(
+        unit.unit_id, unit.place, unit.area_hundredths_m2, ownership.owner_id, ownership.person_id
+    ).where(
+        unit.place == chosen.c.code,
+        ownership.unit_id == unit.unit_id,
+        unit.use != inline("parking"),
+        is_valid_on(units, as_of),
+        is_valid_on(ownerships, as_of),
+    )
+    return [Share(*row) for row in connection.execute(query.order_by(unit.unit_id, ownership.owner_id))]
+
+
+def _select_chosen_places(root: str, parts: Sequence[str]) -> sa.CTE:
+    """Build a subquery for the `code` of every place within a community or grid, or within its `parts`."""
+    place = organisation.places.c
+    is_part = equals_any(place.code, parts) if parts else sa.true()
+    within = (
+        sa.select(place.code, is_part.label("chosen"))
+        .where(place.code == root, is_one_of(place.tier, ("community", "grid")))
+        .cte("within", recursive=True)
+    )
+    within = within.union_all(
+        sa.select(place.code, within.c.chosen | equals_any(place.code, parts)).where(
+            place.parent == within.c.code
+        )
+    )
+    return sa.select(within.c.code).where(within.c.chosen).cte("below")
