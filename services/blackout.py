@@ -5,10 +5,11 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 from uuid import UUID
 
-import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
 
+from chassis.data.sql import Condition
 from chassis.masking import find_number_spans
 from contracts.intake.erasure import Wording
 from contracts.intake.views.erasure import BLACK, Mark
@@ -18,6 +19,8 @@ _WRITTEN = frozenset({"text", "reason", "afar_reason", "question", "answer", "no
 # Some steps store a code as their reason, and figures are computed from it.
 _CODE = re.compile("[a-z_]+")
 _BLACK_RUN = re.compile(f"{BLACK}+")
+# The id of the case, for the condition `TextTable.of_case`.
+CASE_ID = sa.bindparam("of_case", type_=sa.Uuid)
 
 
 class TextTable(NamedTuple):
@@ -26,7 +29,7 @@ class TextTable(NamedTuple):
     name: str
     key: str
     columns: tuple[str, ...]
-    of_case: str = "case_id = :case_id"
+    of_case: Condition = sa.column("case_id") == CASE_ID
 
 
 def blacked_out(text: str, wording: Wording) -> str:
@@ -76,15 +79,15 @@ def _rewrite_table(
     connection: Connection, table: TextTable, case_id: UUID, rewrite: Callable[[str, str], str]
 ) -> None:
     name, key, columns, of_case = table
-    select = f"SELECT {key}, {', '.join(columns)} FROM {name} WHERE {of_case} ORDER BY 1 FOR UPDATE"  # noqa: S608
-    for row, *values in connection.execute(sa.text(select), {"case_id": case_id}).all():
+    stored = sa.table(name, *map(sa.column, (key, *columns)))
+    select = sa.select(stored).where(of_case).order_by(stored.c[key]).with_for_update()
+    for row, *values in connection.execute(select, {"of_case": case_id}).all():
         for column, old in zip(columns, values, strict=True):
             new = _rewritten(old, f"{name}/{row}/{column}", rewrite)
             if new != old:
-                kind = "text" if isinstance(new, str) else "jsonb"
-                update = f"UPDATE {name} SET {column} = CAST(:new AS {kind}) WHERE {of_case} AND {key} = :row"  # noqa: S608
-                stored = new if isinstance(new, str) else msgspec.json.encode(new).decode()
-                connection.execute(sa.text(update), {"case_id": case_id, "row": row, "new": stored})
+                value = sa.literal(new, sa.Text if isinstance(new, str) else JSONB)
+                update = sa.update(stored).where(of_case, stored.c[key] == row).values({column: value})
+                connection.execute(update, {"of_case": case_id})
 
 
 def _rewritten(value: object, location: str, rewrite: Callable[[str, str], str]) -> object:

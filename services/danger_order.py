@@ -2,6 +2,10 @@
 
 from enum import IntEnum
 
+import sqlalchemy as sa
+
+from chassis.data.sql import Condition, Expression, inline
+
 
 class DangerRank(IntEnum):
     """Where a case or an order stands in a list, the lowest first. Cursors contain these numbers."""
@@ -19,6 +23,16 @@ def rank_of(*, danger: bool, certain: bool, denied: bool = False) -> DangerRank:
     if certain:
         return DangerRank.CERTAIN
     return DangerRank.DENIED if denied else DangerRank.POSSIBLE
+
+
+def build_rank(*, danger: Condition, possible: Condition, denied: Condition | None = None) -> Expression:
+    """Return `rank_of` as an SQL expression of these conditions; NULL counts as false."""
+    return sa.case(
+        (danger.is_not(sa.true()), inline(DangerRank.NONE)),
+        (possible.is_not(sa.true()), inline(DangerRank.CERTAIN)),
+        (sa.false() if denied is None else denied, inline(DangerRank.DENIED)),
+        else_=inline(DangerRank.POSSIBLE),
+    )
 
 
 def rank_sql(*, danger: str, possible: str, denied: str = "false") -> str:

@@ -1,11 +1,15 @@
 """The query and command, shared by all services, that list and replay parked messages."""
 
 from datetime import datetime
+from typing import Any, cast
 
 import msgspec
+import psycopg
+import sqlalchemy as sa
 
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values, inline
+from chassis.data.tables import inbox_parked, inbox_waiting
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing import settling
@@ -17,15 +21,6 @@ from contracts.parked import ListParked, ParkedMessage, ParkedMessages, ReplayPa
 from contracts.vocabulary import Role
 
 _MOST = 100
-_ROW = "message_key, queue, source, aggregate, sequence, ordering_key, type, reason, body, state, parked_at"
-_OPEN = (
-    f"SELECT {_ROW}, (SELECT count(*) FROM inbox_waiting w WHERE w.source = p.source "  # noqa: S608
-    "AND w.aggregate = p.aggregate) AS waiting FROM inbox_parked p WHERE state = 'parked' "
-    f"ORDER BY position LIMIT {_MOST}"
-)
-_ONE = f"SELECT {_ROW} FROM inbox_parked WHERE message_key = %(key)s FOR UPDATE"  # noqa: S608
-# The service looks for these every few seconds.
-_ASK = "UPDATE inbox_parked SET reason = %(asked)s, settled_by = %(by)s WHERE message_key = %(key)s"
 _PARKED, _REPLAYED = "parked", "replayed"
 _ALREADY = "asked"
 
@@ -47,11 +42,27 @@ class _Row(msgspec.Struct, frozen=True, kw_only=True):
     waiting: int = 0
 
 
+_MESSAGE, _WAITING = inbox_parked.c, inbox_waiting.c
+_ROWS = sa.select(*(_MESSAGE[name] for name in _Row.__struct_fields__ if name != "waiting"))
+_COUNT_WAITING = sa.select(sa.func.count()).where(
+    _WAITING.source == _MESSAGE.source, _WAITING.aggregate == _MESSAGE.aggregate
+)
+_OPEN = (
+    _ROWS.add_columns(_COUNT_WAITING.label("waiting"))
+    .where(_MESSAGE.state == inline(_PARKED))
+    .order_by(_MESSAGE.position)
+    .limit(_MOST)
+)
+_ONE = _ROWS.where(_MESSAGE.message_key == sa.bindparam("key")).with_for_update()
+# The service looks for this reason every few seconds.
+_ASK = sa.text("UPDATE inbox_parked SET reason = :asked, settled_by = :by WHERE message_key = :key")
+
+
 def list_parked(database: Database, principal: Principal, _query: ListParked) -> ParkedMessages:
     """Return the parked messages, oldest first. Raises: Forbidden."""
     _require_operator(principal)
     with database.reading() as connection:
-        found = direct.values(connection, _Row, _OPEN)
+        found = fetch_values(connection, _Row, _OPEN)
     return ParkedMessages(
         items=tuple(
             ParkedMessage(
@@ -73,7 +84,7 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     Raises: Forbidden, NotFound, IllegalTransition.
     """
     _require_operator(uow.principal)
-    rows = direct.values(uow.connection, _Row, _ONE, {"key": command.key})
+    rows = fetch_values(uow.connection, _Row, _ONE, {"key": command.key})
     if not rows:
         raise NotFound
     [parked] = rows
@@ -82,8 +93,9 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     if (found := _replay_obstacle(uow.source, parked)) is not None:
         raise IllegalTransition(found, "replay")
     by = uow.principal.subject
-    settling.record(direct.driver(uow.connection), parked, action=_REPLAYED, by=by, because=command.because)
-    direct.execute(uow.connection, _ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": command.key})
+    driver = cast("psycopg.Connection[Any]", uow.connection.connection.driver_connection)
+    settling.record(driver, parked, action=_REPLAYED, by=by, because=command.because)
+    uow.connection.execute(_ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": command.key})
     return ReplayReceipt(key=command.key)
 
 

@@ -2,9 +2,9 @@
 
 from datetime import datetime
 
+import sqlalchemy as sa
 import structlog
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import SHANGHAI
@@ -17,7 +17,7 @@ _HOUR = 3
 _AT_ONCE = 1000
 _DELETE = (
     "{action} WHERE ctid = ANY(ARRAY(SELECT ctid FROM {table} "
-    "WHERE {since} < %(before)s AND {only} LIMIT %(limit)s)) RETURNING 1"
+    "WHERE {since} < :before AND {only} LIMIT :limit))"
 )
 
 
@@ -41,11 +41,12 @@ def _delete_expired_rows(database: Database, kept: Kept, now: datetime) -> int:
     """Delete or clear one table's expired rows in batches; return how many."""
     if kept.period is None:
         return 0
+    # The rules are constants that are written in SQL.
     action = f"UPDATE {kept.table} SET {kept.clears}" if kept.clears else f"DELETE FROM {kept.table}"  # noqa: S608
     sql = _DELETE.format(action=action, table=kept.table, since=kept.since, only=kept.only)
     given = {"before": now - kept.period, "limit": _AT_ONCE}
     number = 0
     with database.autocommitting() as connection:
-        while deleted := len(direct.rows(connection, sql, given)):
+        while deleted := connection.execute(sa.text(sql), given).rowcount:
             number += deleted
     return number

@@ -7,8 +7,8 @@ import msgspec
 import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_system
 from chassis.refusal import Forbidden
@@ -25,22 +25,23 @@ from contracts.traces import (
 from contracts.vocabulary import Role
 
 # There is no index for this: operators seldom ask, and every message would pay for it.
-_SENT = (
-    "SELECT destination, created_at, sent_at, body FROM outbox WHERE ordering_key = %(case)s "
+_SENT = sa.text(
+    "SELECT destination, created_at, sent_at, body FROM outbox WHERE ordering_key = :case "
     "ORDER BY position LIMIT 500"
 )
-_OF_THEM = "WHERE source = %(source)s AND aggregate = ANY(%(subjects)s)"
-_RECEIVED = f"""
+_RECEIVED = sa.text("""
 WITH received AS (
-    SELECT event_id::text AS id, 'applied' AS state, applied_at AS at, NULL AS reason FROM inbox {_OF_THEM}
-    UNION ALL SELECT event_id::text, 'waiting', since, NULL FROM inbox_waiting {_OF_THEM}
-    UNION ALL SELECT message_key, state, coalesce(settled_at, parked_at), reason FROM inbox_parked {_OF_THEM}
-        AND state <> 'replayed'
+    SELECT event_id::text AS id, 'applied' AS state, applied_at AS at, NULL AS reason FROM inbox
+    WHERE source = :source AND aggregate = ANY(:subjects)
+    UNION ALL SELECT event_id::text, 'waiting', since, NULL FROM inbox_waiting
+    WHERE source = :source AND aggregate = ANY(:subjects)
+    UNION ALL SELECT message_key, state, coalesce(settled_at, parked_at), reason FROM inbox_parked
+    WHERE source = :source AND aggregate = ANY(:subjects) AND state <> 'replayed'
 )
 SELECT *, 1 + (
     SELECT count(*) FROM message_settled WHERE message_key = received.id AND action = 'replayed'
 ) AS tries FROM received LIMIT 500
-"""  # noqa: S608 - constants
+""")
 _RECEIPT = sa.text("SELECT reply FROM command_log WHERE command_id = :command_id")
 
 
@@ -57,7 +58,7 @@ def list_sent(database: Database, principal: Principal, query: ListSent) -> Sent
     """Return the messages sent about a case, without their content. Raises: Forbidden."""
     _require_operator(principal)
     with database.reading() as connection:
-        rows = direct.values(connection, _Row, _SENT, {"case": str(query.case_id)})
+        rows = fetch_values(connection, _Row, _SENT, {"case": str(query.case_id)})
     return SentMessages(items=tuple(map(_sent_message_view, rows)))
 
 
@@ -66,7 +67,7 @@ def list_received(database: Database, principal: Principal, query: ListReceived)
     _require_operator(principal)
     given = {"source": query.source, "subjects": list(query.subjects)}
     with database.reading() as connection:
-        return ReceivedMessages(items=tuple(direct.values(connection, ReceivedMessage, _RECEIVED, given)))
+        return ReceivedMessages(items=tuple(fetch_values(connection, ReceivedMessage, _RECEIVED, given)))
 
 
 def find_receipt(database: Database, _context: Context, query: FindReceipt) -> dict[str, Any] | None:

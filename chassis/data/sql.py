@@ -33,11 +33,21 @@ def is_one_of(value: Expression, constants: Iterable[str]) -> Condition:
     return value.in_(listed) if listed else sa.false()
 
 
+def equals(value: Expression, other: object) -> Condition:
+    """Return `value = other`, which matches no row if `other` is None; `==` would make that `IS NULL`."""
+    return value == sa.literal(other, value.type)
+
+
 def equals_any(value: Expression, values: Iterable[Any] | str) -> Condition:
     """Return `value = ANY(…)` with one array parameter, given by its values or by its name."""
     kind = ARRAY(value.type)
     array = sa.bindparam(values, type_=kind) if isinstance(values, str) else sa.literal(list(values), kind)
     return value == sa.any_(array)
+
+
+def bigint(number: int) -> Expression:
+    """Return a 64-bit parameter, for an offset that a caller chooses; SQLAlchemy's default has 32 bits."""
+    return sa.literal(number, sa.BigInteger)
 
 
 def array_of(query: Query) -> Expression:

@@ -1,13 +1,15 @@
 """Counts of what is waiting at the caller's desks."""
 
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import inline
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.desks import Desk, DeskCount, DeskCounts
@@ -16,15 +18,18 @@ from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case.authority import Visibility, visibility_of
 from services.intake.case.lists import conditions
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.expressions import IS_CURRENT_WAIT
 from services.intake.case.lists.filters import Filters
+from services.intake.case.models import cases, waits
 from services.intake.case.states import State
 from services.intake.recurring import reads
 
-_COUNT = """
-SELECT count(*), min(c.state_since), count(*) FILTER (WHERE wait.due_at < (SELECT cell_now()))
-FROM cases AS c LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state
-WHERE ({whose}) AND {passing}
-"""
+_COUNT = sa.select(
+    sa.func.count(),
+    sa.func.min(cases.c.state_since),
+    sa.func.count().filter(waits.c.due_at < sa.select(sa.func.cell_now()).scalar_subquery()),
+).outerjoin_from(cases, waits, IS_CURRENT_WAIT)
 
 
 class _DeskSpec(NamedTuple):
@@ -47,56 +52,62 @@ _COLLEAGUES = tuple(role for role in Role if role not in (Role.RESIDENT, Role.DE
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return the number of cases waiting at each of the caller's desks."""
-    own = {
-        desk: _desk_statement(each, principal) for desk, each in _DESKS.items() if principal.has(each.role)
-    }
-    if principal.has(Role.INSPECTOR):
-        own[Desk.VISITS] = _count_statement(visibility_of(principal), Filters(follow_up=principal.account))
-    if principal.has(*_COLLEAGUES):
-        own[Desk.HANDED_OVER] = _count_statement(
-            visibility_of(principal), Filters(handed_to=principal.account)
-        )
+    own = _list_desks(principal)
+    if not own:
+        return DeskCounts(items=())
     with database.reading() as connection:
-        counted = direct.rows_of_each(connection, list(own.values()))
-        counts = {
-            desk: DeskCount(desk=desk, waiting=waiting, oldest=oldest, late=late)
-            for desk, ((waiting, oldest, late),) in zip(own, counted, strict=True)
-            if waiting or desk is not Desk.HANDED_OVER
+        found = {
+            Desk(desk): DeskCount(desk=Desk(desk), waiting=waiting, oldest=oldest, late=late)
+            for waiting, oldest, late, desk in connection.execute(_select_counts(tuple(own.items())))
         }
+        counts = {desk: found[desk] for desk in own if found[desk].waiting or desk is not Desk.HANDED_OVER}
         if Desk.CONFERENCE in counts:
             counts[Desk.CONFERENCE] = _with_problems(counts[Desk.CONFERENCE], connection, principal)
     return DeskCounts(items=tuple(counts.values()))
 
 
-def _with_problems(cases: DeskCount, connection: Connection, principal: Principal) -> DeskCount:
+def _with_problems(count: DeskCount, connection: Connection, principal: Principal) -> DeskCount:
     """Add the recurring problems that wait for the joint conference."""
     problems = reads.referred(connection, principal)
     if not problems:
-        return cases
+        return count
     now = cell_now(connection)
     return DeskCount(
-        desk=cases.desk,
-        waiting=cases.waiting + len(problems),
-        oldest=min(at for at in (cases.oldest, *(each.referred_at for each in problems)) if at),
-        late=cases.late + sum(each.due_at < now for each in problems if each.due_at),
+        desk=count.desk,
+        waiting=count.waiting + len(problems),
+        oldest=min(at for at in (count.oldest, *(each.referred_at for each in problems)) if at),
+        late=count.late + sum(each.due_at < now for each in problems if each.due_at),
     )
 
 
-def _desk_statement(spec: _DeskSpec, principal: Principal) -> tuple[str, dict[str, Any]]:
-    """Return the SQL and parameters that count the cases at one desk."""
-    follow_up = principal.account if spec.role in {Role.GRID_WORKER, Role.CLERK} else None
-    filters = msgspec.structs.replace(spec.filters, follow_up=follow_up)
-    return _count_statement(_visibility_in_role(spec.role, visibility_of(principal)), filters)
+def _list_desks(principal: Principal) -> dict[Desk, Listing]:
+    """Return the caller's desks, each with the list of its cases."""
+    visibility = visibility_of(principal)
+    desks = {}
+    for desk, (role, filters) in _DESKS.items():
+        if principal.has(role):
+            follow_up = principal.account if role in {Role.GRID_WORKER, Role.CLERK} else None
+            own = msgspec.structs.replace(filters, follow_up=follow_up)
+            desks[desk] = _build_listing(_visibility_in_role(role, visibility), own)
+    if principal.has(Role.INSPECTOR):
+        desks[Desk.VISITS] = _build_listing(visibility, Filters(follow_up=principal.account))
+    if principal.has(*_COLLEAGUES):
+        desks[Desk.HANDED_OVER] = _build_listing(visibility, Filters(handed_to=principal.account))
+    return desks
 
 
-def _count_statement(visibility: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:
-    listing = conditions.Listing(
-        visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST
+def _build_listing(visibility: Visibility, filters: Filters) -> Listing:
+    return Listing(visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST)
+
+
+@lru_cache(256)
+def _select_counts(desks: tuple[tuple[Desk, Listing], ...]) -> sa.CompoundSelect[*tuple[Any, ...]]:
+    """Select one row of counts for each desk. The query is cached, because screens ask for it often."""
+    rows = (
+        _COUNT.add_columns(inline(desk)).where(conditions.is_visible(each), conditions.passes_filters(each))
+        for desk, each in desks
     )
-    whose = " OR ".join(conditions.visibility_conditions(listing))
-    return _COUNT.format(
-        whose=whose, passing=conditions.filter_condition(listing, None)
-    ), conditions.sql_parameters(listing)
+    return sa.union_all(*rows)
 
 
 def _visibility_in_role(role: Role, visibility: Visibility) -> Visibility:

@@ -1,8 +1,10 @@
 """Work orders 工单, their deadlines, and the messages to and from departments."""
 
+import sqlalchemy as sa
+
 from chassis.data.engine import Database
 from chassis.features import ONLY_IDS, Every, Feature, ReplyQueues, WhenDue, erased, impersonal, kept
-from services.blackout import TextTable
+from services.blackout import CASE_ID, TextTable
 from services.dispatch import metrics
 from services.dispatch.hooks import CASE_TEXTS
 from services.dispatch.responsibility import queries as responsibility_queries
@@ -10,6 +12,7 @@ from services.dispatch.work_order import (
     deadline_queries,
     desk_counts,
     handlers,
+    models,
     queries,
     routes,
     timer_handlers,
@@ -17,7 +20,9 @@ from services.dispatch.work_order import (
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
-_OF_ORDERS = "order_id IN (SELECT id FROM work_order WHERE case_id = :case_id)"
+_OF_ORDERS = sa.column("order_id").in_(
+    sa.select(models.work_order.c.id).where(models.work_order.c.case_id == CASE_ID)
+)
 REPLIES = ReplyProcessor("dispatch")
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import equals_any, is_one_of
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import Principal
@@ -19,9 +20,10 @@ from contracts.intake.queries import ListDangers
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
+from services.intake.case import models
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
-from services.intake.case.lists.conditions import DANGER_RANK
+from services.intake.case.lists.expressions import DANGER_RANK, IS_OPEN
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import danger_in, save_or_merge_back, with_rescuer
@@ -34,13 +36,15 @@ from services.intake.reference.repository import CategoryStore, category_of
 from services.intake.reference.values import Category
 
 _MOST_LISTED = 100
-# The first line is the condition of the index `cases_danger_unanswered`.
-_UNANSWERED = f"""
-WHERE danger_status IN ('suspected', 'alerted') AND closed_at IS NULL AND aside_at IS NULL
-AND state = ANY(%(states)s)
-ORDER BY beyond_limit, {DANGER_RANK}, danger_due_at NULLS LAST, reported_at DESC, case_id
-LIMIT %(limit)s
-"""
+c = models.cases.c
+_UNANSWERED = (
+    CaseStore.select()
+    # This is the condition of the index `cases_danger_unanswered`.
+    .where(is_one_of(c.danger_status, ("alerted", "suspected")), IS_OPEN)
+    .where(equals_any(c.state, UNRESOLVED))
+    .order_by(c.beyond_limit, DANGER_RANK, c.danger_due_at.nulls_last(), c.reported_at.desc(), c.case_id)
+    .limit(_MOST_LISTED)
+)
 
 
 def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
@@ -75,8 +79,7 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        params = {"states": [each.value for each in UNRESOLVED], "limit": _MOST_LISTED}
-        found = CaseStore.read(connection, _UNANSWERED, params)
+        found = CaseStore.fetch(connection, _UNANSWERED)
         cases = [each for each in found if is_staff_for(principal, each.access_scope)]
         if not cases:
             return OpenDangers(items=())

@@ -15,7 +15,8 @@ from services.intake.case.steps import danger, escalation
 from services.intake.danger.duty_list import current_list
 
 _BATCH = 100
-_OVERDUE = "WHERE {0} < %(now)s ORDER BY {0} LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
+_UNCONFIRMED = "WHERE danger_due_at < %(now)s ORDER BY danger_due_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
+_UNHEARD = "WHERE listen_by < %(now)s ORDER BY listen_by LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
 # The first line is the condition of the index `cases_danger_open`.
 _UNSIGNED = """
 WHERE danger AND closed_at IS NULL AND aside_at IS NULL
@@ -25,7 +26,7 @@ AND rescue_id IS NULL AND state = ANY(%(states)s) AND (alarm -> 'in_flood' = 'tr
 
 def confirm_all_overdue(database: Database) -> None:
     """Confirm the dangers that no dispatcher has answered in time, and send their rescuers."""
-    _for_overdue(database, "danger_due_at", confirm_overdue)
+    _for_overdue(database, _UNCONFIRMED, confirm_overdue)
 
 
 def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
@@ -35,7 +36,7 @@ def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
 
 def call_all_listeners(database: Database) -> None:
     """Wake the dispatchers for the recordings that have waited too long."""
-    _for_overdue(database, "listen_by", lambda case, uow: escalation.call_listener(case, now=uow.now))
+    _for_overdue(database, _UNHEARD, lambda case, uow: escalation.call_listener(case, now=uow.now))
 
 
 def escalate_all(database: Database) -> None:
@@ -54,12 +55,10 @@ def escalate_all(database: Database) -> None:
                     save(outcome, uow)
 
 
-def _for_overdue(database: Database, column: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
+def _for_overdue(database: Database, clause: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
     while True:
         with database.writing(Context.for_system()) as uow:
-            cases = uow.store(CaseStore).lock_where(
-                _OVERDUE.format(column), {"now": uow.now, "limit": _BATCH}
-            )
+            cases = uow.store(CaseStore).lock_where(clause, {"now": uow.now, "limit": _BATCH})
             for case in cases:
                 save(step(case, uow), uow)
         if len(cases) < _BATCH:

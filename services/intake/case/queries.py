@@ -66,8 +66,8 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
-from services.intake.case.lists.own_reports import joined_in_secret
-from services.intake.case.lists.related import read_meaning, related_cases, scope_of, with_matches
+from services.intake.case.lists.own_reports import find_joined_in_secret
+from services.intake.case.lists.related import build_scope, read_meaning, related_cases, with_matches
 from services.intake.case.outcome.repository import awaiting_answer
 from services.intake.case.permissions import find_role
 from services.intake.case.states import UNRESOLVED, Step
@@ -318,9 +318,9 @@ def _wider_page(
     found = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
     ranks: dict[UUID, int] = {}
     if room := limit + 1 - len(found):
-        related = related_cases(connection, listing, meaning, scope_of(listing))
+        related = related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
-        found += list_reads.read_cases(connection, listing, related[listed : listed + room])
+        found += list_reads.read_cases(connection, related[listed : listed + room])
     cases = reads.cases_of(connection, (line.summary.case_id for line in found))
     summaries = []
     for line in found:
@@ -387,7 +387,7 @@ def load_visible(
     if disclosure is not None:
         return VisibleCase(case, disclosure)
     supports = reads.support_of(connection, case_id, principal.account).own
-    if supports and case_id not in joined_in_secret(connection, principal):
+    if supports and case_id not in find_joined_in_secret(connection, principal):
         return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
 

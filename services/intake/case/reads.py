@@ -9,12 +9,14 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.data.sql import equals_any
 from contracts.intake.views.cases import Channel, CityTicket, SealView
 from services.distance import square
+from services.intake.case import models
 from services.intake.case.advancing import Entry
 from services.intake.case.case import Case
 from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL
 from services.intake.case.repository import CaseStore, Timeline, WaitStore
 from services.intake.case.search.similarity import NEAR_M, DraftReport
 from services.intake.case.views import CaseExtras
@@ -31,13 +33,22 @@ _OPEN = sa.text(
     "SELECT state, community, count(*) FROM cases WHERE closed_at IS NULL AND aside_at IS NULL "
     "GROUP BY state, community"
 )
-# A count must not tell the neighbours that somebody has reported a matter in confidence.
-_COUNTED = f"affected AND (s.from_case = s.case_id OR NOT {IS_CONFIDENTIAL})"
-_SUPPORT = f"""count(*) FILTER (WHERE {_COUNTED}), min(since) FILTER (WHERE {_COUNTED}),
-    coalesce(bool_or(account_id = :account_id), false)
-FROM case_supporter s LEFT JOIN cases c ON c.case_id = s.from_case"""
-_SUPPORTERS = sa.text(f"SELECT {_SUPPORT} WHERE s.case_id = :case_id")
-_SUPPORTERS_OF_EACH = sa.text(f"SELECT s.case_id, {_SUPPORT} WHERE s.case_id = ANY(:ids) GROUP BY s.case_id")
+_SUPPORTER = models.supporters.c
+# A count must not reveal to the neighbours that somebody has reported a matter in confidence.
+_IS_COUNTED = sa.and_(
+    _SUPPORTER.affected, sa.or_(_SUPPORTER.from_case == _SUPPORTER.case_id, ~IS_CONFIDENTIAL)
+)
+_SUPPORT = sa.select(
+    sa.func.count().filter(_IS_COUNTED),
+    sa.func.min(_SUPPORTER.since).filter(_IS_COUNTED),
+    sa.func.coalesce(sa.func.bool_or(_SUPPORTER.account_id == sa.bindparam("account_id")), sa.false()),
+).outerjoin_from(models.supporters, models.cases, models.cases.c.case_id == _SUPPORTER.from_case)
+_SUPPORTERS = _SUPPORT.where(_SUPPORTER.case_id == sa.bindparam("case_id"))
+_SUPPORTERS_OF_EACH = (
+    _SUPPORT.add_columns(_SUPPORTER.case_id)
+    .where(equals_any(_SUPPORTER.case_id, "ids"))
+    .group_by(_SUPPORTER.case_id)
+)
 # Newest first along the index of open cases; the degrees are a square around the place.
 _NEARBY = """
 WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s
@@ -135,7 +146,7 @@ def support_of_each(
 ) -> dict[UUID, Support]:
     """Return the summary of each case's supporters, by case id."""
     params = {"ids": list(case_ids), "account_id": account_id}
-    found = {row[0]: Support(*row[1:]) for row in connection.execute(_SUPPORTERS_OF_EACH, params)}
+    found = {row[-1]: Support(*row[:-1]) for row in connection.execute(_SUPPORTERS_OF_EACH, params)}
     return dict.fromkeys(case_ids, Support(0, None, own=False)) | found
 
 

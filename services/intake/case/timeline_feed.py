@@ -9,19 +9,24 @@ from sqlalchemy import Connection
 
 from chassis.context import Context
 from chassis.data.engine import Database
+from chassis.data.sql import inline
 from chassis.data.unit_of_work import UnitOfWork
+from services.intake.case.models import XID8, timeline
 
 # Ids are no cursor: they commit out of order. Transaction ids below the oldest running one are all
 # settled, so nothing can appear behind a cursor that stops there.
 _SETTLED = sa.text("SELECT CAST(CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text) AS bigint)")
-# From an index, however long the timeline is.
-_LAST = "SELECT txid FROM case_timeline ORDER BY txid DESC LIMIT 1"
-WITHIN = "txid >= CAST(CAST(:since AS text) AS xid8) AND txid < CAST(CAST(:below AS text) AS xid8)"
-_ENOUGH = sa.text(
-    f"SELECT CAST(CAST(txid AS text) AS bigint) FROM case_timeline WHERE {WITHIN} "  # noqa: S608
-    "ORDER BY txid OFFSET :offset LIMIT 1"
-)
-_MOVED = sa.text(f"SELECT DISTINCT case_id FROM case_timeline WHERE {WITHIN}")  # noqa: S608
+# This reads one row of an index, however long the timeline is.
+_LAST = sa.select(timeline.c.txid).order_by(timeline.c.txid.desc()).limit(inline(1)).scalar_subquery()
+_ENOUGH = sa.text("""
+SELECT CAST(CAST(txid AS text) AS bigint) FROM case_timeline
+WHERE txid >= CAST(CAST(:since AS text) AS xid8) AND txid < CAST(CAST(:below AS text) AS xid8)
+ORDER BY txid OFFSET :offset LIMIT 1
+""")
+_MOVED = sa.text("""
+SELECT DISTINCT case_id FROM case_timeline
+WHERE txid >= CAST(CAST(:since AS text) AS xid8) AND txid < CAST(CAST(:below AS text) AS xid8)
+""")
 
 
 class Window(NamedTuple):
@@ -39,9 +44,9 @@ class TimelineReader:
     """Reads the timeline incrementally; its position is the column `below` of a one-row table."""
 
     def __init__(self, table: sa.Table) -> None:
-        self._is_behind = sa.text(f"SELECT CAST(CAST(below AS text) AS xid8) <= ({_LAST}) FROM {table.name}")  # noqa: S608
-        self._cursor = sa.text(f"SELECT below FROM {table.name} FOR UPDATE SKIP LOCKED")  # noqa: S608
-        self._move = sa.text(f"UPDATE {table.name} SET below = :below")  # noqa: S608
+        self._is_behind = sa.select(sa.cast(sa.cast(table.c.below, sa.Text), XID8) <= _LAST)
+        self._cursor = sa.select(table.c.below).with_for_update(skip_locked=True)
+        self._move = sa.update(table)
 
     def read_on(self, database: Database, take: Callable[[UnitOfWork, Window], bool], *, most: int) -> None:
         """Pass all committed entries to `take`, in windows of about `most`, one transaction each.

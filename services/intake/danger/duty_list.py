@@ -9,8 +9,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values
 from chassis.data.table_store import TableJournal
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal, own_account
@@ -26,7 +26,7 @@ from services.intake.danger.repository import metadata
 DEFAULT = DutyList(levels=(DutyLevel(after_min=30, accounts=()),))
 # Not the dispatchers: the list reports on them.
 _EDITORS = (Role.INSPECTOR, Role.OPERATOR)
-_LATEST = "SELECT levels, saved_at FROM duty_list ORDER BY saved_at DESC, command_id DESC LIMIT 1"
+_LATEST = sa.text("SELECT levels, saved_at FROM duty_list ORDER BY saved_at DESC, command_id DESC LIMIT 1")
 
 versions = sa.Table(
     "duty_list",
@@ -53,7 +53,7 @@ class SavedLists(TableJournal[SavedList], table=versions):
 
 def current_list(connection: Connection) -> DutyList:
     """Return the duty list in force."""
-    return next(iter(direct.values(connection, DutyList, _LATEST, {})), DEFAULT)
+    return next(iter(fetch_values(connection, DutyList, _LATEST)), DEFAULT)
 
 
 def save_list(save: SaveDutyList, uow: UnitOfWork) -> DutyList:

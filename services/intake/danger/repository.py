@@ -97,7 +97,7 @@ def latest_version(connection: Connection) -> int:
 
 def lock_versions(connection: Connection) -> None:
     """Block other saves until the transaction ends; reads are not blocked."""
-    direct.execute(connection, "LOCK TABLE danger_rules IN SHARE ROW EXCLUSIVE MODE", {})
+    connection.execute(sa.text("LOCK TABLE danger_rules IN SHARE ROW EXCLUSIVE MODE"))
 
 
 def _latest_stamp(connection: Connection) -> Stamp | None:

@@ -3,21 +3,25 @@
 from collections.abc import Iterator
 from uuid import uuid5
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
 from chassis.data import bulk
 from chassis.data.engine import Database
+from chassis.data.sql import Query, equals, equals_any, inline
 from chassis.masking import find_numbers
 from chassis.processing.queries import answer_system
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.intake.erasure_queries import ErasePerson
 from contracts.intake.views.erasure import ErasureCause
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.case import Case
 from services.intake.case.erasures import Erasure, ErasureStore, erasures, may_accuse
+from services.intake.case.lists.conditions import contains
 from services.intake.case.lists.own_reports import NAMES_ANOTHER
+from services.intake.case.lists.search_conditions import KEYS
 from services.intake.case.repository import CaseStore
 from services.intake.case.search.terms import keys_of, normalise, place_key
 from services.intake.deleted_persons import (
@@ -29,21 +33,8 @@ from services.intake.deleted_persons import (
 from services.intake.hooks import ERASE_MENTIONS
 
 _OWN = "WHERE reporter_id = ANY(%(accounts)s::uuid[])"
-_NAMED = f"WHERE {NAMES_ANOTHER}"
-_OF_OTHERS = """
-AND reported_at <= %(deleted_at)s AND NOT coalesce(reporter_id = ANY(%(accounts)s::uuid[]), false)
-LIMIT %(limit)s
-"""
-_IN_COMMUNITY = f"""
-WHERE community = %(community)s AND strpos(concat(text, address, answer, additions), %(term)s) > 0
-{_OF_OTHERS}
-"""
-_WITH_NUMBER = f"""
-WHERE case_id IN (
-    SELECT case_id FROM case_words AS w WHERE (keys @> %(keys)s::text[] OR keys @> %(place_keys)s::text[])
-    AND strpos(replace(w.text || w.address, ' ', ''), %(term)s) > 0
-) {_OF_OTHERS}
-"""  # noqa: S608 - constants
+_NAMED = CaseStore.select().where(NAMES_ANOTHER)
+c, _INDEX = models.cases.c, models.words.c
 
 
 def erase_person(database: Database, context: Context, query: ErasePerson) -> bool:
@@ -54,7 +45,7 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
     person, known = query.person, query.person.wording or Wording()
     with database.writing(context) as uow:
         own = CaseStore.read(uow.connection, _OWN, {"accounts": list_accounts(person)})
-        named = CaseStore.read(uow.connection, _NAMED, {"accounts": list_accounts(person)})
+        named = CaseStore.fetch(uow.connection, _NAMED, {"accounts": list_accounts(person)})
         named = [each for each in named if not may_accuse(each)]
         others = [
             each
@@ -103,21 +94,28 @@ def _own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
 
 def _mentions(connection: Connection, person: DeletedPerson, known: Wording) -> Iterator[Case]:
     """Yield other people's cases with one of the numbers, and those of the community with the name."""
-    given = {
-        "accounts": list_accounts(person),
-        "community": person.community,
-        "deleted_at": person.deleted_at,
-        "limit": MAX_MENTIONS + 1,
-    }
+    is_own = equals_any(c.reporter_id, list_accounts(person))
+    of_others = CaseStore.select().where(c.reported_at <= person.deleted_at, is_own.is_not(sa.true()))
+    of_others = of_others.limit(MAX_MENTIONS + 1)
+    in_community = of_others.where(equals(c.community, person.community))
+    texts = sa.func.concat(c.text, c.address, c.answer, c.additions)
     for term in (*list_distinct_names(person, known), *known.numbers):
-        found = CaseStore.read(connection, _IN_COMMUNITY, {**given, "term": term})
+        found = CaseStore.fetch(connection, in_community.where(contains(texts, term)))
         if term in known.numbers:
-            # However a number is grouped, its last four digits stand together.
-            keys = keys_of(normalise(term[-4:]))
-            by_index = {"term": term.lower(), "keys": keys, "place_keys": [*map(place_key, keys)]}
-            found += CaseStore.read(connection, _WITH_NUMBER, {**given, **by_index})
+            found += CaseStore.fetch(connection, of_others.where(c.case_id.in_(_select_with_number(term))))
         if len({each.case_id for each in found}) <= MAX_MENTIONS:
             yield from found
+
+
+def _select_with_number(number: str) -> Query:
+    """Select the ids of the cases whose text or address has a number, through the search index."""
+    # However a number is grouped, its last four digits stand together.
+    keys = keys_of(normalise(number[-4:]))
+    unspaced = sa.func.replace(_INDEX.text + _INDEX.address, inline(" "), inline(""))
+    return sa.select(_INDEX.case_id).where(
+        sa.or_(KEYS.contains(keys), KEYS.contains([*map(place_key, keys)])),
+        contains(unspaced, number.lower()),
+    )
 
 
 QUERIES = (answer_system(ErasePerson, erase_person),)

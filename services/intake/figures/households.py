@@ -1,37 +1,55 @@
 """The households behind the cases of a period: one failure is one case, however many homes report it."""
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import Query, inline, text_at
 from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.figures.reads import UNCLASSIFIED, Period
+from services.intake.case.models import cases
+from services.intake.case.states import State
+from services.intake.figures import models as figures
+from services.intake.figures.reads import IS_IN_PERIOD, UNCLASSIFIED, Period
 from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
 
-# A merged report counts in its own community, and for the category and the lead of its main case.
-_COUNTS = f"""
-WITH RECURSIVE reports AS (
-    SELECT {HOUSEHOLD} AS household, f.community, c.case_id AS main_id, c.master_id
-    FROM figure_case AS f JOIN cases AS c USING (case_id)
-    WHERE f.day >= %(since)s AND f.day < %(until)s
-    AND c.incident_id IS DISTINCT FROM c.case_id AND c.rescue_of IS NULL
-    UNION ALL
-    SELECT r.household, r.community, c.case_id, c.master_id
-    FROM reports AS r JOIN cases AS c ON c.case_id = r.master_id
-)
-SELECT g.scope, g.code, count(DISTINCT r.household COLLATE "C")
-FROM reports AS r JOIN figure_case AS main ON main.case_id = r.main_id, LATERAL (VALUES
-    ('district', '{WHOLE_DISTRICT}'), ('community', r.community),
-    ('category', coalesce(main.category, '{UNCLASSIFIED}')), ('department', main.department)
-) AS g (scope, code)
-WHERE r.master_id IS NULL AND main.tally ->> 'state' <> 'cancelled' AND g.code IS NOT NULL
-GROUP BY 1, 2
-"""  # noqa: S608 - constants
+
+def _select_counts() -> Query:
+    """Select the number of households by scope and group, for the days from `since` up to `until`.
+
+    A merged report counts in its own community, and for the category and the lead of its main case.
+    """
+    c, figure, main = cases.c, figures.cases.c, figures.cases.alias("main")
+    first = (
+        sa.select(HOUSEHOLD.label("household"), figure.community, c.case_id.label("main_id"), c.master_id)
+        .join_from(figures.cases, cases, c.case_id == figure.case_id)
+        .where(IS_IN_PERIOD, c.incident_id.is_distinct_from(c.case_id), c.rescue_of.is_(None))
+        .cte("reports", recursive=True)
+    )
+    above = sa.select(first.c.household, first.c.community, c.case_id, c.master_id)
+    reports = first.union_all(above.join_from(first, cases, c.case_id == first.c.master_id))
+    codes = {
+        Scope.DISTRICT: inline(WHOLE_DISTRICT),
+        Scope.COMMUNITY: reports.c.community,
+        Scope.CATEGORY: sa.func.coalesce(main.c.category, inline(UNCLASSIFIED)),
+        Scope.DEPARTMENT: main.c.department,
+    }
+    rows = (sa.select(inline(scope).label("scope"), code.label("code")) for scope, code in codes.items())
+    groups = sa.union_all(*(each.correlate(reports, main) for each in rows)).lateral("groups")
+    return (
+        sa.select(groups, sa.func.count(reports.c.household.collate("C").distinct()))
+        .select_from(reports.join(main, main.c.case_id == reports.c.main_id).join(groups, sa.true()))
+        .where(reports.c.master_id.is_(None), groups.c.code.is_not(None))
+        .where(text_at(main.c.tally, "state") != inline(State.CANCELLED))
+        .group_by(groups.c.scope, groups.c.code)
+    )
+
+
+_COUNTS = _select_counts()
 
 
 def count_households(connection: Connection, period: Period) -> dict[Scope, dict[str, int]]:
     """Return how many different households reported in a period, by scope and group."""
     found: dict[Scope, dict[str, int]] = {scope: {} for scope in Scope}
-    for scope, group, number in direct.rows(connection, _COUNTS, period._asdict()):
+    for scope, group, number in connection.execute(_COUNTS, period._asdict()):
         if (scope, group) != (Scope.COMMUNITY, NO_PLACE):
             found[Scope(scope)][group] = number
     return found

@@ -11,8 +11,9 @@ from functools import partial, reduce
 from typing import NamedTuple
 from uuid import UUID
 
+import sqlalchemy as sa
+
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.engine import Database
 from services.intake.case import reads
 from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
@@ -27,7 +28,7 @@ from services.intake.figures.tally import NO_PLACE, Tally
 _TAKING_OVER = STILL_OPEN - {State.SUSPENDED}
 # The published times would tie a confidential report to the place of its main case. Disputes and petitions
 # are not in the on-time rate.
-_NOT_CARRIED = """
+_NOT_CARRIED = sa.text("""
 WITH RECURSIVE members AS (
     SELECT c.case_id, c.master_id AS main_id FROM cases AS main JOIN cases AS c ON c.master_id = main.case_id
     WHERE main.closed_at IS NULL AND main.aside_at IS NULL AND main.state <> 'suspended'
@@ -37,11 +38,11 @@ WITH RECURSIVE members AS (
 )
 SELECT DISTINCT ON (m.main_id) m.main_id, m.case_id
 FROM members AS m JOIN figure_case AS f USING (case_id) JOIN figure_case AS main ON main.case_id = m.main_id
-WHERE f.department IS NOT NULL AND %(no_place)s NOT IN (f.grid, main.grid)
+WHERE f.department IS NOT NULL AND :no_place NOT IN (f.grid, main.grid)
 AND left(f.category, 2) NOT IN ('06', '07')
 AND NOT coalesce(main.tally -> 'missed_by', '[]') @> (f.tally -> 'missed_by')
 LIMIT 100
-"""
+""")
 
 
 class _Miss(NamedTuple):
@@ -53,9 +54,8 @@ class _Miss(NamedTuple):
 def carry_over(database: Database) -> None:
     """Record on open main cases, once for each department, the limits that their merged reports missed."""
     with database.writing(Context.for_system()) as uow:
-        late_report: dict[UUID, UUID] = dict(
-            direct.rows(uow.connection, _NOT_CARRIED, {"no_place": NO_PLACE})
-        )
+        found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE})
+        late_report: dict[UUID, UUID] = {row.main_id: row.case_id for row in found}
         for locked in uow.store(CaseStore).lock_unlocked(list(late_report)) if late_report else ():
             main, entries = locked, uow.store(Timeline).timeline_of(locked)
             own = reduce(Tally.with_entry, entries, _empty(entries[0]))

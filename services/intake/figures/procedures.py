@@ -1,9 +1,12 @@
 """Counts disputes, backlog petitions and applications: matters, never persons."""
 
+from datetime import datetime
+
 import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
+from chassis.data.sql import Query, fetch_values, inline, is_one_of, text_at
 from chassis.local_time import first_moment
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -13,37 +16,61 @@ from contracts.intake.views.petitions import BACKLOG
 from contracts.intake.views.review import ProcedureCounts
 from contracts.procedures import AGREEMENTS, CENTRE, Finding, Procedure
 from services.intake.case.authority import visibility_of
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL, PROCEDURE
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL, PROCEDURE
+from services.intake.case.models import cases
+from services.intake.case.states import State
 from services.intake.figures.review import check_period
 
-# A petition that was later merged or refused has still been made.
-_COUNTS = sa.text(f"""
-WITH origin AS (
-    SELECT DISTINCT CAST(proceeding #>> '{{petition,origin_case_id}}' AS uuid) AS case_id
-    FROM cases WHERE proceeding IS NOT NULL AND reported_at >= :since
-), matter AS (
-    SELECT {PROCEDURE} = '{Procedure.DISPUTE}' AS dispute,
-        {PROCEDURE} = '{Procedure.APPLICATION}' AS application,
-        c.category = '{BACKLOG}' AND c.proceeding #>> '{{petition,review_of}}' IS NULL AS backlog,
-        c.state IN ('closed', 'archived') AS closed,
-        CASE WHEN c.state IN ('answered', 'checked', 'closed', 'archived')
-            THEN c.proceeding #>> '{{conclusion,finding}}' END AS finding,
-        c.proceeding #>> '{{mediation,kept}}' = 'true' AS kept,
-        origin.case_id IS NOT NULL AS petitioned
-    FROM cases c LEFT JOIN origin USING (case_id)
-    WHERE c.reported_at >= :since AND c.reported_at < :until AND c.state NOT IN ('merged', 'cancelled')
-        AND (CAST(:community AS text) IS NULL OR c.community = :community AND NOT {IS_CONFIDENTIAL})
-)
-SELECT count(*) FILTER (WHERE dispute) AS disputes,
-    count(*) FILTER (WHERE dispute AND closed AND finding = ANY(:agreed)) AS disputes_settled,
-    count(*) FILTER (WHERE dispute AND closed AND finding = ANY(:agreed) AND kept) AS agreements_kept,
-    count(*) FILTER (WHERE dispute AND petitioned) AS became_petitions,
-    count(*) FILTER (WHERE backlog) AS backlog,
-    count(*) FILTER (WHERE backlog AND closed) AS backlog_closed,
-    count(*) FILTER (WHERE application) AS applications,
-    count(*) FILTER (WHERE application AND finding = '{Finding.APPROVED}') AS applications_approved
-FROM matter
-""")  # noqa: S608 - constants
+c = cases.c
+
+
+def _select_matters(*, since: datetime, until: datetime, community: str | None) -> sa.Subquery:
+    """Select the facts that are counted, for each case of a period."""
+    # A petition that was later merged or refused has still been made.
+    origin = (
+        sa.select(sa.cast(text_at(c.proceeding, "petition", "origin_case_id"), sa.Uuid).label("case_id"))
+        .where(c.proceeding.is_not(None), c.reported_at >= since)
+        .distinct()
+        .subquery("origin")
+    )
+    is_concluded = is_one_of(c.state, (State.ANSWERED, State.CHECKED, State.CLOSED, State.ARCHIVED))
+    is_no_review = text_at(c.proceeding, "petition", "review_of").is_(None)
+    matters = (
+        sa.select(
+            PROCEDURE.label("procedure"),
+            sa.and_(c.category == BACKLOG, is_no_review).label("backlog"),
+            is_one_of(c.state, (State.CLOSED, State.ARCHIVED)).label("closed"),
+            sa.case((is_concluded, text_at(c.proceeding, "conclusion", "finding"))).label("finding"),
+            (text_at(c.proceeding, "mediation", "kept") == inline("true")).label("kept"),
+            origin.c.case_id.is_not(None).label("petitioned"),
+        )
+        .outerjoin_from(cases, origin, origin.c.case_id == c.case_id)
+        .where(c.reported_at >= since, c.reported_at < until)
+        .where(~is_one_of(c.state, (State.MERGED, State.CANCELLED)))
+    )
+    if community is not None:
+        matters = matters.where(c.community == community, ~IS_CONFIDENTIAL)
+    return matters.subquery("matter")
+
+
+def _select_counts(matters: sa.Subquery) -> Query:
+    """Select each field of `ProcedureCounts`."""
+    matter = matters.c
+    dispute = matter.procedure == inline(Procedure.DISPUTE)
+    application = matter.procedure == inline(Procedure.APPLICATION)
+    settled = (dispute, matter.closed, is_one_of(matter.finding, AGREEMENTS))
+    counted = {
+        "disputes": (dispute,),
+        "disputes_settled": settled,
+        "agreements_kept": (*settled, matter.kept),
+        "became_petitions": (dispute, matter.petitioned),
+        "backlog": (matter.backlog,),
+        "backlog_closed": (matter.backlog, matter.closed),
+        "applications": (application,),
+        "applications_approved": (application, matter.finding == inline(Finding.APPROVED)),
+    }
+    counts = (sa.func.count().filter(*terms).label(name) for name, terms in counted.items())
+    return sa.select(*counts).select_from(matters)
 
 
 def procedure_counts(database: Database, principal: Principal, query: GetProcedureCounts) -> ProcedureCounts:
@@ -52,14 +79,10 @@ def procedure_counts(database: Database, principal: Principal, query: GetProcedu
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
     check_period(query.since, query.until)
-    parameters = {
-        "since": first_moment(query.since),
-        "until": first_moment(query.until),
-        "community": community,
-        "agreed": [each.value for each in AGREEMENTS],
-    }
+    since, until = first_moment(query.since), first_moment(query.until)
+    counted = _select_counts(_select_matters(since=since, until=until, community=community))
     with database.reading() as connection:
-        counts = ProcedureCounts(**connection.execute(_COUNTS, parameters).mappings().one())
+        (counts,) = fetch_values(connection, ProcedureCounts, counted)
     # With a short period, a community could tell which of its residents has petitioned.
     return counts if community is None or principal.has(*CENTRE) else replace(counts, became_petitions=None)
 

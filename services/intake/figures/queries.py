@@ -13,6 +13,7 @@ from chassis.context import Context
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, inline
 from chassis.data.working_years import calendar_of
 from chassis.local_time import local_day
 from chassis.principal import Principal
@@ -217,29 +218,21 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
 
 
 class FigureCondition(NamedTuple):
-    """SQL for `direct` on a row `f` of `figure_case`: whether it is behind a figure, and in its numerator.
+    """SQL conditions that a row of `figure_case` is behind a figure, and that it is in the numerator."""
 
-    Besides `parameters`, it needs `now`.
-    """
-
-    condition: str
-    counts: str
+    condition: Condition
+    counts: Condition
     is_rate: bool
-    parameters: dict[str, object]
 
 
-def figure_condition(query: ListFigureCases, *, today: date) -> FigureCondition:
+def build_figure_condition(query: ListFigureCases, *, now: datetime) -> FigureCondition:
     """Return the SQL that selects the same cases as `figure_cases`. Raises: Invalid."""
-    formula, period = _parse_formula(query.figure), _requested_period(query, today=today)
-    member, above, below = (
-        each.replace(":group", "%(group)s").replace(":now", "%(now)s")
-        for each in reads.contribution_sql(_parse_scope(query.scope), formula)
-    )
+    formula, period = _parse_formula(query.figure), _requested_period(query, today=local_day(now))
+    added = reads.build_contribution(_parse_scope(query.scope), query.group, formula, period, now=now)
     return FigureCondition(
-        condition=f"f.day >= %(since)s AND f.day < %(until)s AND {member} AND ({above} > 0 OR {below} > 0)",
-        counts=f"({above} > 0)",
+        condition=added.is_counted,
+        counts=added.numerator > inline(0),
         is_rate=formula.numerator != formula.denominator,
-        parameters={"group": query.group, **period._asdict()},
     )
 
 

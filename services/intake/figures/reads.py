@@ -1,12 +1,17 @@
 """Read-only SQL for the figures."""
 
 from datetime import date, datetime, timedelta
+from functools import reduce
+from operator import add
 from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.data.sql import Condition, Expression, Query, has_key, inline
+from services.intake.case.models import cases
+from services.intake.figures import models
 from services.intake.figures.formulas import OVERDUE, Formula
 from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, WHOLE_DISTRICT, Scope
 from services.intake.reference.changes import community_on
@@ -14,18 +19,34 @@ from services.intake.reference.repository import grid_changes
 
 # The group of the cases that have no category. It has no stored sums, and is not published.
 UNCLASSIFIED = "-"
-_NAMES = ", ".join(COUNTERS)
-_LESS = ", ".join(f"-{name}" for name in COUNTERS)
-# Whole months, the days beside them, and less the days that a month has too many.
-_SUMS = sa.text(
-    f"SELECT grp, {', '.join(f'sum({name})' for name in COUNTERS)} FROM ("  # noqa: S608
-    f"SELECT grp, {_NAMES} FROM figure_month WHERE scope = :scope AND month >= :first AND month < :last "
-    f"UNION ALL SELECT grp, {_NAMES} FROM figure_sum WHERE scope = :scope AND day >= :since AND day < :first "
-    f"UNION ALL SELECT grp, {_NAMES} FROM figure_sum WHERE scope = :scope AND day >= :last AND day < :until "
-    f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :first AND day < :since "
-    f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :until AND day < :last"
-    f") AS summed WHERE grp <> '{NO_PLACE}' GROUP BY grp"
-)
+f = models.cases.c
+# A row of `figure_case` is from the days between the parameters `since` and `until`.
+IS_IN_PERIOD = sa.and_(f.day >= sa.bindparam("since"), f.day < sa.bindparam("until"))
+HAS_MISSED_LIMIT = f.missed_by != inline("[]")
+
+
+def _select_sums() -> Query:
+    """Select each group's counters: whole months, corrected by the days that they lack or exceed."""
+
+    def select_range(time: sa.Column[date], start: str, end: str, *, subtract: bool = False) -> Query:
+        row = time.table.c
+        return sa.select(row.grp, *(-row[name] if subtract else row[name] for name in COUNTERS)).where(
+            row.scope == sa.bindparam("scope"), time >= sa.bindparam(start), time < sa.bindparam(end)
+        )
+
+    day = models.sums.c.day
+    parts = sa.union_all(
+        select_range(models.months.c.month, "first", "last"),
+        select_range(day, "since", "first"),
+        select_range(day, "last", "until"),
+        select_range(day, "first", "since", subtract=True),
+        select_range(day, "until", "last", subtract=True),
+    ).subquery("parts")
+    totals = (sa.func.sum(parts.c[name]) for name in COUNTERS)
+    return sa.select(parts.c.grp, *totals).where(parts.c.grp != inline(NO_PLACE)).group_by(parts.c.grp)
+
+
+_SUMS = _select_sums()
 # A grid that was founded later counts if it has taken over cases of the period. One that was removed on its
 # first day does not.
 _GRIDS = sa.text("""
@@ -37,12 +58,12 @@ SELECT code, parent FROM places WHERE tier = 'grid' AND (
 """)
 _STREETS = sa.text("SELECT code, street FROM places WHERE street IS NOT NULL")
 _SHORTEST_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
-_COLUMN = {
-    Scope.DISTRICT: f"'{WHOLE_DISTRICT}'",
-    Scope.COMMUNITY: "community",
-    Scope.GRID: "grid",
-    Scope.DEPARTMENT: "department",
-    Scope.CATEGORY: "category",
+_GROUP: dict[Scope, Expression] = {
+    Scope.DISTRICT: sa.cast(inline(WHOLE_DISTRICT), sa.Text),
+    Scope.COMMUNITY: f.community,
+    Scope.GRID: f.grid,
+    Scope.DEPARTMENT: f.department,
+    Scope.CATEGORY: f.category,
 }
 
 
@@ -87,6 +108,14 @@ class CountedCase(NamedTuple):
     denominator: int
 
 
+class Contribution(NamedTuple):
+    """SQL for what a row of `figure_case` adds to a group's figure, and whether it is counted at all."""
+
+    numerator: Expression
+    denominator: Expression
+    is_counted: Condition
+
+
 def sums(connection: Connection, scope: Scope, period: Period) -> dict[str, dict[str, int]]:
     """Return the counters of each group that has any."""
     first, last = period.months
@@ -98,14 +127,10 @@ def sums(connection: Connection, scope: Scope, period: Period) -> dict[str, dict
 
 def overdue(connection: Connection, scope: Scope, period: Period, now: datetime) -> dict[str, int]:
     """Return how many open cases of each group are past their due time, and not yet counted as missed."""
-    once = "" if scope is Scope.DEPARTMENT else "AND missed_by = '[]' "
-    found = connection.execute(
-        sa.text(
-            f"SELECT {_COLUMN[scope]} AS grp, count(*) FROM figure_case "  # noqa: S608
-            f"WHERE runs AND due_at < :now {once}AND day >= :since AND day < :until GROUP BY 1"
-        ),
-        {"now": now, **period._asdict()},
-    )
+    query = sa.select(_GROUP[scope], sa.func.count()).where(f.runs, f.due_at < now, IS_IN_PERIOD)
+    if scope is not Scope.DEPARTMENT:
+        query = query.where(~HAS_MISSED_LIMIT)
+    found = connection.execute(query.group_by(_GROUP[scope]), period._asdict())
     return {row[0]: int(row[1]) for row in found if row[0] not in (None, NO_PLACE)}
 
 
@@ -135,36 +160,41 @@ def counted_cases(
     limit: int,
 ) -> list[CountedCase]:
     """Return the cases counted in one group's figure, ordered by day and id."""
-    scope, group = place
-    member, above, below = contribution_sql(scope, formula)
-    further = "" if after is None else "AND (f.day, f.case_id) > (:after_day, :after_id) "
-    statement = sa.text(
-        f"SELECT f.case_id, c.number, f.day, {above}, {below} FROM figure_case f "  # noqa: S608
-        "JOIN cases c ON c.case_id = f.case_id WHERE f.day >= :since AND f.day < :until "
-        f"AND {member} {further}AND ({above} > 0 OR {below} > 0) ORDER BY f.day, f.case_id LIMIT :limit"
+    added = build_contribution(*place, formula, period, now=now)
+    query = (
+        sa.select(f.case_id, cases.c.number, f.day, added.numerator, added.denominator)
+        .join_from(models.cases, cases, cases.c.case_id == f.case_id)
+        .where(added.is_counted)
     )
-    params = {"group": group, "now": now, "limit": limit, **period._asdict()}
     if after is not None:
-        params |= {"after_day": after[0], "after_id": after[1]}
-    used = {name: value for name, value in params.items() if f":{name}" in statement.text}
-    return [CountedCase(*row) for row in connection.execute(statement, used)]
+        query = query.where(sa.tuple_(f.day, f.case_id) > after)
+    return [CountedCase(*row) for row in connection.execute(query.order_by(f.day, f.case_id).limit(limit))]
 
 
-def contribution_sql(scope: Scope, formula: Formula) -> tuple[str, str, str]:
-    """Return SQL for whether a row `f` belongs to `:group`, and for its numerator and denominator `:now`."""
-    above, below = sum_expression(formula.numerator), sum_expression(formula.denominator)
-    member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
-    if scope is Scope.CATEGORY:
-        member = f"({member} OR (f.category IS NULL AND :group = '{UNCLASSIFIED}'))"
+def build_contribution(
+    scope: Scope, group: str, formula: Formula, period: Period, *, now: datetime
+) -> Contribution:
+    """Return the SQL for what a case adds to one group's figure in a period."""
+    above, below = add_counters(formula.numerator, now), add_counters(formula.denominator, now)
+    is_member = sa.true() if scope is Scope.DISTRICT else _GROUP[scope] == group
+    if scope is Scope.CATEGORY and group == UNCLASSIFIED:
+        is_member = sa.or_(is_member, f.category.is_(None))
     if OVERDUE in formula.denominator:
-        missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
-        above = f"CASE WHEN {missed} THEN {MISSED['on_time']} ELSE {above} END"
-        below = f"CASE WHEN {missed} THEN {MISSED['fell_due']} ELSE {below} END"
-        member = f"({member} OR {missed})" if scope is Scope.DEPARTMENT else member
-    return member, above, below
+        missed = HAS_MISSED_LIMIT
+        if scope is Scope.DEPARTMENT:
+            missed = has_key(f.missed_by, sa.literal(group, sa.Text))
+            is_member = sa.or_(is_member, missed)
+        above = sa.case((missed, inline(MISSED["on_time"])), else_=above)
+        below = sa.case((missed, inline(MISSED["fell_due"])), else_=below)
+    adds_something = sa.or_(above > inline(0), below > inline(0))
+    is_counted = sa.and_(f.day >= period.since, f.day < period.until, is_member, adds_something)
+    return Contribution(above, below, is_counted)
 
 
-def sum_expression(names: tuple[str, ...]) -> str:
-    """Return the SQL that adds up counters of the row `f` of a case."""
-    terms = ["(f.runs AND f.due_at < :now)::int" if name == OVERDUE else f"f.{name}" for name in names]
-    return f"({' + '.join(term for term in terms if term != 'f.capacity') or '0'})"
+def add_counters(names: tuple[str, ...], now: datetime | Expression) -> Expression:
+    """Return the SQL sum of these counters in a row of `figure_case`. No case adds to `capacity`."""
+    is_overdue = sa.cast(sa.and_(f.runs, f.due_at < now), sa.Integer)
+    terms: list[Expression] = [
+        is_overdue if name == OVERDUE else f[name] for name in names if name != "capacity"
+    ]
+    return reduce(add, terms) if terms else inline(0)

@@ -10,8 +10,10 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import bulk
+from chassis.data.sql import equals_any
+from services.intake.case import models
 from services.intake.case.advancing import Entry
-from services.intake.case.lists.conditions import IS_COMPLAINT, IS_CONFIDENTIAL
+from services.intake.case.lists.expressions import IS_COMPLAINT, IS_CONFIDENTIAL
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader
 from services.intake.figures.models import cases, cursor, months, sums
@@ -22,9 +24,9 @@ _ENTRIES = (
     "ON id = case_id AND position > last ORDER BY case_id, position"
 )
 _TALLIES = sa.text("SELECT tally::text FROM figure_case WHERE case_id = ANY(:ids)")
-_PLACES = sa.text(
-    f"SELECT case_id, community, grid, {IS_CONFIDENTIAL}, {IS_COMPLAINT} "  # noqa: S608 - constants
-    "FROM cases c WHERE case_id = ANY(:ids)"
+c = models.cases.c
+_PLACES = sa.select(c.case_id, c.community, c.grid, IS_CONFIDENTIAL, IS_COMPLAINT).where(
+    equals_any(c.case_id, "ids")
 )
 _OUTDATED = sa.text("SELECT case_id FROM figure_case WHERE outdated LIMIT :limit")
 _LOCK = sa.text("SELECT FROM figure_cursor FOR UPDATE")

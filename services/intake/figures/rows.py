@@ -6,54 +6,62 @@ import sqlalchemy as sa
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Expression, array_of, has_key, inline, is_one_of, text_at
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid
 from contracts.intake.queries import CountReportedCases, ListFigureRows
 from contracts.intake.views.review import CaseTotals, FigureRows
-from services.intake.case.lists.private_matters import HIDES_PLACE
+from services.intake.case.lists.expressions import HIDES_PLACE
+from services.intake.case.models import cases
+from services.intake.case.states import State
+from services.intake.figures import models
 from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, formula_of
-from services.intake.figures.reads import Period, sum_expression
+from services.intake.figures.reads import HAS_MISSED_LIMIT, IS_IN_PERIOD, Period, add_counters
 
 LONGEST_DAYS = 31
-_IN_PERIOD = "f.day >= :since AND f.day < :until"
+f = models.cases.c
+_NOW = sa.bindparam("now", type_=f.due_at.type)
+_NOTHING = inline("")
+_REPORTED, _STATE = f.headline + f.others, text_at(f.tally, "state")
 _HEADLINE = {
-    "reported": "f.headline + f.others",
-    "closed": "(f.headline + f.others) * (f.tally ->> 'state' IN ('closed', 'archived'))::int",
-    "refused": "(f.headline + f.others) * (f.tally ->> 'state' = 'refused')::int",
+    "reported": _REPORTED,
+    "closed": _REPORTED * sa.cast(is_one_of(_STATE, (State.CLOSED, State.ARCHIVED)), sa.Integer),
+    "refused": _REPORTED * sa.cast(inline(State.REFUSED) == _STATE, sa.Integer),
 }
 
 
-def _rate_columns() -> Iterator[tuple[str, str]]:
+def _list_rate_columns() -> Iterator[tuple[str, Expression]]:
     """Yield the name and the SQL of each numerator and denominator. No case adds to that of `intensity`."""
     rates = [(figure.value, FORMULAS[figure]) for figure in Figure if figure is not Figure.INTENSITY]
-    missed = {"on_time": "f.missed_by <> '[]'", "lead_on_time": "f.missed_by ? f.department"}
+    missed = {"on_time": HAS_MISSED_LIMIT, "lead_on_time": has_key(f.missed_by, f.department)}
     for name, formula in (*rates, ("lead_on_time", FORMULAS[Figure.ON_TIME])):
         for part, counters, if_missed in zip(formula._fields, formula, (0, 1), strict=True):
-            counted = f"coalesce({sum_expression(counters)}, 0)"
-            yield (
-                f"{name}_{part}",
-                f"CASE WHEN {missed.get(name, 'false')} THEN {if_missed} ELSE {counted} END",
-            )
+            counted: Expression = sa.func.coalesce(add_counters(counters, _NOW), inline(0))
+            if name in missed:
+                counted = sa.case((missed[name], inline(if_missed)), else_=counted)
+            yield f"{name}_{part}", counted
 
 
+_MISSED_BY = array_of(sa.select(sa.func.jsonb_array_elements_text(f.missed_by)).correlate(models.cases))
 _COLUMNS = {
-    "day": "to_char(f.day, 'YYYY-MM-DD')",
-    "community": f"CASE WHEN {HIDES_PLACE} THEN '' ELSE f.community END",
-    "category": "coalesce(f.category, '')",
-    "department": "coalesce(f.department, '')",
-    "missed_by": "array_to_string(ARRAY(SELECT jsonb_array_elements_text(f.missed_by)), ' ')",
+    "day": sa.func.to_char(f.day, inline("YYYY-MM-DD")),
+    "community": sa.case((HIDES_PLACE, _NOTHING), else_=f.community),
+    "category": sa.func.coalesce(f.category, _NOTHING),
+    "department": sa.func.coalesce(f.department, _NOTHING),
+    "missed_by": sa.func.array_to_string(_MISSED_BY, inline(" ")),
     **_HEADLINE,
-    **dict(_rate_columns()),
+    **dict(_list_rate_columns()),
 }
-# The order within a day must not give away the numbers of the cases.
-_ROWS = sa.text(
-    f"SELECT {', '.join(_COLUMNS.values())} FROM figure_case f JOIN cases c USING (case_id) "  # noqa: S608
-    f"WHERE {_IN_PERIOD} AND {sum_expression(formula_of(REPORTED).numerator)} > 0 "
-    f"ORDER BY {', '.join(str(at + 1) for at in range(len(_COLUMNS)))}"
+_LABELLED = [column.label(name) for name, column in _COLUMNS.items()]
+_ROWS = (
+    sa.select(*_LABELLED)
+    .join_from(models.cases, cases, cases.c.case_id == f.case_id)
+    .where(IS_IN_PERIOD, add_counters(formula_of(REPORTED).numerator, _NOW) > inline(0))
+    # The order within a day must not reveal the numbers of the cases.
+    .order_by(*_LABELLED)
 )
-_TOTALS = sa.text(
-    f"SELECT {', '.join(f'coalesce(sum({each}), 0)' for each in _HEADLINE.values())} "  # noqa: S608
-    f"FROM figure_case f WHERE {_IN_PERIOD}"
+_TOTALS = sa.select(*(sa.func.coalesce(sa.func.sum(each), inline(0)) for each in _HEADLINE.values())).where(
+    IS_IN_PERIOD
 )
 
 

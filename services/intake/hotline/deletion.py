@@ -23,11 +23,15 @@ _QUESTIONS = """
 WHERE caller = ANY(%(accounts)s::uuid[]) OR replace(words, ' ', '') LIKE ANY(%(patterns)s::text[])
 ORDER BY question_id FOR UPDATE
 """
-_HISTORICAL = sa.text(f"""
-SELECT key, {", ".join(HistoricalCase.__struct_fields__)} FROM historical_case
-WHERE keys @> CAST(:keys AS text[]) AND (community IS NULL OR community = :community) AND NOT confidential
-ORDER BY key LIMIT :limit FOR UPDATE
-""")  # noqa: S608 - constants
+_PAST = history.history.c
+_HISTORICAL = (
+    sa.select(_PAST["key"], *(_PAST[name] for name in HistoricalCase.__struct_fields__))
+    .where(_PAST["keys"].contains(sa.bindparam("keys")), ~_PAST.confidential)
+    .where(sa.or_(_PAST.community.is_(None), _PAST.community == sa.bindparam("community")))
+    .order_by(_PAST["key"])
+    .limit(sa.bindparam("limit"))
+    .with_for_update()
+)
 
 
 def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
@@ -51,7 +55,9 @@ def erase_in_history(person: DeletedPerson, uow: UnitOfWork) -> None:
         rows = []
         for row in connection.execute(_HISTORICAL, params).mappings().all():
             texts = {each: blacked_out(row[each], known) for each in ("text", "address", "result")}
-            case = msgspec.convert({each: row[each] for each in row if each != "key"} | texts, HistoricalCase)
+            case = msgspec.convert(
+                {each: row[each] for each in HistoricalCase.__struct_fields__} | texts, HistoricalCase
+            )
             rows.append(history.row_of(case) | {"key": row["key"]})
         if 0 < len(rows) <= MAX_MENTIONS:
             bulk.update(connection, history.history, rows, key=("key",))

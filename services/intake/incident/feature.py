@@ -1,7 +1,9 @@
 """Incidents, and the answers to the reports that were merged."""
 
+import sqlalchemy as sa
+
 from chassis.features import AfterChanges, Feature, WhenDue, erased, kept
-from services.blackout import TextTable
+from services.blackout import CASE_ID, TextTable
 from services.intake.hooks import CASE_TEXTS
 from services.intake.incident.answers import handlers as answer_handlers
 from services.intake.incident.joining import handlers as joining_handlers
@@ -32,9 +34,9 @@ INCIDENTS = Feature(
     tables=(erased("incident", "incident_log", "shared_result"), kept("merged_answer")),
     hooks=(
         CASE_TEXTS.attach(
-            TextTable("shared_result", "cycle", ("text",), "main_id = :case_id"),
-            TextTable("incident_log", "position", ("text",), "incident_id = :case_id"),
-            TextTable("incident", "incident_id", ("title", "latest"), "incident_id = :case_id"),
+            TextTable("shared_result", "cycle", ("text",), sa.column("main_id") == CASE_ID),
+            TextTable("incident_log", "position", ("text",), sa.column("incident_id") == CASE_ID),
+            TextTable("incident", "incident_id", ("title", "latest"), sa.column("incident_id") == CASE_ID),
         ),
     ),
 )

@@ -3,7 +3,8 @@
 from operator import attrgetter
 from uuid import UUID
 
-from chassis.data import direct
+import sqlalchemy as sa
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import own_account
 from chassis.processing.commands import command
@@ -62,7 +63,7 @@ def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> 
         raise Forbidden
     if refused := sorted({*command.categories}.difference(eligible_codes(uow.connection))):
         raise NeverPublic(category=refused[0])
-    direct.execute(uow.connection, "LOCK TABLE public_categories IN SHARE ROW EXCLUSIVE MODE", {})
+    uow.connection.execute(sa.text("LOCK TABLE public_categories IN SHARE ROW EXCLUSIVE MODE"))
     lists, latest = uow.store(PublicLists), latest_list(uow.connection).version
     # Earlier commands of this batch are not in the table yet.
     while lists.get(latest + 1) is not None:

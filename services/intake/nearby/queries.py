@@ -9,6 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, equals_any
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
@@ -20,8 +21,9 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatter, PublicMatters
 from contracts.vocabulary import Evidence
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.case import Case
+from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.steps import urging
 from services.intake.case.steps.publicity import PUBLIC_STATES, is_public
@@ -31,11 +33,15 @@ from services.intake.reference.public_categories import eligible_codes, latest_l
 MOST_OPEN, MOST_CLOSED = 300, 50
 CLOSED_SHOWN_FOR = timedelta(days=30)
 
+c = models.cases.c
+_LISTED = CaseStore.select().where(
+    equals_any(c.category, "categories"),
+    equals_any(c.state, sorted(PUBLIC_STATES)),
+    c.confidential_by.is_(None),
+)
 # Both follow an index in its order, and end at their limit.
-_LISTED = "WHERE category = ANY(%(categories)s) AND state = ANY(%(states)s) AND confidential_by IS NULL"
-_OPEN = "AND closed_at IS NULL AND aside_at IS NULL ORDER BY reported_at DESC, case_id DESC LIMIT %(open)s"
-_CLOSED = "AND closed_at > %(since)s ORDER BY closed_at DESC LIMIT %(closed)s"
-_IN_GRID, _IN_COMMUNITY = "AND grid = %(grid)s", "AND community = %(community)s"
+_OPEN = _LISTED.where(IS_OPEN).order_by(c.reported_at.desc(), c.case_id.desc())
+_CLOSED = _LISTED.where(c.closed_at > sa.bindparam("since")).order_by(c.closed_at.desc())
 _OWN_ENTRY = sa.text(
     "SELECT affected, from_case FROM case_supporter WHERE case_id = :case_id AND account_id = :account_id"
 )
@@ -43,20 +49,14 @@ _OWN_ENTRY = sa.text(
 
 def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
     """Return the public matters of a grid, a community or the district."""
-    within = _IN_GRID if query.grid else _IN_COMMUNITY if query.community else ""
+    within: Condition = sa.true()
+    if query.grid or query.community:
+        within = c.grid == query.grid if query.grid else c.community == query.community
     with database.reading() as connection:
         now, categories = cell_now(connection), public_codes(connection)
-        params = {
-            "categories": sorted(categories),
-            "states": sorted(PUBLIC_STATES),
-            "grid": query.grid,
-            "community": query.community,
-            "since": now - CLOSED_SHOWN_FOR,
-            "open": MOST_OPEN + 1,
-            "closed": MOST_CLOSED,
-        }
-        still_open = CaseStore.read(connection, f"{_LISTED} {within} {_OPEN}", params)
-        closed = CaseStore.read(connection, f"{_LISTED} {within} {_CLOSED}", params)
+        params = {"categories": sorted(categories), "since": now - CLOSED_SHOWN_FOR}
+        still_open = CaseStore.fetch(connection, _OPEN.where(within).limit(MOST_OPEN + 1), params)
+        closed = CaseStore.fetch(connection, _CLOSED.where(within).limit(MOST_CLOSED), params)
         # A case may be closed between the two statements.
         cases = {each.case_id: each for each in (*still_open[:MOST_OPEN], *closed)}.values()
         items = _matters(connection, [each for each in cases if is_public(each, categories)], now)

@@ -7,26 +7,26 @@ from chassis.data.unit_of_work import UnitOfWork
 from services.intake.case.states import State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 from services.intake.case.timeline_feed import TimelineReader, Window, changed_case_ids
-from services.intake.overview.models import current, cursor
+from services.intake.overview.models import cursor
 
 _BATCH = 5_000
 FOLLOWER = TimelineReader(cursor)
 _WITH_A_DEPARTMENT = (*DUE_BY_DEPARTMENT, State.SUSPENDED)
-_ALL = ", ".join(f"{each.name} = EXCLUDED.{each.name}" for each in current.c if each.name != "case_id")
 _GONE = sa.text("""
 DELETE FROM current_case AS gone USING cases AS c
 WHERE gone.case_id = ANY(:ids) AND c.case_id = gone.case_id
     AND (c.archived_at IS NOT NULL OR c.aside_at IS NOT NULL)
 """)
-_COPIED = sa.text(f"""
+_COPIED = sa.text("""
 INSERT INTO current_case (case_id, state, community, grid, department, due_at, reported_at)
 SELECT c.case_id, c.state, c.community, c.grid, CASE WHEN c.state = ANY(:with_department) THEN c.lead END,
     CASE WHEN c.state = ANY(:running) THEN c.due_at ELSE w.due_at END, c.reported_at
 FROM cases AS c LEFT JOIN case_wait AS w ON w.case_id = c.case_id AND w.state = c.state
 WHERE c.case_id = ANY(:ids) AND c.archived_at IS NULL AND c.aside_at IS NULL
 ON CONFLICT (case_id) DO UPDATE SET
-{_ALL}
-""")  # noqa: S608 - our own words
+    state = EXCLUDED.state, community = EXCLUDED.community, grid = EXCLUDED.grid,
+    department = EXCLUDED.department, due_at = EXCLUDED.due_at, reported_at = EXCLUDED.reported_at
+""")
 
 
 def refresh_current_cases(database: Database) -> None:

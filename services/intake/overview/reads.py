@@ -4,79 +4,80 @@ from datetime import date, datetime
 from typing import NamedTuple
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import equals_any, fetch_values, inline, text_at
 from contracts.intake.queries import ListCurrentCases
 from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.lists.conditions import (
+from services.intake.case import models
+from services.intake.case.lists.conditions import is_read_by, is_shown_to
+from services.intake.case.lists.expressions import (
     DANGER_RANK,
     IS_CONFIDENTIAL,
+    IS_DENIED_DANGER,
     IS_HIDDEN,
-    is_read_by,
-    unless_kept_from,
+    IS_OPEN,
+    IS_POSSIBLE_DANGER,
+    IS_WITHHELD,
 )
-from services.intake.case.lists.private_matters import IS_WITHHELD
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
+from services.intake.figures import models as figures
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.intake.overview.models import current
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.
-_STANDING = """
+_STANDING = sa.text("""
 WITH alike AS (
     SELECT state, community, grid, department, count(*) AS cases,
-        count(*) FILTER (WHERE due_at < %(now)s) AS late,
-        count(*) FILTER (WHERE due_at >= %(now)s AND due_at < %(tomorrow)s) AS today
+        count(*) FILTER (WHERE due_at < :now) AS late,
+        count(*) FILTER (WHERE due_at >= :now AND due_at < :tomorrow) AS today
     FROM current_case GROUP BY state, community, grid, department
 )
 SELECT state, community, grid, department, sum(cases)::int,
     coalesce(sum(cases) FILTER (WHERE state <> 'closed'), 0)::int, sum(late)::int, sum(today)::int
 FROM alike GROUP BY GROUPING SETS ((state), (community), (grid), (department))
-"""
+""")
 # A seal is written with the step, and put into the log a few seconds later.
-_ARCHIVED = """
+_ARCHIVED = sa.text("""
 SELECT coalesce((SELECT max(size) FROM archive_head), 0)
     + (SELECT count(*) FROM case_seal WHERE log_index IS NULL)
-"""
-_BY_TIME = """
-SELECT {time}, headline + others + disputes + petitions + spot, headline, headline_closed FROM {table}
-WHERE scope = %(scope)s AND grp = %(group)s AND {time} >= %(since)s
-"""
-# The overview is shown on walls, so nobody gets a confidential report here.
-_BEHIND = f"""
-SELECT case_id, now.state, now.community, now.grid, now.department, now.due_at, now.reported_at,
-c.number, c.category, left(
-    CASE WHEN NOT {{readable}} THEN ''
-    WHEN {IS_CONFIDENTIAL} THEN coalesce(c.redaction ->> 'text', '') ELSE c.text END, %(excerpt)s
-) AS excerpt
-FROM (SELECT * FROM current_case WHERE {{terms}} ORDER BY reported_at, case_id LIMIT %(limit)s) AS now
-JOIN cases AS c USING (case_id) ORDER BY now.reported_at, case_id
-"""  # noqa: S608 - our own words
-_SEEN = "(SELECT {} FROM cases AS c WHERE c.case_id = current_case.case_id)"
+""")
+c = models.cases.c
 _AT_STEP = {
     step: [state for state, its_step in SIX_STEPS.items() if its_step == step] for step in SIX_STEPS.values()
 }
-_LATEST = f"""
-SELECT c.case_id, latest.at, latest.state, c.category, c.community
-FROM (SELECT * FROM case_timeline ORDER BY txid DESC LIMIT %(read)s) AS latest JOIN cases AS c USING (case_id)
-WHERE latest.step = ANY(%(steps)s) AND NOT latest.late AND NOT {IS_HIDDEN}
-ORDER BY latest.txid DESC, latest.position DESC
-"""  # noqa: S608 - our own words
-_DANGERS = f"""
-SELECT c.case_id, coalesce((c.alarm ->> 'since')::timestamptz, c.reported_at) AS since,
-    CASE WHEN NOT {IS_WITHHELD} THEN c.alarm ->> 'kind' END AS kind,
-    CASE WHEN NOT {IS_WITHHELD} THEN c.community END AS community,
-    (c.alarm -> 'possible' = 'true') IS NOT TRUE AS certain,
-    CASE WHEN sent THEN c.lead END AS rescuer, sent AND c.state = 'in_progress' AS signed
-FROM cases AS c, LATERAL (
-    SELECT c.danger_due_at IS NULL AND c.danger_status IS DISTINCT FROM 'suspected' AND NOT c.returned AS sent
-) AS rescue
-WHERE c.danger AND c.closed_at IS NULL AND c.aside_at IS NULL AND c.rescue_id IS NULL
-AND NOT {IS_HIDDEN} AND c.state = ANY(%(states)s)
-AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
-ORDER BY c.beyond_limit, {DANGER_RANK}, signed, since LIMIT 100
-"""  # noqa: S608 - our own words
+_ENTRIES = (
+    sa.select(models.timeline).order_by(models.timeline.c.txid.desc()).limit(sa.bindparam("read")).subquery()
+)
+_LATEST = (
+    sa.select(c.case_id, _ENTRIES.c.at, _ENTRIES.c.state, c.category, c.community)
+    .join_from(_ENTRIES, models.cases, c.case_id == _ENTRIES.c.case_id)
+    .where(equals_any(_ENTRIES.c.step, "steps"), ~_ENTRIES.c.late, ~IS_HIDDEN)
+    .order_by(_ENTRIES.c.txid.desc(), _ENTRIES.c.position.desc())
+)
+_IS_RESCUER_SENT = sa.and_(
+    c.danger_due_at.is_(None), c.danger_status.is_distinct_from(inline("suspected")), ~c.returned
+)
+_DANGERS = (
+    sa.select(
+        c.case_id,
+        sa.func.coalesce(sa.cast(text_at(c.alarm, "since"), c.reported_at.type), c.reported_at).label(
+            "since"
+        ),
+        sa.case((~IS_WITHHELD, text_at(c.alarm, "kind"))).label("kind"),
+        sa.case((~IS_WITHHELD, c.community)).label("community"),
+        IS_POSSIBLE_DANGER.is_not(sa.true()).label("certain"),
+        sa.case((_IS_RESCUER_SENT, c.lead)).label("rescuer"),
+        sa.and_(_IS_RESCUER_SENT, c.state == inline(State.IN_PROGRESS)).label("signed"),
+    )
+    .where(c.danger, IS_OPEN, c.rescue_id.is_(None), ~IS_HIDDEN, equals_any(c.state, UNRESOLVED))
+    .where(sa.or_(_IS_RESCUER_SENT, IS_DENIED_DANGER.is_not(sa.true())))
+    .order_by(c.beyond_limit, DANGER_RANK, "signed", "since")
+    .limit(inline(100))
+)
 # Many entries of the timeline are no step forward.
 _READ_FOR_EACH = 20
 _MOVES = (
@@ -121,8 +122,8 @@ class CountsByGroup(NamedTuple):
 def counts_by_group(connection: Connection, *, now: datetime, tomorrow: datetime) -> CountsByGroup:
     """Count current cases by state, community, grid and department; `tomorrow` is when today ends."""
     found = CountsByGroup({}, {}, {}, {})
-    for *groups, cases, still_open, late, today in direct.rows(
-        connection, _STANDING, {"now": now, "tomorrow": tomorrow}
+    for *groups, cases, still_open, late, today in connection.execute(
+        _STANDING, {"now": now, "tomorrow": tomorrow}
     ):
         for group, counts in zip(groups, found, strict=True):
             if group is not None:
@@ -141,25 +142,36 @@ def current_cases(
 ) -> list[CurrentCase]:
     """Return the cases behind one of the overview's numbers, ordered by report time."""
     states = _AT_STEP.get(query.step, ()) if query.step is not None else STILL_OPEN
-    params: dict[str, object] = {"states": list(states), "limit": limit, "excerpt": EXCERPT_CHARACTERS}
-    places = {name: getattr(query, name) for name in ("community", "grid", "department")}
-    params |= {name: code for name, code in places.items() if code is not None}
-    terms = ["state = ANY(%(states)s)", *(f"{name} = %({name})s" for name in places if name in params)]
-    terms.append(_SEEN.format(unless_kept_from(roles)))
+    row = current.c
+    is_shown = sa.select(is_shown_to(roles)).where(c.case_id == row.case_id).correlate(current)
+    found = sa.select(current).where(equals_any(row.state, states), is_shown.scalar_subquery())
+    for name in ("community", "grid", "department"):
+        if (code := getattr(query, name)) is not None:
+            found = found.where(row[name] == code)
     if due is not None:
-        params |= due._asdict()
-        terms += ["due_at < %(until)s", *(["due_at >= %(since)s"] if due.since is not None else [])]
+        found = found.where(
+            row.due_at < due.until, sa.true() if due.since is None else row.due_at >= due.since
+        )
     if after is not None:
-        params |= {"after_at": after[0], "after_id": after[1]}
-        terms.append("(reported_at, case_id) > (%(after_at)s, %(after_id)s)")
-    return direct.values(
-        connection, CurrentCase, _BEHIND.format(terms=" AND ".join(terms), readable=is_read_by(roles)), params
+        found = found.where(sa.tuple_(row.reported_at, row.case_id) > after)
+    page = found.order_by(row.reported_at, row.case_id).limit(limit).subquery("page")
+    # The overview is shown on walls, so nobody gets the text of a confidential report here.
+    text = sa.case(
+        (~is_read_by(roles), inline("")),
+        (IS_CONFIDENTIAL, sa.func.coalesce(text_at(c.redaction, "text"), inline(""))),
+        else_=c.text,
     )
+    listed = (
+        sa.select(page, c.number, c.category, sa.func.left(text, EXCERPT_CHARACTERS).label("excerpt"))
+        .join_from(page, models.cases, c.case_id == page.c.case_id)
+        .order_by(page.c.reported_at, page.c.case_id)
+    )
+    return fetch_values(connection, CurrentCase, listed)
 
 
 def count_archived(connection: Connection) -> int:
     """Return how many cases have ever been archived."""
-    return int(direct.rows(connection, _ARCHIVED, {})[0][0])
+    return int(connection.execute(_ARCHIVED).scalar_one())
 
 
 class ReportCounts(NamedTuple):
@@ -172,17 +184,19 @@ class ReportCounts(NamedTuple):
 
 def reports_by_time(connection: Connection, time: str, *, since: date) -> dict[date, ReportCounts]:
     """Return the report counts by `day` or `month`."""
-    table = {"day": "figure_sum", "month": "figure_month"}[time]
-    params = {"scope": Scope.DISTRICT.value, "group": WHOLE_DISTRICT, "since": since}
-    sql = _BY_TIME.format(time=time, table=table)
-    return {first: ReportCounts(*counts) for first, *counts in direct.rows(connection, sql, params)}
+    row = {"day": figures.sums, "month": figures.months}[time].c
+    reported = row.headline + row.others + row.disputes + row.petitions + row.spot
+    query = sa.select(row[time], reported, row.headline, row.headline_closed).where(
+        row.scope == Scope.DISTRICT.value, row.grp == WHOLE_DISTRICT, row[time] >= since
+    )
+    return {first: ReportCounts(*counts) for first, *counts in connection.execute(query)}
 
 
 def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
     """Return the latest step of the most recently changed cases, newest first."""
     params = {"read": most * _READ_FOR_EACH, "steps": list(_MOVES)}
     moves: dict[object, Movement] = {}
-    for case_id, at, state, category, community in direct.rows(connection, _LATEST, params):
+    for case_id, at, state, category, community in connection.execute(_LATEST, params):
         if case_id not in moves:
             moves[case_id] = Movement(
                 case_id=case_id,
@@ -196,6 +210,4 @@ def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
 
 def live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
     """Return the dangers that no rescuer has answered, except suspicions that their reporters deny."""
-    return tuple(
-        direct.values(connection, LiveDanger, _DANGERS, {"states": [each.value for each in UNRESOLVED]})
-    )
+    return tuple(fetch_values(connection, LiveDanger, _DANGERS))

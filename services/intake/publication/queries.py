@@ -1,44 +1,56 @@
 """The public query for the published fields of individual cases."""
 
-from chassis.data import direct
+from collections.abc import Iterator
+
+import sqlalchemy as sa
+
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, bigint, equals_any, fetch_values, inline
 from chassis.processing.queries import answer_anyone
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
-from services.intake.case.lists.private_matters import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD
+from services.intake.case.lists.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD
+from services.intake.case.models import cases
 
 MOST = 1_000
-_ENDED = "coalesce(closed_at, aside_at)"
-_CASES = f"""
-SELECT number, state, {_ENDED} IS NULL AS open, reported_at,
-    CASE WHEN {HIDES_PLACE} THEN '' ELSE community END AS community,
-    CASE WHEN {HIDES_PLACE} THEN '' ELSE grid END AS grid,
-    CASE WHEN NOT {IS_WITHHELD} THEN category END AS category,
-    CASE WHEN NOT {IS_WITHHELD} THEN lead END AS lead,
-    coalesce({_ENDED}, updated_at) AS updated_at, CASE WHEN NOT {IS_WITHHELD} THEN due_at END AS due_at
-FROM cases c WHERE {{terms}} ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s OFFSET %(offset)s
-"""  # noqa: S608 - our own words
-_NAMED = {"numbers": "number = ANY(%(numbers)s)", "case_ids": "case_id = ANY(%(case_ids)s)"}
-_FILTERS = {
-    "since": "reported_at >= %(since)s",
-    "until": "reported_at < %(until)s",
-    "categories": "category = ANY(%(categories)s)",
-    "open": f"({_ENDED} IS NULL) = %(open)s",
-}
+c = cases.c
+_ENDED_AT = sa.func.coalesce(c.closed_at, c.aside_at)
+_CASES = sa.select(
+    c.number,
+    c.state,
+    _ENDED_AT.is_(None).label("open"),
+    c.reported_at,
+    *(sa.case((HIDES_PLACE, inline("")), else_=each).label(each.name) for each in (c.community, c.grid)),
+    *(sa.case((~IS_WITHHELD, each)).label(each.name) for each in (c.category, c.lead, c.due_at)),
+    sa.func.coalesce(_ENDED_AT, c.updated_at).label("updated_at"),
+).order_by(c.reported_at.desc(), c.case_id.desc())
 
 
 def published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
     """Return the published fields of cases. A private matter is found only by its number or id."""
-    asked = {name: getattr(query, name) for name in (*_NAMED, *_FILTERS)}
-    params = {name: value for name, value in asked.items() if value not in (None, ())}
-    # Whoever names cases gets them, whatever else is asked for.
-    named = [_NAMED[name] for name in params if name in _NAMED]
-    terms = named or [f"NOT {IS_PRIVATE}", *(_FILTERS[name] for name in params)]
-    values = {name: list(value) if isinstance(value, tuple) else value for name, value in params.items()}
-    page = {"limit": max(0, min(query.limit, MOST)), "offset": max(0, query.offset)}
-    sql = _CASES.format(terms=" AND ".join(terms))
+    page = _CASES.where(*_list_conditions(query))
+    page = page.limit(max(0, min(query.limit, MOST))).offset(bigint(max(0, query.offset)))
     with database.reading() as connection:
-        return PublishedCases(items=tuple(direct.values(connection, PublishedCase, sql, {**values, **page})))
+        return PublishedCases(items=tuple(fetch_values(connection, PublishedCase, page)))
+
+
+def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
+    """Yield the conditions of a query. If it names cases, its other filters are ignored."""
+    if query.numbers:
+        yield equals_any(c.number, query.numbers)
+    if query.case_ids:
+        yield equals_any(c.case_id, query.case_ids)
+    if query.numbers or query.case_ids:
+        return
+    yield ~IS_PRIVATE
+    if query.since is not None:
+        yield c.reported_at >= query.since
+    if query.until is not None:
+        yield c.reported_at < query.until
+    if query.categories:
+        yield equals_any(c.category, query.categories)
+    if query.open is not None:
+        yield _ENDED_AT.is_(None) if query.open else _ENDED_AT.is_not(None)
 
 
 QUERIES = (answer_anyone(ListPublishedCases, published_cases),)

@@ -8,34 +8,41 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.data.sql import text_at
 from chassis.local_time import SHANGHAI
 from services.intake.archive.log import format_time
+from services.intake.case import models
 from services.intake.case.advancing import Entry
-from services.intake.case.lists.conditions import IS_COMPLAINT
-from services.intake.case.lists.private_matters import HIDES_PLACE
+from services.intake.case.lists.expressions import HIDES_PLACE, IS_COMPLAINT
+from services.intake.figures import models as figures
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Tally
 from services.intake.publication.lines import Line, Origin, case_lines
 
-_REPORTED = "c.reported_at >= :begin AND c.reported_at < :end"
-_ENTRY = ", ".join(f"t.{name}" for name in Entry.__struct_fields__)
-_LIVES = sa.text(
-    f"SELECT c.number, c.community, c.grid, c.reporter_id IS NULL, {IS_COMPLAINT}, {HIDES_PLACE}, "  # noqa: S608
-    f"{_ENTRY} FROM cases c JOIN case_timeline t ON t.case_id = c.case_id WHERE {_REPORTED} "
-    "ORDER BY c.number, t.position"
+c, _ENTRY, _SEAL, _FIGURE = models.cases.c, models.timeline.c, models.seals.c, figures.cases.c
+_IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
+_LIVES = (
+    sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, HIDES_PLACE)
+    .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
+    .join_from(models.cases, models.timeline, _ENTRY.case_id == c.case_id)
+    .where(_IN_PERIOD)
+    .order_by(c.number, _ENTRY.position)
 )
-_UNPLACED = sa.text(
-    "SELECT f.tally::text FROM cases c JOIN figure_case f USING (case_id) "  # noqa: S608
-    f"WHERE {_REPORTED} AND {HIDES_PLACE}"
+_UNPLACED = (
+    sa.select(sa.cast(_FIGURE.tally, sa.Text))
+    .join_from(models.cases, figures.cases, _FIGURE.case_id == c.case_id)
+    .where(_IN_PERIOD, HIDES_PLACE)
 )
-_BEHIND = sa.text(
-    f"SELECT count(*) FROM cases c LEFT JOIN figure_case f ON f.case_id = c.case_id WHERE {_REPORTED} "  # noqa: S608
-    "AND CAST(f.tally ->> 'position' AS integer) IS DISTINCT FROM c.version"
+_BEHIND = (
+    sa.select(sa.func.count())
+    .outerjoin_from(models.cases, figures.cases, _FIGURE.case_id == c.case_id)
+    .where(_IN_PERIOD, sa.cast(text_at(_FIGURE.tally, "position"), sa.Integer).is_distinct_from(c.version))
 )
-_SEALS = sa.text(
-    f"SELECT c.case_id, c.number, s.sealed_at, s.commitments, s.seal FROM cases c "  # noqa: S608
-    f"JOIN case_seal s ON s.case_id = c.case_id WHERE {_REPORTED} AND s.log_index IS NOT NULL "
-    "ORDER BY s.log_index"
+_SEALS = (
+    sa.select(c.case_id, c.number, _SEAL.sealed_at, _SEAL.commitments, _SEAL.seal)
+    .join_from(models.cases, models.seals, _SEAL.case_id == c.case_id)
+    .where(_IN_PERIOD, _SEAL.log_index.is_not(None))
+    .order_by(_SEAL.log_index)
 )
 _SECOND_FORMAT = sa.text(
     "SELECT EXISTS (SELECT FROM figure_case WHERE day >= :since AND day < :until "

@@ -1,13 +1,17 @@
 """Counts recurring problems when they are read, so a case that turns confidential leaves them at once."""
 
+from collections.abc import Callable
 from functools import partial
+from typing import Any
 from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import aggregate_order_by
 
 from chassis.data.clock import cell_now
+from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, text_at
 from chassis.data.working_years import calendar_of
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
@@ -16,53 +20,107 @@ from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
 from services.intake.case.authority import as_reader, visibility_of
-from services.intake.case.lists.conditions import PROCEDURE
+from services.intake.case.lists.expressions import PROCEDURE
+from services.intake.case.models import cases
 from services.intake.case.time_limits import conference_due
 from services.intake.recurring.problem import FEWEST_CASES, PERIOD
-from services.intake.recurring.repository import ELIGIBLE, eligibility
+from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, eligibility, problems
 
-# The place is shown only if it stands in a text that the caller may read. The lateral join looks each case
-# up by its key: PostgreSQL cannot tell how few members there are, and would read all cases twice.
-_SUMMARIES = f"""
-SELECT page.*, (
-    SELECT CASE WHEN {PROCEDURE} = '{Procedure.REPAIR}' OR :centre THEN left(text, :excerpt) ELSE '' END
-    FROM cases AS c WHERE case_id = page.case_ids[1]
-) AS excerpt, (
-    SELECT max(CAST(decision ->> 'at' AS timestamptz))
-    FROM recurring_problem AS p, jsonb_array_elements(p.decisions) AS decision
-    WHERE p.problem_id = page.problem_id AND p.status = 'referred' AND decision ->> 'step' = 'referred'
-) AS referred_at FROM (
-SELECT * FROM (
-    SELECT problem_id, status,
-        CASE WHEN :excerpt > 0 AND bool_or(strpos(text, place) > 0) THEN place ELSE '' END AS place,
-        mode() WITHIN GROUP (ORDER BY grid) AS grid, mode() WITHIN GROUP (ORDER BY category) AS category,
-        array_agg(case_id ORDER BY reported_at DESC, case_id) AS case_ids, count(*) AS size,
-        count(*) FILTER (WHERE closed_at IS NULL AND aside_at IS NULL) AS open,
-        count(*) FILTER (WHERE reported_at > :recent) AS recent,
-        count(*) FILTER (WHERE reported_at > :previous AND reported_at <= :recent) AS previous
-    FROM (SELECT problem_id, status, place, decisions <> '[]' AS is_decided,
-        CAST(jsonb_array_elements_text(case_ids) AS uuid) AS case_id FROM recurring_problem
-        WHERE jsonb_array_length(case_ids) >= :shortest) AS members
-    JOIN LATERAL (SELECT * FROM {ELIGIBLE} WHERE case_id = members.case_id LIMIT 1) AS found USING (case_id)
-    WHERE :district OR members.case_id IN (SELECT case_id FROM cases WHERE community = ANY(:communities))
-    GROUP BY problem_id, status, members.place HAVING count(*) >= :fewest OR bool_or(is_decided)
-) AS counted WHERE {{where}} ORDER BY {{order}} DESC, problem_id LIMIT :limit OFFSET :offset
-) AS page ORDER BY {{order}} DESC, problem_id
-"""  # noqa: S608 - constants
-_SHOWN = "status IS DISTINCT FROM 'dismissed'"
+_EXCERPT_CHARACTERS = sa.bindparam("excerpt", type_=sa.Integer)
+_DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
+
+
+def _select_members() -> sa.Subquery:
+    """Select one row for each stored case of each problem that has at least `shortest` of them."""
+    p = problems.c
+    case_id = sa.cast(sa.func.jsonb_array_elements_text(p.case_ids), sa.Uuid)
+    return (
+        sa.select(p.problem_id, p.status, p.place, (p.decisions != inline("[]")).label("is_decided"))
+        .add_columns(case_id.label("case_id"))
+        .where(sa.func.jsonb_array_length(p.case_ids) >= sa.bindparam("shortest", type_=sa.Integer))
+        .subquery("members")
+    )
+
+
+def _select_counted() -> sa.Subquery:
+    """Select each problem with the counts of those of its cases that the caller may see."""
+    members = _select_members()
+    member = members.c
+    # The lateral join looks each case up by its key. PostgreSQL cannot tell how few members there are, and
+    # would otherwise read all cases twice.
+    found = sa.select(ELIGIBLE).where(ELIGIBLE.c.case_id == member.case_id).limit(inline(1)).lateral("found")
+    c, count = found.c, sa.func.count()
+    recent, previous = (sa.bindparam(name, type_=c.reported_at.type) for name in ("recent", "previous"))
+    # The place is shown only if it stands in a text that the caller may read.
+    shows_place = sa.and_(
+        inline(0) < _EXCERPT_CHARACTERS, sa.func.bool_or(sa.func.strpos(c.text, member.place) > inline(0))
+    )
+    newest_first = aggregate_order_by(member.case_id, c.reported_at.desc(), member.case_id)
+    local = sa.select(cases.c.case_id).where(equals_any(cases.c.community, "communities"))
+    return (
+        sa.select(
+            member.problem_id,
+            member.status,
+            sa.case((shows_place, member.place), else_=inline("")).label("place"),
+            sa.func.mode().within_group(c.grid).label("grid"),
+            sa.func.mode().within_group(c.category).label("category"),
+            sa.func.array_agg(newest_first).label("case_ids"),
+            count.label("size"),
+            count.filter(c.closed_at.is_(None), c.aside_at.is_(None)).label("open"),
+            count.filter(c.reported_at > recent).label("recent"),
+            count.filter(c.reported_at > previous, c.reported_at <= recent).label("previous"),
+        )
+        .join_from(members, found, c.case_id == member.case_id)
+        .where(sa.or_(sa.bindparam("district", type_=sa.Boolean), member.case_id.in_(local)))
+        .group_by(member.problem_id, member.status, member.place)
+        .having(sa.or_(count >= sa.bindparam("fewest"), sa.func.bool_or(member.is_decided)))
+        .subquery("counted")
+    )
+
+
+_COUNTED = _select_counted()
+
+
+def _select_summaries(condition: Condition, rank: Callable[[Any], Expression]) -> Query:
+    """Select a page of the problems that meet a condition. `rank` computes the sort key from the columns."""
+    found = sa.select(_COUNTED).where(condition).order_by(rank(_COUNTED.c).desc(), _COUNTED.c.problem_id)
+    limit, offset = (sa.bindparam(name, type_=sa.BigInteger) for name in ("limit", "offset"))
+    page = found.limit(limit).offset(offset).subquery("page")
+    is_readable = sa.or_(inline(Procedure.REPAIR) == PROCEDURE, IS_CENTRE)
+    excerpt = sa.select(
+        sa.case((is_readable, sa.func.left(cases.c.text, _EXCERPT_CHARACTERS)), else_=inline(""))
+    ).where(cases.c.case_id == page.c.case_ids[inline(1)])
+    decision = sa.func.jsonb_array_elements(problems.c.decisions).column_valued(
+        "decision", joins_implicitly=True
+    )
+    referred_at = (
+        sa.select(sa.func.max(sa.cast(text_at(decision, "at"), cases.c.reported_at.type)))
+        .select_from(problems)
+        .where(problems.c.problem_id == page.c.problem_id, problems.c.status == _REFERRED)
+        .where(text_at(decision, "step") == _REFERRED)
+    )
+    return sa.select(page, excerpt.label("excerpt"), referred_at.label("referred_at")).order_by(
+        rank(page.c).desc(), page.c.problem_id
+    )
+
+
+_STATUS = _COUNTED.c.status
+_IS_SHOWN = _STATUS.is_distinct_from(_DISMISSED)
 _VIEWS = {
-    "largest": _SUMMARIES.format(where=_SHOWN, order="size"),
-    "growing": _SUMMARIES.format(where=f"{_SHOWN} AND recent > previous", order="recent - previous"),
-    "referred": _SUMMARIES.format(where="status = 'referred'", order="size"),
-    "taken_up": _SUMMARIES.format(where="status <> 'dismissed'", order="recent"),
-    "dismissed": _SUMMARIES.format(where="status = 'dismissed'", order="recent"),
+    "largest": _select_summaries(_IS_SHOWN, lambda c: c.size),
+    "growing": _select_summaries(
+        sa.and_(_IS_SHOWN, _COUNTED.c.recent > _COUNTED.c.previous), lambda c: c.recent - c.previous
+    ),
+    "referred": _select_summaries(_STATUS == _REFERRED, lambda c: c.size),
+    "taken_up": _select_summaries(_STATUS != _DISMISSED, lambda c: c.recent),
+    "dismissed": _select_summaries(_STATUS == _DISMISSED, lambda c: c.recent),
 }
-_NTH_LONGEST = sa.text(f"""
-SELECT jsonb_array_length(case_ids) AS length FROM recurring_problem WHERE {_SHOWN}
+_ONE = _select_summaries(_COUNTED.c.problem_id == sa.bindparam("problem_id"), lambda c: c.size)
+_NTH_LONGEST = sa.text("""
+SELECT jsonb_array_length(case_ids) AS length FROM recurring_problem WHERE status IS DISTINCT FROM 'dismissed'
 ORDER BY length DESC LIMIT 1 OFFSET :offset
-""")  # noqa: S608 - a constant
+""")
 _ANY_REFERRED = sa.text("SELECT EXISTS (SELECT FROM recurring_problem WHERE status = 'referred')")
-_ONE = _SUMMARIES.format(where="problem_id = :problem_id", order="size")
 
 
 def summaries(
@@ -107,7 +165,9 @@ def referred(connection: Connection, principal: Principal) -> list[ProblemSummar
     return _read(connection, principal, _VIEWS["referred"], limit=None, offset=0)
 
 
-def _read(connection: Connection, principal: Principal, sql: str, **given: object) -> list[ProblemSummary]:
+def _read(
+    connection: Connection, principal: Principal, query: Query, **given: object
+) -> list[ProblemSummary]:
     visible, now = visibility_of(principal), cell_now(connection)
     parameters = {
         "centre": visible.confidential,
@@ -119,8 +179,9 @@ def _read(connection: Connection, principal: Principal, sql: str, **given: objec
         "shortest": 0,
         "excerpt": EXCERPT_CHARACTERS if as_reader(principal).roles else 0,
     }
-    rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})
-    found = [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]
+    found = fetch_values(
+        connection, ProblemSummary, query, {**eligibility(connection), **parameters, **given}
+    )
     calendar = calendar_of(connection)
     return [
         msgspec.structs.replace(each, due_at=conference_due(each.referred_at, calendar).at)

@@ -13,8 +13,11 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 from chassis.data import bulk
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Query, equals_any, has_key, inline, is_one_of, text_at
 from chassis.data.table_store import TableStore
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL
+from services.intake.case.models import cases
+from services.intake.case.states import By, State
 from services.intake.recurring.problem import Problem
 from services.intake.reference.public_categories import eligible_codes
 
@@ -38,32 +41,71 @@ problems = sa.Table(
     sa.Column("decisions", JSONB, nullable=False),
 )
 
-# A merged report counts, with the category of its main case. Resolutions and watches are no reports.
-# Of the cases with a narrower audience, the centre counts those that only wait for their category.
-ELIGIBLE = f"""(
-SELECT c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at,
-    c.reporter_id, c.reported_by, c.address, coalesce(main.category, c.category) AS category
-FROM cases c LEFT JOIN cases main ON main.case_id = c.master_id
-WHERE NOT {IS_CONFIDENTIAL} AND main.confidential_by IS NULL AND c.state NOT IN ('cancelled', 'refused')
-    AND c.reported_by NOT IN ('governance', 'system')
-    AND (c.audience IS NULL OR :centre AND c.privacy ? 'unread' AND NOT (c.danger OR c.privacy ? 'inherited'))
-    AND coalesce(coalesce(main.category, c.category) = ANY(:categories), true)
-) AS eligible"""  # noqa: S608 - constants
-# The same words from one person, or from anonymous ones, count once a day. Each call is another person's.
-_REPORTS = sa.text(f"""
-SELECT case_id, left(text, 400), category, CASE WHEN category = ANY(:public) THEN grid END,
-    CASE WHEN category = ANY(:public) THEN building ->> 'code' END
-FROM (
-    SELECT eligible.*, row_number() OVER (
-        PARTITION BY reporter_id, grid, md5(text || address), date(reported_at AT TIME ZONE 'Asia/Shanghai')
-        ORDER BY reported_at, case_id
-    ) AS nth FROM {ELIGIBLE} WHERE reported_at > :since
-) AS numbered WHERE nth = 1 OR reported_by IN ('hotline', 'clerk') ORDER BY reported_at, case_id
-""")  # noqa: S608 - constants
-_MARKER = sa.text(f"""
-SELECT count(*), coalesce(sum(hashtext(concat(case_id, category, grid, building, octet_length(text)))), 0)
-FROM {ELIGIBLE} WHERE reported_at > :since
-""")  # noqa: S608 - constants
+# A parameter: whether the caller works at the centre.
+IS_CENTRE = sa.bindparam("centre", type_=sa.Boolean)
+
+
+def _select_eligible() -> sa.Subquery:
+    """Select the cases that may belong to a problem. `eligibility` returns the parameters.
+
+    A merged report counts, with the category of its main case. Resolutions and watches are no reports. Of the
+    cases with a narrower audience, the centre counts those that only wait for their category.
+    """
+    c, main = cases.c, cases.alias("main")
+    category = sa.func.coalesce(main.c.category, c.category)
+    only_lacks_category = sa.and_(
+        has_key(c.privacy, inline("unread")), ~sa.or_(c.danger, has_key(c.privacy, inline("inherited")))
+    )
+    return (
+        sa.select(c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at)
+        .add_columns(c.reporter_id, c.reported_by, c.address, category.label("category"))
+        .outerjoin_from(cases, main, main.c.case_id == c.master_id)
+        .where(
+            ~IS_CONFIDENTIAL,
+            main.c.confidential_by.is_(None),
+            ~is_one_of(c.state, (State.CANCELLED, State.REFUSED)),
+            ~is_one_of(c.reported_by, (By.GOVERNANCE, By.SYSTEM)),
+            sa.or_(c.audience.is_(None), sa.and_(IS_CENTRE, only_lacks_category)),
+            sa.func.coalesce(equals_any(category, "categories"), sa.true()),
+        )
+        .subquery("eligible")
+    )
+
+
+ELIGIBLE = _select_eligible()
+_IS_RECENT = ELIGIBLE.c.reported_at > sa.bindparam("since")
+
+
+def _select_reports() -> Query:
+    """Select the cases to group.
+
+    The same text from one person, or from anonymous ones, counts once a day. Each call is another person's.
+    """
+    c = ELIGIBLE.c
+    day = sa.func.date(sa.func.timezone(inline("Asia/Shanghai"), c.reported_at))
+    nth = sa.func.row_number().over(
+        partition_by=(c.reporter_id, c.grid, sa.func.md5(c.text + c.address), day),
+        order_by=(c.reported_at, c.case_id),
+    )
+    row = sa.select(ELIGIBLE, nth.label("nth")).where(_IS_RECENT).subquery("numbered").c
+    is_public = equals_any(row.category, "public")
+    return (
+        sa.select(row.case_id, sa.func.left(row.text, inline(400)), row.category)
+        .add_columns(sa.case((is_public, row.grid)), sa.case((is_public, text_at(row.building, "code"))))
+        .where(sa.or_(row.nth == inline(1), is_one_of(row.reported_by, (By.HOTLINE, By.CLERK))))
+        .order_by(row.reported_at, row.case_id)
+    )
+
+
+def _select_marker() -> Query:
+    """Select the number of the cases to group, and a checksum of them."""
+    c = ELIGIBLE.c
+    facts = sa.func.concat(c.case_id, c.category, c.grid, c.building, sa.func.octet_length(c.text))
+    checksum = sa.func.coalesce(sa.func.sum(sa.func.hashtext(facts)), inline(0))
+    return sa.select(sa.func.count(), checksum).where(_IS_RECENT)
+
+
+_REPORTS, _MARKER = _select_reports(), _select_marker()
 _STORED_MARKER = sa.text("SELECT cases, checksum FROM recurring_grouping")
 _SAVE_MARKER = sa.text("""
 INSERT INTO recurring_grouping (one, cases, checksum) VALUES (true, :cases, :checksum)

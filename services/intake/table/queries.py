@@ -1,14 +1,16 @@
-"""Query handlers for the table of cases."""
+"""Query handlers for the table of cases. No query is prepared, because no plan suits every filter."""
 
 from collections.abc import Iterator, Sequence
+from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Expression, Query, bigint, equals_any, execute_unprepared
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
@@ -23,7 +25,7 @@ from contracts.intake.views.table import (
     TableRow,
 )
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
@@ -31,42 +33,19 @@ from services.intake.case.disclosure import (
     disclosure_for,
     visible_copy,
 )
+from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN
 from services.intake.case.lists.related import read_meaning, related_cases, with_matches
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.states import SIX_STEPS
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
-from services.intake.table.selection import GROUP_KEYS, LATE, OPEN, WAITS, Selection, selection_of
+from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, selection_of
 
-_IDS = """
-SELECT c.case_id, {counts} FROM {tables} {needed_waits} WHERE ({visible}) AND {condition}
-ORDER BY {order} LIMIT %(limit)s OFFSET %(offset)s
-"""
+c = models.cases.c
 # Each of the three kinds has an index of its own.
-_UNARCHIVED = f"{OPEN} OR (c.closed_at IS NOT NULL AND c.archived_at IS NULL) OR c.aside_at IS NOT NULL"
-# No index has the state or the due time. But archived cases are all alike in both, so only the newest of them
-# can be on the page.
-_IDS_BY_PROGRESS = f"""
-SELECT c.case_id, {{counts}} FROM {{tables}} {{waits}} WHERE ({{visible}}) AND {{condition}}
-AND c.case_id IN (
-    SELECT c.case_id FROM cases AS c WHERE {_UNARCHIVED} UNION ALL (
-        SELECT c.case_id FROM {{tables}} {{waits}}
-        WHERE ({{visible}}) AND {{condition}} AND NOT ({_UNARCHIVED})
-        ORDER BY c.reported_at DESC, c.case_id DESC LIMIT %(limit)s::bigint + %(offset)s
-    )
-) ORDER BY {{order}} LIMIT %(limit)s OFFSET %(offset)s
-"""  # noqa: S608 - our own words
-_GROUPS = """
-SELECT {key}, count(*) FROM {{tables}} {{needed_waits}} WHERE ({{visible}}) AND {{condition}}
-GROUP BY 1 ORDER BY 1 {way} NULLS LAST
-"""
-_TOTAL = "SELECT count(*) FROM ({branches}) AS found"
-# Counted apart: the open cases have an index of their own, and only they need their time limits.
-_OPEN_TOTALS = f"""
-SELECT count(*), count(*) FILTER (WHERE {LATE})
-FROM {{tables}} {{waits}} WHERE ({{visible}}) AND {{condition}} AND {OPEN}
-"""  # noqa: S608 - our own words
-_BRANCH = "SELECT c.case_id FROM {tables} WHERE {whose} AND {condition}"
+_IS_UNARCHIVED = sa.or_(
+    IS_OPEN, sa.and_(c.closed_at.is_not(None), c.archived_at.is_(None)), c.aside_at.is_not(None)
+)
 
 
 class _Shown(NamedTuple):
@@ -88,9 +67,10 @@ def table_page(database: Database, principal: Principal, query: GetTablePage) ->
     if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
         raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     with database.snapshot() as connection:
-        selection = selection_of(connection, principal, query, now=cell_now(connection))
+        now = cell_now(connection)
+        selection = selection_of(connection, principal, query, now=now)
         counts, total = _page(connection, selection, query)
-        ((still_open, late),) = _read(connection, _OPEN_TOTALS, selection)
+        still_open, late = _count_open_and_late(connection, selection, now=now)
         meaning = read_meaning(connection, selection.listing) if query.related and query.q else None
         related: list[UUID] = []
         if meaning is not None and query.offset + query.limit >= total:
@@ -113,8 +93,8 @@ def table_ids(database: Database, principal: Principal, query: ListTableIds) -> 
     """
     with database.reading() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
-        rows = _read(connection, _IDS, selection, limit=MAX_EXPORTED_CASES + 1, offset=0)
-    case_ids = tuple(row[0] for row in rows[:MAX_EXPORTED_CASES])
+        rows = _read_ids(connection, selection, limit=MAX_EXPORTED_CASES + 1, offset=0)
+    case_ids = tuple(rows)[:MAX_EXPORTED_CASES]
     return TableIds(case_ids=case_ids, complete=len(rows) <= MAX_EXPORTED_CASES)
 
 
@@ -130,16 +110,20 @@ def exported_cases(database: Database, principal: Principal, query: ListExported
 def _page(connection: Connection, selection: Selection, query: GetTablePage) -> _Page:
     if query.sort in GROUP_KEYS:
         return _page_of_groups(connection, selection, query, key=GROUP_KEYS[query.sort])
-    statement = _IDS_BY_PROGRESS if query.sort in ("due", "step") else _IDS
-    ((total,),) = _read(connection, _TOTAL, selection)
-    return _Page(dict(_read(connection, statement, selection, limit=query.limit, offset=query.offset)), total)
+    total = _count_cases(connection, selection)
+    if query.sort in ("due", "step"):
+        selection = _skip_old_archived(selection, keep=query.offset + query.limit)
+    return _Page(_read_ids(connection, selection, limit=query.limit, offset=query.offset), total)
 
 
-def _page_of_groups(connection: Connection, selection: Selection, query: GetTablePage, *, key: str) -> _Page:
+def _page_of_groups(
+    connection: Connection, selection: Selection, query: GetTablePage, *, key: Expression
+) -> _Page:
     """Count the cases with each value of `key`, and sort only those whose value is on the page."""
-    groups = _GROUPS.format(key=key, way="DESC" if query.descending else "ASC")
+    order = (key.desc() if query.descending else key.asc()).nulls_last()
+    groups = _select(selection, key, sa.func.count()).group_by(key).order_by(order)
     values, before, total = [], 0, 0
-    for value, count in _read(connection, groups, selection):
+    for value, count in execute_unprepared(connection, groups):
         if total + count <= query.offset:
             before += count
         elif total < query.offset + query.limit:
@@ -149,31 +133,61 @@ def _page_of_groups(connection: Connection, selection: Selection, query: GetTabl
         return _Page({}, total)
     # With `=`, PostgreSQL knows that the key orders nothing, and reads the newest cases from their index.
     is_one = len(values) == 1 and values[0] is not None
-    term = f"{key} = %(first)s" if is_one else f"({key} = ANY(%(values)s::text[]) OR {key} IS NULL)"
-    narrowed = selection._replace(
-        condition=f"{selection.condition} AND {term}",
-        parameters=selection.parameters | {"first": values[0], "values": values},
-    )
-    return _Page(
-        dict(_read(connection, _IDS, narrowed, limit=query.limit, offset=query.offset - before)), total
-    )
+    is_on_page = key == values[0] if is_one else sa.or_(equals_any(key, values), key.is_(None))
+    narrowed = selection._replace(condition=sa.and_(selection.condition, is_on_page))
+    return _Page(_read_ids(connection, narrowed, limit=query.limit, offset=query.offset - before), total)
 
 
-def _read(connection: Connection, statement: str, selection: Selection, **page: int) -> list[Any]:
-    # An index alone can count or sort the cases, unless the time limits are joined, even without being used.
-    tables = selection.tables + (WAITS if "wait." in selection.condition else "")
-    branches = (
-        _BRANCH.format(tables=tables, whose=each, condition=selection.condition) for each in selection.whose
-    )
-    sql = statement.format(
-        **selection._asdict(),
-        waits=WAITS,
-        needed_waits=WAITS if "wait." in selection.condition + selection.order else "",
-        visible=" OR ".join(selection.whose),
-        branches=" UNION ".join(branches),
-    )
-    # Not prepared: no plan suits every filter.
-    return direct.rows(connection, sql, selection.parameters | page, prepare=False)
+def _skip_old_archived(selection: Selection, *, keep: int) -> Selection:
+    """Narrow a view to its unarchived cases and the `keep` newest archived ones.
+
+    No index has the state or the due time. But archived cases are all alike in both, so only the newest of
+    them can be on a page that is sorted by either.
+    """
+    unarchived = sa.select(c.case_id).where(_IS_UNARCHIVED)
+    archived = _select(selection, c.case_id).where(~_IS_UNARCHIVED)
+    newest = archived.order_by(c.reported_at.desc(), c.case_id.desc()).limit(bigint(keep))
+    candidates = sa.union_all(unarchived.correlate(None), newest.correlate(None))
+    return selection._replace(condition=sa.and_(selection.condition, c.case_id.in_(candidates)))
+
+
+def _read_ids(
+    connection: Connection, selection: Selection, *, limit: int, offset: int
+) -> dict[UUID, bool | None]:
+    """Return the ids of a page in order, each with whether it is in a rate's numerator."""
+    tables = _join_waits_if_used(selection, *selection.order)
+    query = sa.select(c.case_id, selection.counts).select_from(tables).order_by(*selection.order)
+    query = query.where(sa.or_(*selection.visible), selection.condition).limit(limit).offset(bigint(offset))
+    return {row[0]: row[1] for row in execute_unprepared(connection, query)}
+
+
+def _count_cases(connection: Connection, selection: Selection) -> int:
+    """Count the cases of a view. Each visibility condition gets a subquery, which scans its own index."""
+    ids = sa.select(c.case_id).select_from(_join_waits_if_used(selection)).where(selection.condition)
+    found = sa.union(*map(ids.where, selection.visible)).subquery("found")
+    return int(execute_unprepared(connection, sa.select(sa.func.count()).select_from(found)).scalar_one())
+
+
+def _count_open_and_late(connection: Connection, selection: Selection, *, now: datetime) -> tuple[int, int]:
+    """Count a view's open and late cases. They have their own index, and only they need time limits."""
+    query = _select(selection, sa.func.count(), sa.func.count().filter(now > DUE_AT)).where(IS_OPEN)
+    still_open, late = execute_unprepared(connection, query).one()
+    return still_open, late
+
+
+def _select(selection: Selection, *columns: Expression) -> Query:
+    """Select columns from the cases of a view."""
+    query = sa.select(*columns).select_from(_join_waits_if_used(selection, *columns))
+    return query.where(sa.or_(*selection.visible), selection.condition)
+
+
+def _join_waits_if_used(selection: Selection, *expressions: Expression) -> sa.FromClause:
+    """Return the tables of a view, with the time limits if its condition or the expressions use them.
+
+    An index alone can count or sort the cases, but not once the time limits are joined, even if unused.
+    """
+    is_used = models.waits in sa.select(selection.condition, *expressions).columns_clause_froms
+    return selection.tables.outerjoin(models.waits, IS_CURRENT_WAIT) if is_used else selection.tables
 
 
 def _shown_cases(connection: Connection, principal: Principal, case_ids: Sequence[UUID]) -> Iterator[_Shown]:

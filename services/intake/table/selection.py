@@ -1,11 +1,13 @@
-"""Turns the filters of the table into SQL; `c` is the case, and `wait` the time limit of its state."""
+"""Turns the filters of the table into SQL."""
 
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
+from chassis.data.sql import Condition, Expression, equals_any, inline
 from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
@@ -15,32 +17,29 @@ from contracts.intake.views.cases import PageOrder
 from services.intake.case.authority import Visibility, location_visibility, visibility_of
 from services.intake.case.lists import conditions, workload
 from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.lists.filters import parse_filters
 from services.intake.case.lists.related import Scope
+from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
+from services.intake.case.models import cases, waits, words
 from services.intake.case.states import SIX_STEPS
-from services.intake.case.time_limits import DUE_BY_DEPARTMENT
-from services.intake.figures.queries import figure_condition
+from services.intake.figures import models as figures
+from services.intake.figures.queries import build_figure_condition
 
-OPEN = "c.closed_at IS NULL AND c.aside_at IS NULL"
-# As the overview has it, so that its numbers and the table agree.
-_DUE_AT = "CASE WHEN c.state = ANY(%(running)s) THEN c.due_at ELSE wait.due_at END"
-LATE = f"{_DUE_AT} < %(now)s"
-_DUE = {"late": LATE, "today": f"{_DUE_AT} >= %(now)s AND {_DUE_AT} < %(tomorrow)s"}
-WAITS = " LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state"
-_WORDS = " JOIN case_words AS w ON w.case_id = c.case_id"
-_FIGURES = " JOIN figure_case AS f ON f.case_id = c.case_id"
-# The condition on the empty list is that of the index, which has the few cases with co-handlers.
-_CO_HANDLED = "(c.co_handlers <> '[]' AND c.co_handlers ? %(visibility_department)s)"
+c = cases.c
+# The same as in the overview, so that its numbers and the table agree.
+DUE_AT = sa.case((IS_DUE_BY_DEPARTMENT, c.due_at), else_=waits.c.due_at)
 _STATES_IN_ORDER = sorted(SIX_STEPS, key=lambda state: SIX_STEPS[state] or len(SIX_STEPS))
-_RANKS = [f"WHEN '{state}' THEN {rank}" for rank, state in enumerate(_STATES_IN_ORDER)]
+# The last states come first, because most cases are in them.
+_STATE_RANKS = [(inline(state), inline(rank)) for rank, state in enumerate(_STATES_IN_ORDER)][::-1]
 # Only these may be null; `NULLS LAST` on any other key would keep PostgreSQL from using its index.
-_SORT_KEYS = {
+_SORT_KEYS: dict[str, tuple[Expression, ...]] = {
     "reported": (),
-    "due": ("coalesce(wait.due_at, CASE WHEN c.state = ANY(%(running)s) THEN c.due_at END)",),
-    "department": ('c.lead COLLATE "C"',),
-    "place": ('c.community COLLATE "C"', 'c.grid COLLATE "C"'),
-    "category": ('c.category COLLATE "C"',),
-    "step": (f"CASE c.state {' '.join(reversed(_RANKS))} END",),
+    "due": (NEXT_DUE_AT,),
+    "department": (c.lead.collate("C"),),
+    "place": (c.community.collate("C"), c.grid.collate("C")),
+    "category": (c.category.collate("C"),),
+    "step": (sa.case(*_STATE_RANKS, value=c.state),),
 }
 # The columns with few values, and the key by which each is sorted first.
 GROUP_KEYS = {column: _SORT_KEYS[column][0] for column in ("department", "place", "category")}
@@ -51,17 +50,17 @@ _AS_IN_LISTS = (
 
 
 class Selection(NamedTuple):
-    """The parts of a statement that reads a view; `tables` are without `WAITS`.
+    """The parts of a query that reads a view of the table.
 
-    Any one of `whose` makes a case visible. `counts` says whether a case is in a rate's numerator.
+    `tables` lack the time limits, which are joined only if needed. Any one of the conditions `visible` makes
+    a case visible. `counts` says whether a case is in a rate's numerator.
     """
 
-    tables: str
-    whose: list[str]
-    condition: str
-    order: str
-    counts: str
-    parameters: dict[str, Any]
+    tables: sa.FromClause
+    visible: list[Condition]
+    condition: Condition
+    order: list[Expression]
+    counts: Expression
     listing: Listing
     scope: Scope
 
@@ -73,32 +72,25 @@ def selection_of(
     if (query.figure or query.work) and not visibility_of(principal).district:
         raise Forbidden
     listing = _listing_of(principal, query)
-    joins, counts = "", "NULL"
-    terms = [conditions.filter_condition(listing, None), *_standing_conditions(query)]
-    parameters = conditions.sql_parameters(listing) | _standing_parameters(query, now=now)
+    tables: sa.FromClause = cases
+    counts: Expression = sa.null()
+    terms = [conditions.passes_filters(listing), *_list_progress_conditions(query, now=now)]
     if query.figure is not None:
-        joins += _FIGURES
-        figure = figure_condition(_figure_query(query, query.figure), today=local_day(now))
+        tables = tables.join(figures.cases, figures.cases.c.case_id == c.case_id)
+        figure = build_figure_condition(_figure_query(query, query.figure), now=now)
         terms.append(figure.condition)
-        parameters |= figure.parameters
         counts = figure.counts if figure.is_rate else counts
         if query.counts is not None:
-            terms.append(figure.counts if query.counts else f"NOT {figure.counts}")
+            terms.append(figure.counts if query.counts else ~figure.counts)
     if query.work is not None:
         period = GetWorkload(since=query.since, until=query.until)
-        term, its_parameters = workload.condition_of(connection, query.work, period, lead=query.lead, now=now)
-        terms.append(term)
-        parameters |= its_parameters
-    condition = " AND ".join(f"({term})" for term in terms)
-    whose = _visible(listing)
-    scope = Scope(f"({' OR '.join(whose)}) AND {condition}", parameters, joins + WAITS)
+        terms.append(workload.build_count_condition(connection, query.work, period, lead=query.lead, now=now))
+    visible = _list_visibility_conditions(listing)
+    scope = Scope(sa.and_(sa.or_(*visible), *terms), tables.outerjoin(waits, IS_CURRENT_WAIT))
     if query.q is not None:
-        joins += _WORDS
-        keyed, held = conditions.keys_condition(listing, within=False), conditions.words_condition(listing)
-        condition += f" AND ({keyed}) AND ({held})"
-    return Selection(
-        f"cases AS c{joins}", whose, condition, _order(query), counts, parameters, listing, scope
-    )
+        tables = tables.join(words, IS_INDEX_ROW)
+        terms += [has_search_keys(listing), contains_words(listing)]
+    return Selection(tables, visible, sa.and_(*terms), _list_sort_keys(query), counts, listing, scope)
 
 
 def _listing_of(principal: Principal, query: TableQuery[Any]) -> Listing:
@@ -120,34 +112,28 @@ def _is_department_alone(visibility: Visibility) -> bool:
     return visibility.department is not None and not is_staff
 
 
-def _visible(listing: Listing) -> list[str]:
-    co_handled = [_CO_HANDLED] if listing.seen.department and not listing.seen.district else []
-    return [*conditions.visibility_conditions(listing), *co_handled]
+def _list_visibility_conditions(listing: Listing) -> list[Condition]:
+    """Return the visibility conditions of a list, plus one for the cases that the caller co-handles."""
+    seen, found = listing.seen, conditions.list_visibility_conditions(listing)
+    if seen.department and not seen.district:
+        found.append(conditions.is_co_handled_by(seen.department))
+    return found
 
 
-def _standing_conditions(query: TableQuery[Any]) -> list[str]:
+def _list_progress_conditions(query: TableQuery[Any], *, now: datetime) -> list[Condition]:
     """Return the conditions on a case's step, its due time and the department that has it."""
     terms = []
     if query.step is not None:
-        terms.append("c.state = ANY(%(at_step)s)")
+        terms.append(equals_any(c.state, (state for state, step in SIX_STEPS.items() if step == query.step)))
     if query.department is not None:
-        terms += [OPEN, "c.lead = %(department)s AND c.state = ANY(%(with_department)s)"]
-    if query.due is not None:
-        if query.due not in _DUE:
-            raise Invalid("not one of the choices", field="due")
-        terms += [OPEN, _DUE[query.due]]
+        terms += [IS_OPEN, c.lead == query.department, equals_any(c.state, workload.WITH_A_DEPARTMENT)]
+    if query.due == "late":
+        terms += [IS_OPEN, now > DUE_AT]
+    elif query.due == "today":
+        terms += [IS_OPEN, now <= DUE_AT, first_moment(local_day(now) + timedelta(days=1)) > DUE_AT]
+    elif query.due is not None:
+        raise Invalid("not one of the choices", field="due")
     return terms
-
-
-def _standing_parameters(query: TableQuery[Any], *, now: datetime) -> dict[str, Any]:
-    return {
-        "now": now,
-        "tomorrow": first_moment(local_day(now) + timedelta(days=1)),
-        "running": list(DUE_BY_DEPARTMENT),
-        "with_department": list(workload.WITH_A_DEPARTMENT),
-        "department": query.department,
-        "at_step": [state for state, step in SIX_STEPS.items() if step == query.step],
-    }
 
 
 def _figure_query(query: TableQuery[Any], figure: str) -> ListFigureCases:
@@ -160,11 +146,11 @@ def _figure_query(query: TableQuery[Any], figure: str) -> ListFigureCases:
     )
 
 
-def _order(query: TableQuery[Any]) -> str:
+def _list_sort_keys(query: TableQuery[Any]) -> list[Expression]:
     """Return the sort keys; cases that are equal in the chosen column stand newest first."""
     if query.sort is not None and query.sort not in _SORT_KEYS:
         raise Invalid("not one of the choices", field="sort")
-    way = "DESC" if query.descending else "ASC"
-    by_time = way if query.sort == "reported" else "DESC"
-    keys = [f"{key} {way} NULLS LAST" for key in _SORT_KEYS[query.sort or "reported"]]
-    return ", ".join([*keys, f"c.reported_at {by_time}", f"c.case_id {by_time}"])
+    way = sa.desc if query.descending else sa.asc
+    by_time = way if query.sort == "reported" else sa.desc
+    keys = [way(key).nulls_last() for key in _SORT_KEYS[query.sort or "reported"]]
+    return [*keys, by_time(c.reported_at), by_time(c.case_id)]

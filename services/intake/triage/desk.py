@@ -10,9 +10,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import execute_unprepared
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -21,13 +21,14 @@ from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.vocabulary import WRONGDOING
 from services.danger_order import DangerRank, rank_of
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case, CaseId
 from services.intake.case.disclosure import Disclosure
 from services.intake.case.lifecycle import roles_of
 from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
+from services.intake.case.lists.expressions import DANGER_RANK
 from services.intake.case.lists.filters import Cursor, parse_filters
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
@@ -40,12 +41,7 @@ from services.intake.suggestion.suggesting import Suggester, suggester_of
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
-_BY_AGE = f"{conditions.DANGER_RANK}, c.reported_at, c.case_id"
-_WAITING = f"""
-SELECT c.case_id FROM cases AS c {{words}} WHERE {{passing}} AND {{held}} AND (
-    %(behind_id)s::uuid IS NULL OR ({_BY_AGE}) > (%(behind_rank)s, %(behind_at)s, %(behind_id)s)
-) ORDER BY {_BY_AGE} LIMIT %(limit)s
-"""  # noqa: S608 - our own words
+_BY_AGE = (DANGER_RANK, models.cases.c.reported_at, models.cases.c.case_id)
 _ALIKE = tuple(name for name in CaseSummary.__struct_fields__ if hasattr(Case, name))
 
 
@@ -155,10 +151,11 @@ def _page_ids(
     if order is PageOrder.DUE:
         found = list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
         return [line.summary.case_id for line in found]
-    place = conditions.cursor_parameters(after) or dict.fromkeys(("behind_rank", "behind_at", "behind_id"))
-    params = {**conditions.sql_parameters(listing), **place, "limit": query.limit + 1}
-    statement = _WAITING.format(**list_reads.condition_parts(listing, None))
-    return [row[0] for row in direct.rows(connection, statement, params, prepare=False)]
+    waiting = list_reads.filter_cases(sa.select(models.cases.c.case_id), listing)
+    if after is not None:
+        rank, _, reported_at, case_id = conditions.build_cursor_key(after)
+        waiting = waiting.where(sa.tuple_(*_BY_AGE) > sa.tuple_(rank, reported_at, case_id))
+    return list(execute_unprepared(connection, waiting.order_by(*_BY_AGE).limit(query.limit + 1)).scalars())
 
 
 def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:

@@ -3,46 +3,65 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import Query, inline, is_one_of, text_at
 from contracts.intake.views.cases import SimilarCase
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
-from services.intake.case.lists.conditions import ACCUSED_ROLE, IS_CONFIDENTIAL
+from services.intake.case.lists.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN
+from services.intake.case.models import cases
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
 from services.intake.case.search.wording import TextComparer
+from services.intake.case.states import State
 from services.intake.triage.rarity import district_rarity
 
 _MOST = 3
-# Of the same community: its open cases have an index. A crowd of new reports must not displace the cases that
-# are classified, so each kind has a limit of its own.
-_AROUND = f"""
-SELECT report.id, c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text,
-    c.reported_at, kind.is_classified, {IS_CONFIDENTIAL}
-FROM unnest(
-    %(ids)s::uuid[], %(communities)s::text[], %(grids)s::text[],
-    %(wests)s::float8[], %(easts)s::float8[], %(souths)s::float8[], %(norths)s::float8[]
-) AS report (id, community, grid, west, east, south, north)
-CROSS JOIN (VALUES (false, 40), (true, 30)) AS kind (is_classified, most)
-CROSS JOIN LATERAL (
-    SELECT * FROM cases AS c
-    WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
-    AND (state NOT IN ('reported', 'awaiting_reporter')) = kind.is_classified
-    AND proceeding ->> 'application' IS NULL
-    AND {ACCUSED_ROLE} IS NULL AND case_id <> report.id AND (
-        grid = report.grid
-        OR (longitude_deg BETWEEN report.west AND report.east
-            AND latitude_deg BETWEEN report.south AND report.north)
-    ) ORDER BY reported_at DESC LIMIT kind.most
-) AS c
-"""  # noqa: S608 - our own words
+_SIDES = ("west", "east", "south", "north")
+
+
+def _select_nearby() -> Query:
+    """Select the open cases near several reports, which are given as one array for each of their columns.
+
+    Only a report's own community is searched, because its open cases have an index. Classified and
+    unclassified cases have separate limits, so that a crowd of new reports cannot displace the former.
+    """
+    types: dict[str, Any] = {"id": sa.Uuid, "community": sa.Text, "grid": sa.Text}
+    types |= dict.fromkeys(_SIDES, sa.Double)
+    arrays = (sa.bindparam(name, type_=sa.ARRAY[Any](kind)) for name, kind in types.items())
+    report = sa.func.unnest(*arrays).table_valued(*types).render_derived("report")
+    kind = sa.union_all(
+        sa.select(sa.false().label("is_classified"), inline(40).label("most")),
+        sa.select(sa.true(), inline(30)),
+    ).subquery("kind")
+    c = cases.c
+    is_in_square = sa.and_(
+        c.longitude_deg.between(report.c.west, report.c.east),
+        c.latitude_deg.between(report.c.south, report.c.north),
+    )
+    near = (
+        sa.select(c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text)
+        .add_columns(c.reported_at, kind.c.is_classified, IS_CONFIDENTIAL.label("confidential"))
+        .where(IS_OPEN, c.community == report.c.community, c.reported_at > sa.bindparam("since"))
+        .where((~is_one_of(c.state, (State.REPORTED, State.AWAITING_REPORTER))) == kind.c.is_classified)
+        .where(text_at(c.proceeding, "application").is_(None), ACCUSED_ROLE.is_(None))
+        .where(c.case_id != report.c.id, sa.or_(c.grid == report.c.grid, is_in_square))
+        .order_by(c.reported_at.desc())
+        .limit(kind.c.most)
+        .correlate(report, kind)
+        .lateral("near")
+    )
+    return sa.select(report.c.id, near).select_from(report.join(kind, sa.true()).join(near, sa.true()))
+
+
+_NEARBY = _select_nearby()
 
 
 class OpenCase(NamedTuple):
@@ -117,16 +136,13 @@ def _open_cases_near(
     squares = [(None,) * 4 if each.point is None else square(each.point, NEAR_M) for each in reports]
     params = {
         "since": since,
-        "ids": [each.case_id for each in reports],
-        "communities": [each.community for each in reports],
-        "grids": [each.grid for each in reports],
-        **{
-            side: [each[n] for each in squares]
-            for n, side in enumerate(("wests", "easts", "souths", "norths"))
-        },
+        "id": [each.case_id for each in reports],
+        "community": [each.community for each in reports],
+        "grid": [each.grid for each in reports],
+        **{side: [each[n] for each in squares] for n, side in enumerate(_SIDES)},
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)
-    for report_id, *row in direct.rows(connection, _AROUND, params):
+    for report_id, *row in connection.execute(_NEARBY, params):
         case_id, number, category, grid, longitude, latitude, *rest = row
         point = None if longitude is None else Point(longitude_deg=longitude, latitude_deg=latitude)
         found[report_id].append(OpenCase(case_id, number, category, grid, point, *rest))

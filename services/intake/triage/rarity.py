@@ -5,20 +5,26 @@ from datetime import date
 from time import monotonic
 from weakref import WeakKeyDictionary
 
+import sqlalchemy as sa
 from sqlalchemy import Connection, Engine
 
-from chassis.data import direct
 from chassis.local_time import local_day
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL
+from services.intake.case.models import cases
 from services.intake.case.search.wording import COMPARED_CHARACTERS, Rarity
 
 _REPORTS = 1000
 # Fewer reports are counted again sooner: it costs less, and each new one changes more.
 _KEPT_S = 120.0
-_LATEST = f"""
-SELECT c.reported_at, c.grid, left(c.text, %(characters)s::int)
-FROM (SELECT * FROM cases ORDER BY reported_at DESC LIMIT %(most)s) AS c WHERE NOT ({IS_CONFIDENTIAL})
-"""  # noqa: S608 - our own words
+_LATEST = (
+    sa.select(cases.c.reported_at, cases.c.grid, cases.c.text, IS_CONFIDENTIAL.label("confidential"))
+    .order_by(cases.c.reported_at.desc())
+    .limit(sa.bindparam("most"))
+    .subquery("latest")
+)
+_TEXTS = sa.select(
+    _LATEST.c.reported_at, _LATEST.c.grid, sa.func.left(_LATEST.c.text, COMPARED_CHARACTERS)
+).where(~_LATEST.c.confidential)
 _CACHE: WeakKeyDictionary[Engine, tuple[float, Rarity]] = WeakKeyDictionary()
 
 
@@ -30,7 +36,7 @@ def district_rarity(connection: Connection) -> Rarity:
     expires_s, rarity = _CACHE.get(connection.engine, (0.0, Rarity()))
     if monotonic() < expires_s:
         return rarity
-    rows = list(direct.rows(connection, _LATEST, {"characters": COMPARED_CHARACTERS, "most": _REPORTS}))
+    rows = connection.execute(_TEXTS, {"most": _REPORTS}).all()
     groups: dict[tuple[date, str], list[str]] = defaultdict(list)
     for reported_at, grid, text in rows:
         groups[local_day(reported_at), grid].append(text)

@@ -5,8 +5,8 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+import sqlalchemy as sa
 
-from chassis.data import direct
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
@@ -199,22 +199,19 @@ def test_pages_sorted_by_a_column_with_few_values_join_up_to_the_whole_view(inta
 
 
 @pytest.mark.parametrize("sort", ["department", "place", "category"])
-def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(
-    intake: Intake, monkeypatch: pytest.MonkeyPatch, sort: str
-) -> None:
+def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(intake: Intake, sort: str) -> None:
     """A condition on a column that the index lacks would make each page read every case."""
     reported(intake)
     with intake.database.autocommitting() as connection:
         connection.exec_driver_sql("VACUUM (ANALYZE) cases")
-    plans, read = [], direct.rows
+    plans = []
 
-    def explained(connection: Any, statement: str, *parameters: Any, **options: Any) -> list[Any]:
-        if "FROM cases AS c" in statement:
-            connection.exec_driver_sql("SET LOCAL enable_seqscan = off")
-            plans.append(str(read(connection, f"EXPLAIN {statement}", *parameters, **options)))
-        return read(connection, statement, *parameters, **options)
+    @sa.event.listens_for(intake.database.engine, "before_cursor_execute")
+    def explain(_connection: Any, cursor: Any, statement: str, parameters: Any, *_: Any) -> None:
+        if "FROM cases" in statement:
+            cursor.execute("SET LOCAL enable_seqscan = off")
+            plans.append(str(cursor.execute(f"EXPLAIN {statement}", parameters).fetchall()))
 
-    monkeypatch.setattr(direct, "rows", explained)
     page(intake, sort=sort)
     counting, sorting, *_ = plans
     assert "Index Only Scan using cases_in_table" in counting

@@ -1,33 +1,37 @@
-"""The reports that an incident's main case lists. There may be thousands, so it has only the latest."""
+"""Queries for the reports that are merged into a main case. An incident may have thousands."""
 
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import inline, json_at
 from services.intake.case.case import Case
+from services.intake.case.lists.expressions import IS_RELAYED
+from services.intake.case.models import cases
 from services.intake.case.repository import CaseStore
+from services.intake.case.states import By
 
-_MEMBER_COLUMNS = (
-    "c.case_id, c.master_id, c.community, c.grid, c.building, c.household, c.reporter_id, c.reported_by, "
-    "c.reported_at, c.interests, c.rescue_of"
-)
-# Defines `members`: the reports merged into the case `%(main_id)s`, directly or through others.
-MEMBERS = f"""
-WITH RECURSIVE members AS (
-    SELECT {_MEMBER_COLUMNS} FROM cases AS c WHERE c.master_id = %(main_id)s
-    UNION ALL
-    SELECT {_MEMBER_COLUMNS} FROM cases AS c JOIN members ON c.master_id = members.case_id
-)
-"""  # noqa: S608 - constants
-# What tells households apart, for a row of `cases` or `members` named `c`. Staff report for many homes.
-HOUSEHOLD = """coalesce(
+c = cases.c
+MAIN_ID = sa.bindparam("main_id", type_=sa.Uuid)
+_MERGED = sa.select(c.case_id, c.reporter_id, c.interests)
+_DIRECTLY = _MERGED.where(c.master_id == MAIN_ID).cte("members", recursive=True)
+# The reports that are merged into the case `main_id`, directly or through others.
+MEMBERS = _DIRECTLY.union_all(_MERGED.join(_DIRECTLY, c.master_id == _DIRECTLY.c.case_id))
+# A key that is the same for the reports of one household. Staff report for many homes, so theirs differ.
+HOUSEHOLD = sa.func.coalesce(
     c.household,
-    CASE WHEN c.reported_by = 'resident' OR (
-        c.reported_by IN ('hotline', 'clerk') AND c.interests -> 'reporter_roles' -> 0 IS NULL
-    ) THEN c.reporter_id::text END,
-    c.case_id::text
-)"""
+    sa.case(
+        (
+            sa.or_(
+                c.reported_by == inline(By.RESIDENT),
+                sa.and_(IS_RELAYED, json_at(c.interests, "reporter_roles", 0).is_(None)),
+            ),
+            sa.cast(c.reporter_id, sa.Text),
+        )
+    ),
+    sa.cast(c.case_id, sa.Text),
+)
 _LATEST = """
 WHERE case_id IN (
     SELECT case_id FROM cases WHERE master_id = %(main_id)s ORDER BY aside_at DESC, case_id LIMIT 50
@@ -36,7 +40,7 @@ WHERE case_id IN (
     FROM case_timeline AS t WHERE t.case_id = cases.case_id
 )) ORDER BY aside_at, case_id
 """
-_COUNT = f"{MEMBERS} SELECT count(*) FROM members"  # noqa: S608 - constants
+_COUNT = sa.select(sa.func.count()).select_from(MEMBERS)
 
 
 def latest_members(connection: Connection, main_id: UUID, *, for_department: bool) -> list[Case]:
@@ -46,5 +50,4 @@ def latest_members(connection: Connection, main_id: UUID, *, for_department: boo
 
 def count_members(connection: Connection, main_id: UUID) -> int:
     """Return how many reports have joined."""
-    ((count,),) = direct.rows(connection, _COUNT, {"main_id": main_id})
-    return int(count)
+    return int(connection.execute(_COUNT, {"main_id": main_id}).scalar_one())

@@ -3,10 +3,11 @@
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import execute_unprepared
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import FindHandledCases
@@ -15,16 +16,10 @@ from services.intake.case.authority import Visibility
 from services.intake.case.lists import conditions, reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
+from services.intake.case.models import cases
 from services.intake.case.search import terms
 
 MOST = 1_000
-
-# The condition on the empty list is that of the index, which has the few cases with co-handlers.
-_CO_HANDLED = """
-SELECT c.case_id FROM cases AS c JOIN case_words AS w ON w.case_id = c.case_id
-WHERE c.co_handlers <> '[]' AND c.co_handlers ? %(department)s AND {passing} AND {held}
-ORDER BY c.reported_at DESC, c.case_id DESC LIMIT %(limit)s
-"""
 
 
 def handled_cases(database: Database, principal: Principal, query: FindHandledCases) -> HandledCases:
@@ -50,8 +45,10 @@ def handled_cases(database: Database, principal: Principal, query: FindHandledCa
 def _co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:
     everywhere = msgspec.structs.replace(lead_listing.places, district=True, department=None)
     listing = msgspec.structs.replace(lead_listing, places=everywhere)
-    sql = _CO_HANDLED.format(
-        passing=conditions.filter_condition(listing, None), held=conditions.words_condition(listing)
+    query = (
+        reads.filter_cases(sa.select(cases.c.case_id), listing)
+        .where(conditions.is_co_handled_by(department))
+        .order_by(cases.c.reported_at.desc(), cases.c.case_id.desc())
+        .limit(MOST)
     )
-    params = {**conditions.sql_parameters(listing), "department": department, "limit": MOST}
-    return [row[0] for row in direct.rows(connection, sql, params, prepare=False)]
+    return list(execute_unprepared(connection, query).scalars())

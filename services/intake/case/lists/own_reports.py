@@ -6,18 +6,21 @@ from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import equals_any, fetch_values, json_at, text_at
 from chassis.principal import Principal, own_account
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
 from services.intake.case.case import Case, Stage
 from services.intake.case.disclosure import is_kept_from_session
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL, JOINED_IN_SECRET
+from services.intake.case.lists.conditions import select_joined_in_secret
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL
+from services.intake.case.models import cases, supporters
 from services.intake.case.repository import CaseStore
 
 _PAGE = 100
@@ -26,25 +29,34 @@ WHERE reporter_id = %(account)s
 AND (%(reported_at)s::timestamptz IS NULL OR (reported_at, case_id) < (%(reported_at)s, %(case_id)s))
 ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
 """
-# Somebody else's case in which one of the accounts is a party or the mediator.
-NAMES_ANOTHER = """
-proceeding IS NOT NULL AND NOT coalesce(reporter_id = ANY(%(accounts)s::uuid[]), false) AND EXISTS (
-    SELECT FROM jsonb_array_elements(proceeding -> 'persons') AS person
-    WHERE (person ->> 'person_id')::uuid = ANY(%(accounts)s::uuid[])
+_PERSON = sa.func.jsonb_array_elements(json_at(cases.c.proceeding, "persons")).column_valued("person")
+# Somebody else's case in which one of the `accounts`, a parameter, is a party or the mediator.
+NAMES_ANOTHER = sa.and_(
+    cases.c.proceeding.is_not(None),
+    equals_any(cases.c.reporter_id, "accounts").is_not(sa.true()),
+    sa.exists()
+    .where(equals_any(sa.cast(text_at(_PERSON, "person_id"), sa.Uuid), "accounts"))
+    .correlate(cases),
 )
-"""
-_RATINGS = """
+_RATINGS = sa.text("""
 SELECT case_id, fixed, score FROM merged_answer
-WHERE case_id = ANY(%(ids)s) AND fixed IS NOT NULL ORDER BY answered_at
-"""
-_JOINED = f"""
-SELECT s.case_id, joined.number, s.since, s.from_case <> s.case_id AND {IS_CONFIDENTIAL} AS confidential
-FROM case_supporter AS s JOIN cases AS joined USING (case_id) JOIN cases AS c ON c.case_id = s.from_case
-WHERE s.account_id = %(account)s
-UNION ALL SELECT case_id, number, reported_at, false FROM cases AS c
-WHERE {NAMES_ANOTHER} AND NOT {IS_CONFIDENTIAL}
-ORDER BY since DESC, case_id
-"""  # noqa: S608 - our own words
+WHERE case_id = ANY(:ids) AND fixed IS NOT NULL ORDER BY answered_at
+""")
+_MAIN = cases.alias("main")
+_JOINED = sa.union_all(
+    sa.select(
+        supporters.c.case_id,
+        _MAIN.c.number,
+        supporters.c.since,
+        sa.and_(supporters.c.from_case != supporters.c.case_id, IS_CONFIDENTIAL).label("confidential"),
+    )
+    .join_from(supporters, _MAIN, _MAIN.c.case_id == supporters.c.case_id)
+    .join(cases, cases.c.case_id == supporters.c.from_case)
+    .where(supporters.c.account_id == sa.bindparam("account")),
+    sa.select(cases.c.case_id, cases.c.number, cases.c.reported_at, sa.false()).where(
+        NAMES_ANOTHER, ~IS_CONFIDENTIAL
+    ),
+).order_by(sa.desc("since"), "case_id")
 
 
 class _Cursor(NamedTuple):
@@ -66,25 +78,24 @@ def own_reports(database: Database, principal: Principal, query: ListOwnReports)
     with database.reading() as connection:
         found = _with_ratings(connection, CaseStore.read(connection, _REPORTED, params))
         joined = (
-            direct.values(connection, JoinedReport, _JOINED, {"account": account, "accounts": [account]})
+            fetch_values(connection, JoinedReport, _JOINED, {"account": account, "accounts": [account]})
             if behind is None
             else ()
         )
-        hidden = joined_in_secret(connection, principal)
-    cases, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
+        hidden = find_joined_in_secret(connection, principal)
+    page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
     return OwnReports(
-        items=tuple(_own_report_view(each) for each in cases if not is_kept_from_session(principal, each)),
+        items=tuple(_own_report_view(each) for each in page if not is_kept_from_session(principal, each)),
         joined=tuple(each for each in joined if each.case_id not in hidden),
         next_cursor=further,
     )
 
 
-def joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
+def find_joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
     """Return the main cases of the reports that are kept from the caller's unconfirmed number."""
     if principal.unconfirmed_since is None:
         return set()
-    given = {"own": principal.account, "unconfirmed_since": principal.unconfirmed_since}
-    return {row[0] for row in direct.rows(connection, JOINED_IN_SECRET, given)}
+    return set(connection.scalars(select_joined_in_secret(principal.account, principal.unconfirmed_since)))
 
 
 def _own_report_view(case: Case) -> OwnReport:
@@ -93,12 +104,12 @@ def _own_report_view(case: Case) -> OwnReport:
     return OwnReport(**shown, files=tuple(files))
 
 
-def _with_ratings(connection: Connection, cases: Sequence[Case]) -> list[Case]:
+def _with_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
     """Return the cases, each merged one with its reporter's latest answer as its rating."""
-    ids = [each.case_id for each in cases if each.master_id]
-    rows = direct.rows(connection, _RATINGS, {"ids": ids}) if ids else []
+    ids = [each.case_id for each in reports if each.master_id]
+    rows = connection.execute(_RATINGS, {"ids": ids}).all() if ids else []
     said = {case_id: {"resolved": fixed, "score": score} for case_id, fixed, score in rows}
-    return [msgspec.structs.replace(each, **said.get(each.case_id, {})) for each in cases]
+    return [msgspec.structs.replace(each, **said.get(each.case_id, {})) for each in reports]
 
 
 QUERIES = (answer(ListOwnReports, own_reports),)

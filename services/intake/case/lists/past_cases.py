@@ -7,23 +7,24 @@ from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import execute_unprepared
 from services.intake.case.states import STILL_OPEN, State, Step
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 # Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.
-_CONCERNED = """
+_CONCERNED = sa.text("""
 SELECT case_id, number, community, category, reported_at, CAST(array_to_json(ARRAY(
     SELECT json_build_array(at, step, state, detail)
     FROM case_timeline AS entry WHERE entry.case_id = cases.case_id AND NOT late ORDER BY position
 )) AS text) FROM cases WHERE case_id IN (
-    SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < %(until)s
-    UNION SELECT case_id FROM cases WHERE closed_at >= %(since)s AND reported_at < %(until)s
-    UNION SELECT case_id FROM cases WHERE aside_at >= %(since)s AND reported_at < %(until)s
+    SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < :until
+    UNION SELECT case_id FROM cases WHERE closed_at >= :since AND reported_at < :until
+    UNION SELECT case_id FROM cases WHERE aside_at >= :since AND reported_at < :until
 )
-"""
+""")
 _ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
 _RUNNING = frozenset(DUE_BY_DEPARTMENT)
 _WITH_A_DEPARTMENT = _RUNNING | {State.SUSPENDED}
@@ -97,7 +98,7 @@ def standing_at(life: Iterable[Change], at: datetime) -> Standing:
 
 def cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
     """Return the cases that were open at some time of a period, as they stood at its end."""
-    rows = direct.rows(connection, _CONCERNED, {"since": since, "until": until}, prepare=False)
+    rows = execute_unprepared(connection, _CONCERNED, {"since": since, "until": until})
     return [
         PastCase._make((*case, standing_at(changes, until)))
         for *case, life in rows

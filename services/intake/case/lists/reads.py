@@ -7,22 +7,27 @@ months. Both are fast regardless of the planner's statistics.
 Statements are not prepared, because a generic plan would be wrong for the largest community.
 """
 
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import ARRAY, distinct_on
 
-from chassis.data import direct
+from chassis.data.sql import Expression, Query, execute_unprepared
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.expressions import IS_CURRENT_WAIT
 from services.intake.case.lists.filters import Cursor
+from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
+from services.intake.case.models import cases, waits, words
 from services.intake.case.search.tags import TimeRange, time_ranges
 from services.intake.case.states import SIX_STEPS, State
-from services.intake.case.time_limits import DUE_BY_DEPARTMENT, Wait, current_deadline
+from services.intake.case.time_limits import Wait, current_deadline
 
 _SUMMARY = (
     "case_id",
@@ -42,41 +47,11 @@ _SUMMARY = (
 )
 _DUE = ("due_at", "due_provisional")
 _WAIT = Wait.__struct_fields__
-_LEAST = UUID(int=0)
-
-# Each relation that gives visibility has an index of its own: the database would filter the whole list.
-_BRANCH = """(
-    SELECT {columns} FROM cases AS c {words} WHERE {whose} AND {passing} AND {held}
-    ORDER BY c.reported_at {way}, c.case_id {way} LIMIT %(limit)s
-)"""
-_LIST = """
-SELECT {shown} FROM (
-    SELECT DISTINCT ON (c.reported_at, c.case_id) {columns} FROM ({branches}) AS c
-    ORDER BY c.reported_at {way}, c.case_id {way} LIMIT %(limit)s
-) AS c LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id
-ORDER BY c.reported_at {way}, c.case_id {way}
-"""
-# Sorted before it is joined: the database reads no more rows of cases than the page needs.
-_SEARCH = """
-SELECT {shown} FROM (
-    SELECT w.case_id, w.reported_at FROM case_words AS w WHERE ({keyed}) AND {held} AND {beyond}
-    ORDER BY w.reported_at {way}, w.case_id {way}
-) AS w JOIN cases AS c ON c.case_id = w.case_id LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id
-WHERE ({whose}) AND {passing}
-ORDER BY w.reported_at {way}, w.case_id {way} LIMIT %(limit)s
-"""
-# Only of what is still open, which is never much: its indexes lead to it, and it is sorted then.
-_BY_DUE = f"""
-SELECT {{shown}} FROM cases AS c {{words}}
-LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state
-WHERE ({{whose}}) AND {{passing}} AND {{held}} ORDER BY {conditions.BY_DUE} LIMIT %(limit)s
-"""  # noqa: S608 - our own words
-_BY_IDS = """
-SELECT {shown} FROM cases AS c LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id
-WHERE c.case_id = ANY(%(ids)s::uuid[]) ORDER BY array_position(%(ids)s::uuid[], c.case_id)
-"""
-_WORDS = "JOIN case_words AS w ON w.case_id = c.case_id"
-_ENDS = "SELECT min(reported_at), max(reported_at) FROM cases"
+_LOWEST_ID = UUID(int=0)
+_FIRST_AND_LAST = sa.text("SELECT min(reported_at), max(reported_at) FROM cases")
+# Screens ask for the same list again and again, and building its query takes about two milliseconds.
+_CACHED_QUERIES = 128
+_Rows = Sequence[sa.Row[*tuple[Any, ...]]]
 
 
 class ListRow(NamedTuple):
@@ -97,31 +72,90 @@ def read_page(
     """Return up to `limit` cases of a list, starting after the cursor `behind`."""
     page = _PageReader(connection, listing, behind, further)
     if listing.order is PageOrder.DUE:
-        return [page.to_list_row(row) for row in page.by_due(limit)]
+        return [_to_list_row(row) for row in page.read_by_due(limit)]
     if listing.filters.sought is None:
-        return [page.to_list_row(row) for row in page.in_order(limit)]
-    found: list[tuple[Any, ...]] = []
-    for rows_of in page.search_queries():
-        found += rows_of(limit - len(found))
+        return [_to_list_row(row) for row in page.read_in_order(limit)]
+    found: list[ListRow] = []
+    for read in page.plan_search():
+        found += map(_to_list_row, read(limit - len(found)))
         if len(found) == limit:
             break
-    return [page.to_list_row(row) for row in found]
+    return found
 
 
-def read_cases(connection: Connection, listing: Listing, case_ids: list[UUID]) -> list[ListRow]:
-    """Return cases that are known to belong to a list, in the given order."""
-    page = _PageReader(connection, listing, None, ())
-    return [page.to_list_row(row) for row in page.by_ids(case_ids)]
+def read_cases(connection: Connection, case_ids: list[UUID]) -> list[ListRow]:
+    """Return the list rows of cases that the caller is known to see, in the given order."""
+    return [_to_list_row(row) for row in connection.execute(_BY_IDS, {"ids": case_ids})]
 
 
-def condition_parts(listing: Listing, behind: Cursor | None) -> dict[str, str]:
-    """Return the SQL fragments for a list's filters and search words, by placeholder name."""
-    searching = listing.filters.sought is not None
-    return {
-        "words": _WORDS if searching else "",
-        "held": conditions.words_condition(listing) if searching else "true",
-        "passing": conditions.filter_condition(listing, behind),
-    }
+def filter_cases(query: Query, listing: Listing, behind: Cursor | None = None) -> Query:
+    """Add a list's filters, cursor and search words to a query on the cases, but not its visibility."""
+    query = query.where(conditions.passes_filters(listing, behind))
+    if listing.filters.sought is None:
+        return query
+    return query.join_from(cases, words, IS_INDEX_ROW).where(contains_words(listing))
+
+
+def _select_rows(source: sa.FromClause, further: tuple[str, ...]) -> Query:
+    """Select what `_to_list_row` needs from the cases or a subquery of them. Join `case_wait` to it."""
+    return sa.select(
+        *(source.c[name] for name in (*_SUMMARY, *_DUE)),
+        sa.func.jsonb_array_length(source.c.attempts),
+        *(waits.c[name] for name in _WAIT),
+        *(source.c[name] for name in further),
+    )
+
+
+@lru_cache(_CACHED_QUERIES)
+def _select_in_order(listing: Listing, behind: Cursor | None, limit: int, further: tuple[str, ...]) -> Query:
+    """Select a page by report time.
+
+    Each visibility condition gets a subquery, which scans its own index. Given one condition with OR,
+    PostgreSQL would filter the whole list.
+    """
+    names = (*_SUMMARY, *_DUE, "attempts", *further)
+    branch = filter_cases(sa.select(*(cases.c[name] for name in names)), listing, behind)
+    branch = branch.order_by(*_list_sort_keys(cases, listing)).limit(limit)
+    found = sa.union_all(*map(branch.where, conditions.list_visibility_conditions(listing))).subquery("found")
+    each_once = sa.select(found).ext(distinct_on(found.c.reported_at, found.c.case_id))
+    page = each_once.order_by(*_list_sort_keys(found, listing)).limit(limit).subquery("page")
+    query = _select_rows(page, further).outerjoin_from(page, waits, waits.c.case_id == page.c.case_id)
+    return query.order_by(*_list_sort_keys(page, listing))
+
+
+@lru_cache(_CACHED_QUERIES)
+def _select_by_due(listing: Listing, behind: Cursor | None, limit: int, further: tuple[str, ...]) -> Query:
+    """Select a page by due time. Such a list has only open cases, which are few enough to be sorted."""
+    query = filter_cases(_select_rows(cases, further), listing, behind).where(conditions.is_visible(listing))
+    return query.outerjoin_from(cases, waits, IS_CURRENT_WAIT).order_by(*conditions.BY_DUE).limit(limit)
+
+
+def _list_sort_keys(source: sa.FromClause, listing: Listing) -> list[Expression]:
+    keys = (source.c.reported_at, source.c.case_id)
+    return [key.asc() if listing.order is PageOrder.OLDEST else key.desc() for key in keys]
+
+
+_IDS = sa.bindparam("ids", type_=ARRAY(cases.c.case_id.type))
+_BY_IDS = (
+    _select_rows(cases, ())
+    .outerjoin_from(cases, waits, waits.c.case_id == cases.c.case_id)
+    .where(cases.c.case_id == sa.any_(_IDS))
+    .order_by(sa.func.array_position(_IDS, cases.c.case_id))
+)
+
+
+def _to_list_row(row: Sequence[Any]) -> ListRow:
+    params = dict(zip(_SUMMARY, row, strict=False))
+    due_at, provisional, attempts, *rest = row[len(_SUMMARY) :]
+    state = State(params["state"])
+    limits = dict(zip(_WAIT, rest, strict=False))
+    wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
+    due = current_deadline(state, wait, due_at=due_at, provisional=provisional)
+    alarm = params.pop("alarm") or {}
+    if params["danger"]:
+        params |= {"certain": not alarm.get("possible"), "danger_denied": alarm.get("denied", False)}
+    summary = CaseSummary(**params, step=SIX_STEPS[state], attempts=attempts, **due._asdict())
+    return ListRow(summary, tuple(rest[len(_WAIT) :]))
 
 
 class _PageReader:
@@ -135,58 +169,51 @@ class _PageReader:
         self._listing = listing
         self._cursor = behind
         self._further = further
-        self._parts = {"way": "ASC" if self._ascending else "DESC"}
-        self._parameters = conditions.sql_parameters(listing)
 
-    def search_queries(self) -> Iterator[Callable[[int], list[tuple[Any, ...]]]]:
-        """Yield the queries of a search, to be run in turn until the page is full."""
+    def plan_search(self) -> Iterator[Callable[[int], _Rows]]:
+        """Yield the reads of a search, to be run in turn until the page is full."""
         if self._listing.narrow:
-            yield self.by_keys
+            yield self._read_by_keys
             return
-        for time_range in self._time_ranges():
-            yield partial(self.by_keys, time_range=time_range)
+        for time_range in self._list_time_ranges():
+            yield partial(self._read_by_keys, time_range=time_range)
             if self._listing.short:
-                self._cursor = Cursor(time_range.ends, _LEAST, self._listing.order)
-                yield self.in_order
+                self._cursor = Cursor(time_range.ends, _LOWEST_ID, self._listing.order)
+                yield self.read_in_order
                 return
 
-    def in_order(self, limit: int) -> list[tuple[Any, ...]]:
+    def read_in_order(self, limit: int) -> _Rows:
         """Return the next cases by scanning the list in order."""
-        columns = ", ".join(f"c.{name}" for name in (*_SUMMARY, *_DUE, "attempts", *self._further))
-        parts = {"columns": columns, **self._conditions(), **self._parts}
-        branches = [
-            _BRANCH.format(whose=whose, **parts) for whose in conditions.visibility_conditions(self._listing)
-        ]
-        listed = {"columns": columns, "branches": " UNION ALL ".join(branches)}
-        return self._run(_LIST, listed, {"limit": limit})
+        return self._run(_select_in_order(self._listing, self._cursor, limit, self._further))
 
-    def by_due(self, limit: int) -> list[tuple[Any, ...]]:
+    def read_by_due(self, limit: int) -> _Rows:
         """Return the next open cases, earliest due time first."""
-        parts = {"whose": " OR ".join(conditions.visibility_conditions(self._listing)), **self._conditions()}
-        return self._run(_BY_DUE, parts, {"limit": limit, "due_by_department": list(DUE_BY_DEPARTMENT)})
+        return self._run(_select_by_due(self._listing, self._cursor, limit, self._further))
 
-    def by_ids(self, case_ids: list[UUID]) -> list[tuple[Any, ...]]:
-        """Return the given cases."""
-        return self._run(_BY_IDS, {}, {"ids": case_ids})
+    def _read_by_keys(self, limit: int, time_range: TimeRange | None = None) -> _Rows:
+        """Return the next matches from the search index, within one time range or all of them.
 
-    def _conditions(self) -> dict[str, str]:
-        return condition_parts(self._listing, self._cursor)
+        They are sorted before the join, so that PostgreSQL reads no more cases than the page needs.
+        """
+        listing = self._listing
+        matches = sa.select(words.c.case_id, words.c.reported_at).where(
+            has_search_keys(listing, time_range), contains_words(listing)
+        )
+        if self._cursor is not None:
+            matches = matches.where(conditions.follows_cursor(words, listing.order, self._cursor))
+        found = matches.order_by(*_list_sort_keys(words, listing)).subquery("found")
+        return self._run(
+            _select_rows(cases, self._further)
+            .join_from(found, cases, cases.c.case_id == found.c.case_id)
+            .outerjoin(waits, waits.c.case_id == cases.c.case_id)
+            .where(conditions.is_visible(listing), conditions.passes_filters(listing, self._cursor))
+            .order_by(*_list_sort_keys(found, listing))
+            .limit(limit)
+        )
 
-    def by_keys(self, limit: int, time_range: TimeRange | None = None) -> list[tuple[Any, ...]]:
-        """Return the next matches from the search index, within one time range or all of them."""
-        parts = {
-            "whose": " OR ".join(conditions.visibility_conditions(self._listing)),
-            "passing": conditions.filter_condition(self._listing, self._cursor),
-            "keyed": conditions.keys_condition(self._listing, within=time_range is not None),
-            "held": conditions.words_condition(self._listing),
-            "beyond": "true" if self._cursor is None else conditions.after_cursor("w", self._listing),
-        }
-        tags = [] if time_range is None else time_range.tags
-        return self._run(_SEARCH, parts, {"stretch": tags, "limit": limit})
-
-    def _time_ranges(self) -> list[TimeRange]:
+    def _list_time_ranges(self) -> list[TimeRange]:
         """Return the time ranges that remain to be searched after the cursor."""
-        ((first, last),) = direct.rows(self._connection, _ENDS, {})
+        first, last = self._connection.execute(_FIRST_AND_LAST).one()
         if first is None:
             return []
         here, end = (first, last) if self._ascending else (last, first)
@@ -194,26 +221,5 @@ class _PageReader:
             here = self._cursor.reported_at
         return time_ranges(here, end, forth=self._ascending)
 
-    def to_list_row(self, row: tuple[Any, ...]) -> ListRow:
-        """Convert a database row to a list row."""
-        params = dict(zip(_SUMMARY, row, strict=False))
-        due_at, provisional, attempts, *rest = row[len(_SUMMARY) :]
-        state = State(params["state"])
-        limits = dict(zip(_WAIT, rest, strict=False))
-        wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
-        due = current_deadline(state, wait, due_at=due_at, provisional=provisional)
-        alarm = params.pop("alarm") or {}
-        if params["danger"]:
-            params |= {"certain": not alarm.get("possible"), "danger_denied": alarm.get("denied", False)}
-        summary = CaseSummary(**params, step=SIX_STEPS[state], attempts=attempts, **due._asdict())
-        return ListRow(summary, tuple(rest[len(_WAIT) :]))
-
-    def _run(self, statement: str, parts: dict[str, str], params: dict[str, Any]) -> list[tuple[Any, ...]]:
-        """Fill in the placeholders of an SQL template, execute it, and return the rows."""
-        of_case = [f"c.{name}" for name in (*_SUMMARY, *_DUE)]
-        of_wait = [f"wait.{name}" for name in _WAIT]
-        further = [f"c.{name}" for name in self._further]
-        shown = ", ".join((*of_case, "jsonb_array_length(c.attempts)", *of_wait, *further))
-        sql = statement.format(shown=shown, **parts, **self._parts)
-        place = conditions.cursor_parameters(self._cursor)
-        return direct.rows(self._connection, sql, {**self._parameters, **place, **params}, prepare=False)
+    def _run(self, query: Query) -> _Rows:
+        return execute_unprepared(self._connection, query).all()

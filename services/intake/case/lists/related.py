@@ -2,18 +2,29 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
-from typing import Any, NamedTuple, TypeVar
+from typing import NamedTuple, TypeVar
 from uuid import UUID
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
+from chassis.data.sql import Condition, Expression, Query, execute_unprepared, inline
 from chassis.local_time import local_day
 from contracts.intake.views.cases import CaseSummary
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.expressions import IS_CALL
+from services.intake.case.lists.search_conditions import (
+    IS_INDEX_ROW,
+    KEYS,
+    IndexRow,
+    build_searchable,
+    contains_words,
+    may_be_visible,
+)
+from services.intake.case.models import cases, words
 from services.intake.case.search.relevance import Meaning, Pairs, matches, meaning_of, passage, relevance
 from services.intake.case.search.tags import tag
 from services.intake.case.search.terms import keys_of, place_key
@@ -21,39 +32,37 @@ from services.intake.suggestion.suggesting import categories_in_force, samples_o
 
 MOST_RELATED = 300
 
-# The index also has keys of texts that the caller may not read. `held` therefore comes before the limit,
-# or such a case would give itself away by displacing another. `OFFSET 0` fixes the order of the work:
-# texts are read last, and only until the limit is reached.
-_CANDIDATES = """
-SELECT c.case_id, c.reported_at, {text}, {address}, c.category FROM (
-    SELECT w.case_id, w.reported_at FROM case_words AS w WHERE {keyed}
-    ORDER BY w.reported_at DESC, w.case_id DESC OFFSET 0
-) AS keyed JOIN cases AS c ON c.case_id = keyed.case_id {joins}
-CROSS JOIN LATERAL (
-    SELECT case_id, keys, text, number, address, redacted FROM case_words WHERE case_id = c.case_id OFFSET 0
-) AS w
-WHERE {scope} AND CASE WHEN {exact} THEN false ELSE {held} END
-ORDER BY keyed.reported_at DESC, keyed.case_id DESC LIMIT %(most_related)s
-"""
+# `OFFSET 0` keeps PostgreSQL from merging a subquery into the outer query, and so fixes the order of the
+# work: texts are read last, and only until the limit is reached.
+_TEXTS = (
+    sa.select(words.c.case_id, KEYS, words.c.text, words.c.number, words.c.address, words.c.redacted)
+    .where(IS_INDEX_ROW)
+    .correlate(cases)
+    .offset(inline(0))
+    .lateral("texts")
+)
+_ROW = IndexRow(_TEXTS, IS_CALL)
 # Compiling these long conditions takes longer than running them.
-_WITHOUT_JIT = "SELECT set_config('jit', 'off', true)"
+_WITHOUT_JIT = sa.text("SELECT set_config('jit', 'off', true)")
 
 S = TypeVar("S", bound=CaseSummary)
 
 
 class Scope(NamedTuple):
-    """The SQL for the cases `c` that the caller may see and that pass every filter but the words."""
+    """The cases that the caller may see and that pass every filter but the words.
 
-    condition: str
-    parameters: dict[str, Any]
-    joins: str = ""
+    `tables` are the cases, joined with whatever else the `condition` needs.
+    """
+
+    condition: Condition
+    tables: sa.FromClause = cases
 
 
 class _Clause(NamedTuple):
-    """A condition on the index keys, and the same one on what the caller may read."""
+    """A condition on the index keys, and the same one on the text that the caller may read."""
 
-    keyed: str
-    held: str
+    on_keys: Condition
+    on_text: Condition
 
 
 def read_meaning(connection: Connection, listing: Listing) -> Meaning:
@@ -62,10 +71,9 @@ def read_meaning(connection: Connection, listing: Listing) -> Meaning:
     return meaning_of(listing.sought.words, samples_of(categories.values()))
 
 
-def scope_of(listing: Listing) -> Scope:
+def build_scope(listing: Listing) -> Scope:
     """Return the scope of a plain list."""
-    visible = " OR ".join(conditions.visibility_conditions(listing))
-    return Scope(f"({visible}) AND {conditions.filter_condition(listing, None)}", {})
+    return Scope(sa.and_(conditions.is_visible(listing), conditions.passes_filters(listing)))
 
 
 def related_cases(connection: Connection, listing: Listing, meaning: Meaning, scope: Scope) -> list[UUID]:
@@ -75,23 +83,12 @@ def related_cases(connection: Connection, listing: Listing, meaning: Meaning, sc
     """
     if not meaning.characters:
         return []
-    direct.rows(connection, _WITHOUT_JIT, {})
-    clauses = _Clauses(listing)
+    connection.execute(_WITHOUT_JIT)
+    search = _WiderSearch(listing, scope)
     ranks: dict[UUID, tuple[float, datetime, UUID]] = {}
-    for alternative in clauses.alternatives(meaning):
-        sql = _CANDIDATES.format(
-            text=clauses.text,
-            address=clauses.address,
-            keyed=" AND ".join(
-                [conditions.visible_keys_condition(listing), *(each.keyed for each in alternative)]
-            ),
-            held=" AND ".join(each.held for each in alternative),
-            joins=scope.joins,
-            scope=scope.condition,
-            exact=conditions.beside_case(conditions.words_condition(listing)),
-        )
-        rows = direct.rows(connection, sql, clauses.parameters | scope.parameters, prepare=False)
-        for case_id, reported_at, text, address, category in rows:
+    for clauses in search.list_alternatives(meaning):
+        candidates = execute_unprepared(connection, search.select_candidates(clauses))
+        for case_id, reported_at, text, address, category in candidates:
             if score := relevance(meaning, text, address, category):
                 ranks[case_id] = (score, reported_at, case_id)
     return sorted(ranks, key=ranks.__getitem__, reverse=True)[:MOST_RELATED]
@@ -103,53 +100,75 @@ def with_matches(summary: S, meaning: Meaning, readable: str, *, related: bool) 
     return replace(summary, related=related, matches=found, excerpt=passage(readable, found))
 
 
-class _Clauses:
-    """Writes the conditions of a wider search, and collects their parameters."""
+class _WiderSearch:
+    """Builds the queries for the cases that are related to a search."""
 
-    def __init__(self, listing: Listing) -> None:
-        self.text, self.address = map(conditions.beside_case, conditions.searchable_columns(listing))
-        self.parameters = conditions.sql_parameters(listing) | {"most_related": MOST_RELATED}
+    def __init__(self, listing: Listing, scope: Scope) -> None:
+        self._listing, self._scope = listing, scope
+        self._text, _, self._address = build_searchable(listing, _ROW)
+        self._is_exact_match = contains_words(listing, _ROW)
 
-    def alternatives(self, meaning: Meaning) -> Iterator[list[_Clause]]:
+    def select_candidates(self, clauses: list[_Clause]) -> Query:
+        """Select the newest cases that meet all clauses, except the exact matches.
+
+        The index also has keys of texts that the caller may not read. The conditions on the text therefore
+        come before the limit; otherwise such a case would reveal itself by displacing another.
+        """
+        keyed = (
+            sa.select(words.c.case_id, words.c.reported_at)
+            .where(may_be_visible(self._listing), *(each.on_keys for each in clauses))
+            .order_by(words.c.reported_at.desc(), words.c.case_id.desc())
+            .offset(inline(0))
+            .subquery("keyed")
+        )
+        tables = keyed.join(self._scope.tables, cases.c.case_id == keyed.c.case_id).join(_TEXTS, sa.true())
+        is_related = sa.and_(*(each.on_text for each in clauses))
+        return (
+            sa.select(cases.c.case_id, cases.c.reported_at, self._text, self._address, cases.c.category)
+            .select_from(tables)
+            .where(self._scope.condition, sa.case((self._is_exact_match, sa.false()), else_=is_related))
+            .order_by(keyed.c.reported_at.desc(), keyed.c.case_id.desc())
+            .limit(MOST_RELATED)
+        )
+
+    def list_alternatives(self, meaning: Meaning) -> Iterator[list[_Clause]]:
         """Yield each way of being related; each has its own limit, so that new cases hide no closer one."""
-        required = [self._literal(word) for word in meaning.required]
+        required = [self._match_word(word) for word in meaning.required]
         # A word of two characters cannot be taken apart.
         if required or set(meaning.characters) != {meaning.typed}:
-            yield [*required, *map(self._any_pair, meaning.characters)]
+            yield [*required, *map(self._match_any_pair, meaning.characters)]
         if meaning.categories:
-            of_matter = [*required, self._matter(meaning)]
+            of_matter = [*required, self._match_matter(meaning)]
             yield of_matter
             if meaning.particulars:
-                yield [*of_matter, *map(self._any_pair, meaning.particulars)]
+                yield [*of_matter, *map(self._match_any_pair, meaning.particulars)]
             if meaning.second_matter:
-                yield [*required, *map(self._any_pair, meaning.particulars)]
+                yield [*required, *map(self._match_any_pair, meaning.particulars)]
 
-    def _literal(self, word: str) -> _Clause:
-        keyed = " AND ".join(self._any_key([key]) for key in keys_of(word))
-        return _Clause(keyed or "true", self._any_word([word]))
+    def _match_word(self, word: str) -> _Clause:
+        on_keys = sa.and_(sa.true(), *(_has_any_key([key]) for key in keys_of(word)))
+        return _Clause(on_keys, self._contains_any_word([word]))
 
-    def _any_pair(self, pairs: Pairs) -> _Clause:
-        return _Clause(self._any_key(pairs), self._any_word(pairs))
+    def _match_any_pair(self, pairs: Pairs) -> _Clause:
+        return _Clause(_has_any_key(pairs), self._contains_any_word(pairs))
 
-    def _matter(self, meaning: Meaning) -> _Clause:
-        tags = self._bind([tag("category", code) for code in meaning.categories])
-        keyed = [
-            f"w.keys && {tags}",
-            *(f"w.keys @> {self._bind(keys_of(each))}" for each in meaning.everyday),
-        ]
-        held = f"(w.keys && {tags} OR {self.text} LIKE ANY({self._patterns(meaning.everyday)}))"
-        return _Clause(f"({' OR '.join(keyed)})", held)
+    def _match_matter(self, meaning: Meaning) -> _Clause:
+        """Match the cases of the search's categories, and those with an everyday word for one of them."""
+        tags = [tag("category", code) for code in meaning.categories]
+        return _Clause(
+            sa.or_(KEYS.overlap(tags), *(KEYS.contains(keys_of(each)) for each in meaning.everyday)),
+            sa.or_(_TEXTS.c["keys"].overlap(tags), _contains_any(self._text, meaning.everyday)),
+        )
 
-    def _any_key(self, keys: Iterable[str]) -> str:
-        return f"w.keys && {self._bind([each for key in keys for each in (key, place_key(key))])}"
+    def _contains_any_word(self, sought: Iterable[str]) -> Condition:
+        return _contains_any(self._text.concat(inline(" ")).concat(self._address), sought)
 
-    def _any_word(self, words: Iterable[str]) -> str:
-        return f"({self.text} || ' ' || {self.address}) LIKE ANY({self._patterns(words)})"
 
-    def _patterns(self, normalised: Iterable[str]) -> str:
-        return self._bind([f"%{word}%" for word in normalised])
+def _has_any_key(keys: Iterable[str]) -> Condition:
+    """Return the condition that a case has one of the keys, in its text or its address."""
+    found: Condition = KEYS.overlap([each for key in keys for each in (key, place_key(key))])
+    return found
 
-    def _bind(self, values: list[str]) -> str:
-        name = f"related_{len(self.parameters)}"
-        self.parameters[name] = values
-        return f"%({name})s"
+
+def _contains_any(text: Expression, normalised: Iterable[str]) -> Condition:
+    return text.like(sa.any_(sa.literal([f"%{word}%" for word in normalised], sa.ARRAY(sa.Text))))

@@ -3,16 +3,16 @@
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, equals_any, execute_unprepared, inline
 from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -20,7 +20,9 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, LateCase, Workload
+from services.intake.case import models
 from services.intake.case.authority import visibility_of
+from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.lists.past_cases import PastCase, cases_of_period
 from services.intake.case.states import STILL_OPEN, State
 
@@ -30,33 +32,25 @@ LONGEST = timedelta(days=366)
 WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 # Each of the three kinds of cases has an index of its own.
-_COUNTED = """
+_COUNTED = sa.text("""
 WITH concerned AS (
-    SELECT case_id FROM cases WHERE reported_at >= %(since)s AND reported_at < %(until)s
-    UNION SELECT case_id FROM cases WHERE closed_at >= %(since)s AND closed_at < %(until)s
+    SELECT case_id FROM cases WHERE reported_at >= :since AND reported_at < :until
+    UNION SELECT case_id FROM cases WHERE closed_at >= :since AND closed_at < :until
     UNION SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
 ), counted AS (
-    SELECT c.community, c.lead, c.state = ANY(%(handled)s) AS handled,
-        c.reported_at >= %(since)s AND c.reported_at < %(until)s AS reported,
-        coalesce(c.closed_at >= %(since)s AND c.closed_at < %(until)s, false) AS closed,
+    SELECT c.community, c.lead, c.state = ANY(:handled) AS handled,
+        c.reported_at >= :since AND c.reported_at < :until AS reported,
+        coalesce(c.closed_at >= :since AND c.closed_at < :until, false) AS closed,
         c.closed_at IS NULL AND c.aside_at IS NULL AS open,
-        CASE WHEN c.state = ANY(%(handled)s) AND c.state <> 'suspended' THEN c.due_at ELSE w.due_at END
-            < %(now)s AS late
+        CASE WHEN c.state = ANY(:handled) AND c.state <> 'suspended' THEN c.due_at ELSE w.due_at END
+            < :now AS late
     FROM concerned JOIN cases AS c USING (case_id) LEFT JOIN case_wait AS w USING (case_id)
 )
 SELECT community, lead, handled, count(*) FILTER (WHERE reported), count(*) FILTER (WHERE closed),
     count(*) FILTER (WHERE open), count(*) FILTER (WHERE open AND late)
 FROM counted GROUP BY community, lead, handled
-"""
-# The same four counts as conditions on a case `c` and the time limit `wait` of its state.
-_STILL_OPEN = "c.closed_at IS NULL AND c.aside_at IS NULL"
-_CONDITIONS = {
-    "reported": "c.reported_at >= %(work_since)s AND c.reported_at < %(work_until)s",
-    "closed": "c.closed_at >= %(work_since)s AND c.closed_at < %(work_until)s",
-    "open": _STILL_OPEN,
-    "late": f"""{_STILL_OPEN} AND CASE WHEN c.state = ANY(%(handled)s) AND c.state <> 'suspended'
-        THEN c.due_at ELSE wait.due_at END < %(now)s""",
-}
+""")
+_COUNTS = ("reported", "closed", "open", "late")
 _MORNING = timedelta(hours=8)
 _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")
 
@@ -135,18 +129,18 @@ def workload_in(connection: Connection, *, since: date, until: date, now: dateti
         "now": now,
         "handled": [state.value for state in WITH_A_DEPARTMENT],
     }
-    found = [_CaseCounts(*row) for row in direct.rows(connection, _COUNTED, params, prepare=False)]
+    found = [_CaseCounts(*row) for row in execute_unprepared(connection, _COUNTED, params)]
     return _to_workload(found, since=since, until=until, at=now)
 
 
-def condition_of(
+def build_count_condition(
     connection: Connection, count: str, query: GetWorkload, *, lead: str | None, now: datetime
-) -> tuple[str, dict[str, Any]]:
-    """Return the SQL condition and parameters for the cases behind one count, of all or of one department.
+) -> Condition:
+    """Return the SQL condition for the cases behind one count, of all or of one department.
 
     Raises: Invalid.
     """
-    if count not in _CONDITIONS:
+    if count not in _COUNTS:
         raise Invalid("not one of the choices", field="work")
     since, until = _requested_period(query, today=local_day(now))
     begin, end = first_moment(since), first_moment(until)
@@ -156,14 +150,26 @@ def condition_of(
         if lead is not None:
             counted = {key: _department_counts(each) for key, each in counted.items() if each.lead == lead}
         ids = [key for key, each in counted.items() if getattr(each, count)]
-        return "c.case_id = ANY(%(work_ids)s::uuid[])", {"work_ids": ids}
-    terms = [_CONDITIONS[count]]
+        return equals_any(models.cases.c.case_id, ids)
+    return _build_current_condition(count, lead=lead, begin=begin, end=end, now=now)
+
+
+def _build_current_condition(
+    count: str, *, lead: str | None, begin: datetime, end: datetime, now: datetime
+) -> Condition:
+    """Return the condition for one count of `_COUNTED`. That for `late` needs the case's time limit."""
+    c = models.cases.c
+    is_handled = equals_any(c.state, WITH_A_DEPARTMENT)
+    is_running = sa.and_(is_handled, c.state != inline(State.SUSPENDED))
+    terms = {
+        "reported": [c.reported_at >= begin, c.reported_at < end],
+        "closed": [c.closed_at >= begin, c.closed_at < end],
+        "open": [IS_OPEN],
+        "late": [IS_OPEN, sa.case((is_running, c.due_at), else_=models.waits.c.due_at) < now],
+    }[count]
     if lead is not None:
-        terms.append("c.lead = %(work_lead)s")
-        terms += ["c.state = ANY(%(handled)s)"] if count in ("open", "late") else []
-    handled = [state.value for state in WITH_A_DEPARTMENT]
-    parameters = {"work_since": begin, "work_until": end, "work_lead": lead, "handled": handled, "now": now}
-    return " AND ".join(terms), parameters
+        terms += [c.lead == lead, is_handled] if count in ("open", "late") else [c.lead == lead]
+    return sa.and_(*terms)
 
 
 def _to_workload(found: list[_CaseCounts], *, since: date, until: date, at: datetime) -> Workload:

@@ -5,29 +5,44 @@ from datetime import datetime
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
+from chassis.data.sql import equals_any, inline, is_one_of
 from chassis.data.store import Store
 from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import Attempt, Channel
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.joining.targets import find_incident_ending
 from services.intake.case.outcome.models import merged_answer, shared_result
 from services.intake.case.outcome.steps import FINISHED, INCIDENT_CYCLE, Finish
+from services.intake.case.states import State
 
-# Unanswered questions `a` to the cases `c`. One lapses when its case, or the one into which that
-# was merged, is unmerged, or when its main case is reopened.
-OPEN_QUESTIONS = f"""
-FROM merged_answer AS a JOIN cases AS c USING (case_id) JOIN cases AS main ON main.case_id = a.main_id
-WHERE a.fixed IS NULL AND a.asked_at > %(since)s AND c.state = 'merged' AND c.aside_at <= a.asked_at
-AND (c.master_id = a.main_id OR (SELECT aside_at FROM cases WHERE case_id = c.master_id) <= a.asked_at)
-AND (main.incident_id = main.case_id OR (main.cycle = a.cycle AND main.state IN {tuple(map(str, FINISHED))}))
-"""  # noqa: S608 - constants
-_ASKED = f"SELECT a.case_id {OPEN_QUESTIONS} AND a.case_id = ANY(%(ids)s)"
+c, _ANSWER = models.cases.c, merged_answer.c
+_MAIN, _ABOVE = models.cases.alias("main"), models.cases.alias("above")
+_ABOVE_MERGED_AT = sa.select(_ABOVE.c.aside_at).where(_ABOVE.c.case_id == c.master_id).scalar_subquery()
+# The cases with an unanswered question that was asked after the parameter `since`. A question lapses when its
+# case, or the one into which that was merged, is unmerged, or when its main case is reopened.
+OPEN_QUESTIONS = (
+    sa.select(_ANSWER.case_id)
+    .join(models.cases, c.case_id == _ANSWER.case_id)
+    .join(_MAIN, _MAIN.c.case_id == _ANSWER.main_id)
+    .where(
+        _ANSWER.fixed.is_(None),
+        _ANSWER.asked_at > sa.bindparam("since"),
+        c.state == inline(State.MERGED),
+        c.aside_at <= _ANSWER.asked_at,
+        sa.or_(c.master_id == _ANSWER.main_id, _ANSWER.asked_at >= _ABOVE_MERGED_AT),
+        sa.or_(
+            _MAIN.c.incident_id == _MAIN.c.case_id,
+            sa.and_(_MAIN.c.cycle == _ANSWER.cycle, is_one_of(_MAIN.c.state, FINISHED)),
+        ),
+    )
+)
+_ASKED = OPEN_QUESTIONS.where(equals_any(_ANSWER.case_id, "ids"))
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
@@ -76,7 +91,7 @@ def awaiting_answer(connection: Connection, cases: Iterable[Case], account: UUID
     if not ids:
         return set()
     params = {"ids": ids, "since": cell_now(connection) - REOPENING_PERIOD}
-    return {case_id for (case_id,) in direct.rows(connection, _ASKED, params)}
+    return set(connection.scalars(_ASKED, params))
 
 
 def shared_text(connection: Connection, main: Case) -> str:

@@ -3,8 +3,9 @@
 from datetime import timedelta
 from operator import attrgetter
 
+import sqlalchemy as sa
+
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.masking import masked
@@ -26,14 +27,14 @@ _BATCH = 100
 # An upgrade must not send messages about matters that ended long before it.
 _ASK_WITHIN = timedelta(days=2)
 # Whoever said No and was merged again is asked again.
-_UNASKED = """
+_UNASKED = sa.text("""
 WITH RECURSIVE finished AS (
-    SELECT incident_id AS main_id, %(cycle)s::int AS cycle FROM incident
-    WHERE state = 'ended' AND ended_at > %(since)s
+    SELECT incident_id AS main_id, CAST(:cycle AS int) AS cycle FROM incident
+    WHERE state = 'ended' AND ended_at > :since
     UNION ALL
     SELECT case_id, cycle FROM cases WHERE incident_id IS DISTINCT FROM case_id
-    AND (closed_at > %(since)s
-        OR (closed_at IS NULL AND aside_at IS NULL AND state = 'checked' AND state_since > %(answerable)s))
+    AND (closed_at > :since
+        OR (closed_at IS NULL AND aside_at IS NULL AND state = 'checked' AND state_since > :answerable))
 ), members AS (
     SELECT c.case_id, c.version, c.rescue_of, f.main_id, f.cycle
     FROM finished AS f JOIN cases AS c ON c.master_id = f.main_id
@@ -44,8 +45,8 @@ WITH RECURSIVE finished AS (
 SELECT case_id, version, main_id, cycle FROM members AS m WHERE rescue_of IS NULL AND NOT EXISTS (
     SELECT FROM merged_answer AS a
     WHERE (a.case_id, a.main_id, a.cycle) = (m.case_id, m.main_id, m.cycle) AND a.fixed IS NOT FALSE
-) LIMIT %(limit)s
-"""
+) LIMIT :limit
+""")
 
 
 def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
@@ -79,7 +80,7 @@ def _ask_batch(uow: UnitOfWork) -> int:
     }
     unasked = {
         (case_id, version): (case_id, main_id, cycle)
-        for case_id, version, main_id, cycle in direct.rows(uow.connection, _UNASKED, params)
+        for case_id, version, main_id, cycle in uow.connection.execute(_UNASKED, params)
     }
     cases = uow.store(CaseStore).lock_unlocked([case_id for case_id, _ in unasked]) if unasked else []
     for case in cases:

@@ -4,40 +4,42 @@ from collections.abc import Iterator
 from contextlib import suppress
 from datetime import datetime
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, bigint, equals, text_at
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
 from contracts.intake.views.cases import ReporterToCall
 from contracts.intake.views.outcomes import CallersToAsk, CallerToAsk, MergedOutcome
 from contracts.vocabulary import Role
-from services.intake.case import reads
+from services.intake.case import models, reads
 from services.intake.case.authority import visibility_of
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, disclosure_for
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.guards import REOPENING_PERIOD
+from services.intake.case.lists.conditions import is_taken_by
+from services.intake.case.lists.expressions import IS_CALL, IS_RELAYED
 from services.intake.case.outcome import steps
+from services.intake.case.outcome.models import merged_answer
 from services.intake.case.outcome.repository import OPEN_QUESTIONS, Answers, finish_of, shared_text
 from services.intake.case.queries import load_visible
 from services.intake.case.views import excerpt_of
 
 _PAGE = 20
 _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
-_TO_ASK = f"""
-SELECT a.case_id, a.attempts, count(*) OVER () {OPEN_QUESTIONS}
-AND (%(main)s::uuid IS NULL OR a.main_id = %(main)s) AND c.reported_by IN ('hotline', 'clerk')
-AND (%(centre)s OR (c.confidential_by IS NULL
-    AND ((c.community = %(community)s AND (c.audience IS NULL OR c.privacy ->> 'taken_by' = %(own)s::text))
-    OR (%(calls)s AND c.reported_by = 'hotline'))))
-ORDER BY jsonb_array_length(a.attempts), c.reporter_id IS NULL, c.grid, c.building ->> 'code', c.address,
-    c.reported_at, a.case_id
-LIMIT %(limit)s OFFSET %(offset)s
-"""
+c = models.cases.c
+_TO_ASK = (
+    OPEN_QUESTIONS.add_columns(merged_answer.c.attempts, sa.func.count().over())
+    .where(IS_RELAYED)
+    .order_by(sa.func.jsonb_array_length(merged_answer.c.attempts), c.reporter_id.is_(None))
+    .order_by(c.grid, text_at(c.building, "code"), c.address, c.reported_at, merged_answer.c.case_id)
+    .limit(_PAGE)
+)
 
 
 def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> MergedOutcome:
@@ -85,23 +87,27 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     """Return the callers who have not said whether their matter is fixed. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    visibility = visibility_of(principal)
+    to_ask = _TO_ASK.where(_may_call(principal)).offset(bigint(query.offset))
+    if query.main is not None:
+        to_ask = to_ask.where(merged_answer.c.main_id == query.main)
     with database.reading() as connection:
-        params = {
-            "since": cell_now(connection) - REOPENING_PERIOD,
-            "main": query.main,
-            "centre": visibility.confidential,
-            "own": principal.account,
-            "community": visibility.community,
-            "calls": visibility.calls,
-            "limit": _PAGE,
-            "offset": query.offset,
-        }
-        rows = direct.rows(connection, _TO_ASK, params)
+        rows = connection.execute(to_ask, {"since": cell_now(connection) - REOPENING_PERIOD}).all()
         cases = reads.cases_of(connection, (case_id for case_id, _, _ in rows))
     found = (_caller(cases[case_id], attempts, principal) for case_id, attempts, _ in rows)
     items = tuple(filter(None, found))
     return CallersToAsk(items=items, total=rows[0][-1] - len(rows) + len(items) if rows else 0)
+
+
+def _may_call(principal: Principal) -> Condition:
+    """Return the condition that the caller may ring the reporter of a case."""
+    visibility = visibility_of(principal)
+    if visibility.confidential:
+        return sa.true()
+    is_local = sa.and_(
+        equals(c.community, visibility.community),
+        sa.or_(c.audience.is_(None), is_taken_by(principal.account)),
+    )
+    return sa.and_(c.confidential_by.is_(None), sa.or_(is_local, IS_CALL) if visibility.calls else is_local)
 
 
 def _caller(case: Case, attempts: list[dict[str, str]], principal: Principal) -> CallerToAsk | None:

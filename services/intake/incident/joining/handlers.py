@@ -3,27 +3,32 @@
 from collections.abc import Callable
 from datetime import timedelta
 from operator import attrgetter
-from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import array
 
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.engine import Database
+from chassis.data.sql import Condition, Query, equals_any, text_at
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands.corrections import LeaveIncident
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
+from services.intake.case import models
 from services.intake.case.advancing import Actor, Outcome
 from services.intake.case.case import Case
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.joining.attaching import attach
 from services.intake.case.joining.joining import incident_for
 from services.intake.case.joining.matching import stands_alone
+from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.states import UNRESOLVED, By, Step
 from services.intake.case.steps import restoring
 from services.intake.incident.incident import Incident
+from services.intake.incident.models import incident_log
 from services.intake.incident.repository import IncidentStore
 
 _BATCH = 100
@@ -31,24 +36,7 @@ _AT_WORK = """
 WHERE state = 'open'
 OR (state = 'dismissed' AND EXISTS (SELECT FROM cases WHERE master_id = incident.incident_id))
 """
-_COVERED = """CASE WHEN building ->> 'code' IS NULL THEN grid = ANY(%(grids)s)
-ELSE ARRAY[building ->> 'code', grid, community] && %(places)s::text[] END"""
-_CANDIDATES = f"""
-SELECT case_id FROM cases
-WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at >= %(since)s AND state = ANY(%(states)s)
-AND incident_id IS NULL AND NOT danger AND confidential_by IS NULL
-AND coalesce(category, %(category)s) = %(category)s AND {_COVERED}
-"""  # noqa: S608 - constants
-# Only a dispatcher's change shrinks the area: after a reorganisation, merged cases keep their old grids.
-_DOUBTFUL = f"""
-SELECT case_id FROM cases WHERE master_id = %(id)s AND (
-    %(dismissed)s OR confidential_by IS NOT NULL OR documents @> '[{{"kind": "sound"}}]'
-    OR (NOT {_COVERED} AND aside_at <= (
-        SELECT max(at) + %(overlap)s FROM incident_log
-        WHERE incident_id = %(id)s AND kind = 'changed' AND role = 'dispatcher'
-    ))
-)
-"""  # noqa: S608 - constants
+c = models.cases.c
 # A report may join while a change of the area is being saved.
 _OVERLAP = timedelta(minutes=1)
 _Decision = Callable[[Case, Incident, UnitOfWork], Outcome | None]
@@ -66,13 +54,15 @@ def tick(database: Database) -> None:
     with database.reading() as connection:
         incidents = IncidentStore.read(connection, _AT_WORK, {})
     for incident in incidents:
-        _apply(database, incident, _DOUBTFUL, _released)
+        _apply(database, incident, _select_doubtful(incident), _released)
         if incident.state is IncidentState.OPEN:
-            _apply(database, incident, _CANDIDATES, _attached)
+            _apply(database, incident, _select_candidates(incident), _attached)
 
 
-def _apply(database: Database, incident: Incident, select: str, decide: _Decision) -> None:
-    ids = _case_ids(database, incident, select)
+def _apply(database: Database, incident: Incident, query: Query, decide: _Decision) -> None:
+    """Take the step that `decide` returns, if any, for each case whose id the query selects."""
+    with database.reading() as connection:
+        ids = list(connection.scalars(query))
     for start in range(0, len(ids), _BATCH):
         with database.writing(Context.for_system()) as uow:
             cases = uow.store(CaseStore).lock_unlocked(ids[start : start + _BATCH])
@@ -82,19 +72,48 @@ def _apply(database: Database, incident: Incident, select: str, decide: _Decisio
                     save(outcome, uow)
 
 
-def _case_ids(database: Database, incident: Incident, select: str) -> list[UUID]:
-    params = {
-        "id": incident.incident_id,
-        "dismissed": incident.state is IncidentState.DISMISSED,
-        "since": incident.starts_at,
-        "category": incident.category,
-        "grids": list(incident.grids),
-        "places": list(incident.places),
-        "states": [each.value for each in UNRESOLVED],
-        "overlap": _OVERLAP,
-    }
-    with database.reading() as connection:
-        return [case_id for (case_id,) in direct.rows(connection, select, params)]
+def _select_candidates(incident: Incident) -> Query:
+    """Select the ids of the open reports that may belong to an incident."""
+    return sa.select(c.case_id).where(
+        IS_OPEN,
+        c.reported_at >= incident.starts_at,
+        equals_any(c.state, UNRESOLVED),
+        c.incident_id.is_(None),
+        ~c.danger,
+        c.confidential_by.is_(None),
+        sa.func.coalesce(c.category, incident.category) == incident.category,
+        _is_in_area(incident),
+    )
+
+
+def _select_doubtful(incident: Incident) -> Query:
+    """Select the ids of the joined reports that may have to leave an incident."""
+    joined = sa.select(c.case_id).where(c.master_id == incident.incident_id)
+    if incident.state is IncidentState.DISMISSED:
+        return joined
+    # Only a dispatcher's change shrinks the area: after a reorganisation, merged cases keep their old grids.
+    log = incident_log.c
+    last_change = sa.select(sa.func.max(log.at) + _OVERLAP).where(
+        log.incident_id == incident.incident_id, log.kind == "changed", log.role == "dispatcher"
+    )
+    return joined.where(
+        sa.or_(
+            c.confidential_by.is_not(None),
+            c.documents.contains([{"kind": "sound"}]),
+            sa.and_(~_is_in_area(incident), c.aside_at <= last_change.scalar_subquery()),
+        )
+    )
+
+
+def _is_in_area(incident: Incident) -> Condition:
+    """Return `JoinTarget.covers` as an SQL condition."""
+    building = text_at(c.building, "code")
+    return sa.case(
+        (building.is_(None), equals_any(c.grid, incident.grids)),
+        else_=array([building, c.grid, c.community]).overlap(
+            sa.literal(list(incident.places), sa.ARRAY(sa.Text))
+        ),
+    )
 
 
 def _attached(case: Case, incident: Incident, uow: UnitOfWork) -> Outcome | None:

@@ -4,62 +4,92 @@ from collections import Counter, defaultdict
 from datetime import timedelta
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
+from chassis.data.sql import Condition, Query, bigint, equals, equals_any, inline, text_at
 from contracts.intake.views.incident_page import IncidentBuilding, IncidentCounts, RecalledOrders
 from contracts.intake.views.incidents import IncidentLogEntry, IncidentLogKind
 from services.intake.case.authority import Visibility
 from services.intake.case.case import Case
-from services.intake.case.joining.members import HOUSEHOLD, MEMBERS
-from services.intake.case.lists.conditions import DANGER_RANK
+from services.intake.case.joining.members import HOUSEHOLD, MAIN_ID, MEMBERS
+from services.intake.case.lists.expressions import DANGER_RANK, IS_CALL, IS_OPEN
+from services.intake.case.models import cases
+from services.intake.case.outcome.models import merged_answer
 from services.intake.case.repository import CaseStore
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.states import UNRESOLVED, State
 from services.intake.incident.incident import Incident
 
 # The first sign of a failure may have been a danger, or a report in other words.
 _LEAD_TIME = timedelta(hours=1)
-_NOT_FIXED = "SELECT case_id FROM merged_answer WHERE main_id = %(main_id)s AND NOT fixed"
-_COUNTS = f"""{MEMBERS}, homes AS (
-    SELECT c.grid, c.building ->> 'code' AS building, count(*) AS reports, CASE
-        WHEN bool_or(NOT a.fixed AND c.closed_at IS NULL AND c.state <> 'cancelled' AND m.closed_at IS NULL)
-            THEN 'still_affected'
-        WHEN bool_or(NOT a.fixed) THEN 'closed_since'
-        WHEN bool_or(a.fixed) THEN 'fixed'
-        ELSE 'unanswered' END AS answer
-    FROM (SELECT case_id FROM members UNION {_NOT_FIXED}) AS found JOIN cases AS c USING (case_id)
-    LEFT JOIN merged_answer AS a ON a.case_id = c.case_id AND a.main_id = %(main_id)s
-    LEFT JOIN cases AS m ON m.case_id = c.master_id AND NOT a.fixed
-    WHERE c.rescue_of IS NULL AND (%(confidential)s OR c.confidential_by IS NULL)
-    GROUP BY 1, 2, {HOUSEHOLD}
-)
-SELECT grid, building, answer, count(*), sum(reports)::int FROM homes GROUP BY 1, 2, 3 ORDER BY 1, 2
-"""  # noqa: S608 - constants
-_RECALLED = """
+_MAX_LISTED = 500
+c, _ANSWER = cases.c, merged_answer.c
+_NOT_FIXED = sa.select(_ANSWER.case_id).where(_ANSWER.main_id == MAIN_ID, ~_ANSWER.fixed)
+_IS_UNRESOLVED = equals_any(c.state, UNRESOLVED)
+_RECALLED = sa.text("""
 SELECT lead, count(*), count(*) FILTER (WHERE due_at < aside_at) FROM cases
-WHERE master_id = %(main_id)s AND order_id IS NOT NULL AND lead IS NOT NULL GROUP BY lead ORDER BY lead
-"""
-_LOG = """
+WHERE master_id = :main_id AND order_id IS NOT NULL AND lead IS NOT NULL GROUP BY lead ORDER BY lead
+""")
+_LOG = sa.text("""
 SELECT at, kind, role, actor, text, estimate, department FROM incident_log
-WHERE incident_id = %(main_id)s ORDER BY position DESC
-"""
-_IN_AREA = (
-    "grid = ANY(%(grids)s) AND reported_at BETWEEN %(since)s AND coalesce(%(until)s::timestamptz, 'infinity')"
+WHERE incident_id = :main_id ORDER BY position DESC
+""")
+
+
+def _select_counts() -> Query:
+    """Select the households and reports of an incident, by grid, building and the household's answer."""
+    found = sa.union(sa.select(MEMBERS.c.case_id), _NOT_FIXED).subquery("found")
+    new_main = cases.alias("new_main")
+    is_still_affected = sa.and_(
+        ~_ANSWER.fixed,
+        c.closed_at.is_(None),
+        c.state != inline(State.CANCELLED),
+        new_main.c.closed_at.is_(None),
+    )
+    answer = sa.case(
+        (sa.func.bool_or(is_still_affected), inline("still_affected")),
+        (sa.func.bool_or(~_ANSWER.fixed), inline("closed_since")),
+        (sa.func.bool_or(_ANSWER.fixed), inline("fixed")),
+        else_=inline("unanswered"),
+    )
+    building = text_at(c.building, "code")
+    homes = (
+        sa.select(
+            c.grid, building.label("building"), sa.func.count().label("reports"), answer.label("answer")
+        )
+        .join_from(found, cases, c.case_id == found.c.case_id)
+        .outerjoin(merged_answer, sa.and_(_ANSWER.case_id == c.case_id, _ANSWER.main_id == MAIN_ID))
+        .outerjoin(new_main, sa.and_(new_main.c.case_id == c.master_id, ~_ANSWER.fixed))
+        .where(c.rescue_of.is_(None))
+        .where(sa.or_(sa.bindparam("confidential", type_=sa.Boolean), c.confidential_by.is_(None)))
+        .group_by(c.grid, building, HOUSEHOLD)
+        .subquery("homes")
+    )
+    keys = (homes.c.grid, homes.c.building, homes.c.answer)
+    totals = (sa.func.count(), sa.cast(sa.func.sum(homes.c.reports), sa.Integer))
+    return sa.select(*keys, *totals).group_by(*keys).order_by(homes.c.grid, homes.c.building)
+
+
+_COUNTS = _select_counts()
+_FOLLOW_UPS = (
+    CaseStore.select()
+    .where(c.case_id.in_(_NOT_FIXED))
+    .order_by(~IS_OPEN, c.reported_at, c.case_id)
+    .limit(_MAX_LISTED)
 )
-_OPEN_FIRST = "ORDER BY coalesce(closed_at, aside_at) IS NOT NULL, reported_at, case_id LIMIT 500"
-_PAIR = "(PARTITION BY coalesce(rescue_of, case_id))"
-_DANGERS = f"""
-WHERE {_IN_AREA} AND danger AND (rescue_id IS NULL OR state = ANY(%(unresolved)s))
-ORDER BY bool_or(state = ANY(%(unresolved)s)) OVER {_PAIR} DESC, min({DANGER_RANK}) OVER {_PAIR},
-    min(reported_at) OVER {_PAIR}, coalesce(rescue_of, case_id), rescue_of LIMIT 500
-"""
-_PAGE = "ORDER BY reported_at DESC, case_id LIMIT %(limit)s OFFSET %(offset)s"
-# Only keeps a page from filling with reports that `disclosure_for` would drop.
-_IN_SCOPE = """(%(district)s OR community = %(community)s OR grid = ANY(%(own_grids)s)
-    OR (%(calls)s AND reported_by = 'hotline'))"""
-_JOINED = f"case_id IN ({MEMBERS} SELECT case_id FROM members)"  # noqa: S608 - a constant
-_UNJOINED = (
-    f"{_IN_AREA} AND state = ANY(%(unresolved)s) AND NOT danger AND incident_id IS DISTINCT FROM case_id"
+# A danger and its rescue stay together.
+_PAIR = sa.func.coalesce(c.rescue_of, c.case_id)
+_DANGERS = (
+    CaseStore.select()
+    .where(c.danger, sa.or_(c.rescue_id.is_(None), _IS_UNRESOLVED))
+    .order_by(
+        sa.func.bool_or(_IS_UNRESOLVED).over(partition_by=_PAIR).desc(),
+        sa.func.min(DANGER_RANK).over(partition_by=_PAIR),
+        sa.func.min(c.reported_at).over(partition_by=_PAIR),
+        _PAIR,
+        c.rescue_of,
+    )
+    .limit(_MAX_LISTED)
 )
 
 
@@ -68,7 +98,7 @@ def counts(
 ) -> tuple[IncidentCounts, tuple[IncidentBuilding, ...]]:
     """Return the counts of the whole incident, and of each building."""
     places: dict[tuple[str, str | None], Counter[str]] = defaultdict(Counter)
-    rows = direct.rows(connection, _COUNTS, {"main_id": main_id, "confidential": confidential})
+    rows = connection.execute(_COUNTS, {"main_id": main_id, "confidential": confidential})
     for grid, building, answer, households, reports in rows:
         places[grid, building].update({answer: households, "households": households, "reports": reports})
     return _as_counts(sum(places.values(), Counter())), tuple(
@@ -79,7 +109,7 @@ def counts(
 
 def recalled_orders(connection: Connection, main_id: UUID) -> tuple[RecalledOrders, ...]:
     """Return the orders that the joined reports had, by department."""
-    rows = direct.rows(connection, _RECALLED, {"main_id": main_id})
+    rows = connection.execute(_RECALLED, {"main_id": main_id})
     return tuple(RecalledOrders(lead=lead, orders=orders, overdue=overdue) for lead, orders, overdue in rows)
 
 
@@ -95,20 +125,20 @@ def log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
             estimate=estimate,
             department=department,
         )
-        for at, kind, role, actor, text, estimate, department in direct.rows(
-            connection, _LOG, {"main_id": main_id}
+        for at, kind, role, actor, text, estimate, department in connection.execute(
+            _LOG, {"main_id": main_id}
         )
     ]
 
 
 def dangers(connection: Connection, incident: Incident) -> list[Case]:
     """Return the dangers of the incident's grids and period, each with its repair until that is done."""
-    return CaseStore.read(connection, _DANGERS, _area(incident))
+    return CaseStore.fetch(connection, _DANGERS.where(_is_in_area_and_period(incident)))
 
 
 def follow_ups(connection: Connection, main_id: UUID) -> list[Case]:
     """Return the cases of those who said that theirs is not fixed."""
-    return CaseStore.read(connection, f"WHERE case_id IN ({_NOT_FIXED}) {_OPEN_FIRST}", {"main_id": main_id})
+    return CaseStore.fetch(connection, _FOLLOW_UPS, {"main_id": main_id})
 
 
 def reports(
@@ -121,27 +151,29 @@ def reports(
     limit: int,
 ) -> list[Case]:
     """Return a page of the joined reports, or of the area's other unresolved ones."""
-    params = _area(incident) | {
-        "main_id": incident.incident_id,
-        "district": visibility.district,
-        "community": visibility.community,
-        "own_grids": list(visibility.grids),
-        "calls": visibility.calls,
-        "offset": offset,
-        "limit": limit,
-    }
-    return CaseStore.read(
-        connection, f"WHERE {_UNJOINED if unjoined else _JOINED} AND {_IN_SCOPE} {_PAGE}", params
+    query = CaseStore.select().where(_may_be_visible(visibility))
+    if unjoined:
+        is_no_incident = c.incident_id.is_distinct_from(c.case_id)
+        query = query.where(_is_in_area_and_period(incident), _IS_UNRESOLVED, ~c.danger, is_no_incident)
+    else:
+        query = query.where(c.case_id.in_(sa.select(MEMBERS.c.case_id)))
+    page = query.order_by(c.reported_at.desc(), c.case_id).limit(limit).offset(bigint(offset))
+    return CaseStore.fetch(connection, page, {"main_id": incident.incident_id})
+
+
+def _may_be_visible(visibility: Visibility) -> Condition:
+    """Return a condition that keeps a page from filling with reports that `disclosure_for` would drop."""
+    if visibility.district:
+        return sa.true()
+    is_local = sa.or_(equals(c.community, visibility.community), equals_any(c.grid, visibility.grids))
+    return sa.or_(is_local, IS_CALL) if visibility.calls else is_local
+
+
+def _is_in_area_and_period(incident: Incident) -> Condition:
+    until = inline("infinity") if incident.ended_at is None else incident.ended_at
+    return sa.and_(
+        equals_any(c.grid, incident.grids), c.reported_at.between(incident.starts_at - _LEAD_TIME, until)
     )
-
-
-def _area(incident: Incident) -> dict[str, object]:
-    return {
-        "grids": list(incident.grids),
-        "since": incident.starts_at - _LEAD_TIME,
-        "until": incident.ended_at,
-        "unresolved": [each.value for each in UNRESOLVED],
-    }
 
 
 def _as_counts(found: Counter[str]) -> IncidentCounts:

@@ -5,12 +5,13 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import equals_any, fetch_values, inline, is_one_of, text_at
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import SYSTEM, Principal
@@ -27,7 +28,9 @@ from contracts.intake.views.incidents import (
 )
 from contracts.vocabulary import Role
 from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.lists.expressions import IS_OPEN
+from services.intake.case.models import cases
+from services.intake.case.states import UNRESOLVED, By
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import current_incidents, record
 from services.intake.incident.running import steps
@@ -41,20 +44,23 @@ _WINDOW, _LAPSES_AFTER = timedelta(hours=2), timedelta(days=1)
 _BURST, _SPREAD = 5, 2
 # A suggestion below this share is a guess.
 _LIKELY = 0.2
+c = cases.c
 # What a grid worker notes on one round counts once.
-_RECENT = f"""
-SELECT case_id, community, grid, building ->> 'code' AS building, left(text, 200) AS excerpt, signed,
-    category, reported_at,
-    CASE WHEN reported_by = 'grid_worker' AND household IS NULL THEN grid ELSE {HOUSEHOLD} END AS source
-FROM cases AS c
-WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at >= %(since)s AND state = ANY(%(states)s)
-AND incident_id IS NULL AND NOT danger AND confidential_by IS NULL AND accusation IS NULL
-AND reported_by NOT IN ('system', 'governance')
-ORDER BY reported_at DESC LIMIT 500
-"""  # noqa: S608 - a constant
-_SETTLED = """
-SELECT category, max(ended_at) FROM incident WHERE state = 'dismissed' AND ended_at >= %(since)s GROUP BY 1
-"""
+_SOURCE = sa.case(
+    (sa.and_(c.reported_by == inline(By.GRID_WORKER), c.household.is_(None)), c.grid), else_=HOUSEHOLD
+)
+_RECENT = (
+    sa.select(c.case_id, c.community, c.grid, c.signed, c.category, c.reported_at, _SOURCE.label("source"))
+    .add_columns(text_at(c.building, "code").label("building"), sa.func.left(c.text, 200).label("excerpt"))
+    .where(IS_OPEN, c.reported_at >= sa.bindparam("since"), equals_any(c.state, UNRESOLVED))
+    .where(c.incident_id.is_(None), ~c.danger, c.confidential_by.is_(None), c.accusation.is_(None))
+    .where(~is_one_of(c.reported_by, (By.SYSTEM, By.GOVERNANCE)))
+    .order_by(c.reported_at.desc())
+    .limit(inline(500))
+)
+_SETTLED = sa.text("""
+SELECT category, max(ended_at) FROM incident WHERE state = 'dismissed' AND ended_at >= :since GROUP BY 1
+""")
 
 
 class _Report(ProposedReport, frozen=True, kw_only=True):
@@ -129,9 +135,7 @@ def _proposals(current: Iterable[Incident]) -> dict[str, Incident]:
 
 
 def _recent(connection: Connection, since: datetime) -> list[_Report]:
-    return direct.values(
-        connection, _Report, _RECENT, {"since": since, "states": list(map(str, UNRESOLVED))}
-    )[::-1]
+    return fetch_values(connection, _Report, _RECENT, {"since": since})[::-1]
 
 
 def _is_part_of(incident: Incident, report: _Report, category: str | None) -> bool:
@@ -149,7 +153,7 @@ def _bursts(
     reports = _recent(connection, min([recently, *since.values()]))
     if len(reports) < _BURST:
         return {}
-    since = dict(direct.rows(connection, _SETTLED, {"since": recently})) | since
+    since = {row[0]: row[1] for row in connection.execute(_SETTLED, {"since": recently})} | since
     suggester.refresh(connection, local_day(now))
     eligible = {
         code for code, each in categories_in_force(connection, local_day(now)).items() if each.may_be_incident

@@ -1,21 +1,26 @@
 """The events by which staff, residents and reporters hear of an incident."""
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 
-from chassis.data import direct
+from chassis.data.sql import json_at
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentChanged, IncidentNews, IncidentTold
-from services.intake.case.joining.members import MEMBERS
+from services.intake.case.joining.members import MAIN_ID, MEMBERS
+from services.intake.case.models import supporters
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore
 
 AT_ONCE = 1000
-_REPORTERS = f"""{MEMBERS}
-SELECT reporter_id FROM members WHERE reporter_id IS NOT NULL AND interests -> 'reporter_roles' -> 0 IS NULL
-UNION SELECT account_id FROM case_supporter JOIN members USING (case_id)
-UNION SELECT account_id FROM case_supporter WHERE case_id = %(main_id)s
-"""  # noqa: S608 - a constant
+# The reporters and supporters of an incident's reports, but not staff who have reported something.
+_REPORTERS = sa.union(
+    sa.select(MEMBERS.c.reporter_id).where(
+        MEMBERS.c.reporter_id.is_not(None), json_at(MEMBERS.c.interests, "reporter_roles", 0).is_(None)
+    ),
+    sa.select(supporters.c.account_id).join(MEMBERS, MEMBERS.c.case_id == supporters.c.case_id),
+    sa.select(supporters.c.account_id).where(supporters.c.case_id == MAIN_ID),
+)
 
 
 def tell_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
@@ -34,9 +39,7 @@ def tell_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
 
 def announce(incident: Incident, uow: UnitOfWork) -> None:
     """Have registry announce the state and estimate of an incident that was just recorded."""
-    reporters = [
-        each for (each,) in direct.rows(uow.connection, _REPORTERS, {"main_id": incident.incident_id})
-    ]
+    reporters = uow.connection.scalars(_REPORTERS, {"main_id": incident.incident_id}).all()
     subject, emitted = f"incident:{incident.incident_id}", incident.emitted
     for first in range(0, len(reporters) or 1, AT_ONCE):
         event = IncidentTold(

@@ -2,9 +2,11 @@
 
 from operator import attrgetter
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
+from chassis.data.sql import equals, equals_any, text_at
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.local_time import local_day
@@ -21,8 +23,10 @@ from contracts.intake.commands.applications import (
 )
 from contracts.intake.views.applications import Application, ApplicationList, ApplicationSummary
 from contracts.intake.views.cases import CaseReceipt
+from services.intake.case import models
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, report_context
+from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.permissions import is_window
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.records import get_application
@@ -32,12 +36,8 @@ from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.application import catalogue, steps
 from services.intake.reference.repository import category_of, unknown_departments
 
-_OPEN = "closed_at IS NULL AND aside_at IS NULL AND proceeding ->> 'application' IS NOT NULL"
-_OF_ERRAND = "proceeding -> 'application' ->> 'errand_id' = %(errand)s"
-_LISTED = """
-WHERE proceeding IS NOT NULL AND {} AND (community = %(community)s OR grid = ANY(%(grids)s::text[]))
-ORDER BY reported_at DESC LIMIT 500
-"""
+c = models.cases.c
+_LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reported_at.desc()).limit(500)
 
 
 def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
@@ -71,13 +71,15 @@ def void(command: VoidCertificate, uow: UnitOfWork) -> CaseReceipt:
 
 def list_applications(database: Database, principal: Principal, query: ListApplications) -> ApplicationList:
     """Return the applications of the caller's community or grids, except confidential ones."""
-    given = {
-        "community": principal.working_community,
-        "grids": list(principal.grids),
-        "errand": str(query.errand),
-    }
+    listed = _LISTED.where(
+        sa.or_(equals(c.community, principal.working_community), equals_any(c.grid, principal.grids))
+    )
+    if query.errand:
+        listed = listed.where(text_at(c.proceeding, "application", "errand_id") == str(query.errand))
+    else:
+        listed = listed.where(IS_OPEN, text_at(c.proceeding, "application").is_not(None))
     with database.reading() as connection:
-        cases = CaseStore.read(connection, _LISTED.format(_OF_ERRAND if query.errand else _OPEN), given)
+        cases = CaseStore.fetch(connection, listed)
     return ApplicationList(
         items=tuple(
             _summary(case, application, principal)

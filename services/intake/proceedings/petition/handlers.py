@@ -5,6 +5,7 @@ from operator import attrgetter
 from uuid import uuid5
 
 from chassis.data.engine import Database
+from chassis.data.sql import inline
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing.commands import command
@@ -22,7 +23,7 @@ from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
 from services.intake.case.disclosure import department_disclosure, disclosure_for
 from services.intake.case.lifecycle import Row
-from services.intake.case.lists.conditions import PROCEDURE
+from services.intake.case.lists.expressions import IS_OPEN, PROCEDURE
 from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.records import get_petition
@@ -33,10 +34,7 @@ from services.intake.danger.repository import recogniser_of
 from services.intake.proceedings.petition import rules, steps
 from services.wording import fit_text
 
-_OPEN = f"""WHERE case_id IN (
-    SELECT c.case_id FROM cases c
-    WHERE c.closed_at IS NULL AND c.aside_at IS NULL AND {PROCEDURE} = %(procedure)s
-)"""  # noqa: S608 - a constant
+_OPEN = CaseStore.select().where(IS_OPEN, inline(Procedure.PETITION) == PROCEDURE)
 
 
 def accept(command: commands.AcceptPetition, uow: UnitOfWork) -> CaseReceipt:
@@ -79,7 +77,7 @@ def open_petitions(database: Database, principal: Principal, _query: ListOpenPet
     if not principal.has(*CENTRE):
         raise Forbidden
     with database.reading() as connection:
-        cases = CaseStore.read(connection, _OPEN, {"procedure": Procedure.PETITION.value})
+        cases = CaseStore.fetch(connection, _OPEN)
     items = (
         OpenPetition(
             case_id=each.case_id,

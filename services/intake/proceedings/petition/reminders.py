@@ -2,8 +2,11 @@
 
 from datetime import timedelta
 
+import sqlalchemy as sa
+
 from chassis.context import Context
 from chassis.data.engine import Database
+from chassis.data.sql import inline, text_at
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from contracts.procedures import Procedure
@@ -12,7 +15,8 @@ from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
 from services.intake.case.guard_input import GuardInput
 from services.intake.case.lifecycle import CASE
-from services.intake.case.lists.conditions import PROCEDURE
+from services.intake.case.lists.expressions import IS_OPEN, PROCEDURE
+from services.intake.case.models import cases
 from services.intake.case.persistence import save
 from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
@@ -21,24 +25,20 @@ from services.intake.case.time_limits import end_of
 from services.intake.proceedings.petition import rules, steps
 
 _REMIND_AFTER = timedelta(days=10)
-_UNACCEPTED = f"""WHERE case_id IN (
-    SELECT c.case_id FROM cases c
-    WHERE c.closed_at IS NULL AND c.aside_at IS NULL AND c.reported_at < %(before)s
-        AND {PROCEDURE} = %(procedure)s AND c.proceeding -> 'petition' ->> 'accepted_on' IS NULL
-        AND c.proceeding -> 'petition' ->> 'notice_card' IS DISTINCT FROM %(last)s
-)"""  # noqa: S608 - a constant
+_UNACCEPTED = sa.select(cases.c.case_id).where(
+    IS_OPEN,
+    cases.c.reported_at < sa.bindparam("before"),
+    inline(Procedure.PETITION) == PROCEDURE,
+    text_at(cases.c.proceeding, "petition", "accepted_on").is_(None),
+    text_at(cases.c.proceeding, "petition", "notice_card").is_distinct_from(inline(Card.RED)),
+)
 
 
 def remind_of_notices(database: Database) -> None:
     """Issue each card that is due, once."""
     with database.writing(Context.for_system()) as uow:
-        given = {
-            "procedure": Procedure.PETITION.value,
-            "before": uow.now - _REMIND_AFTER,
-            "last": Card.RED.value,
-        }
-        found = CaseStore.read(uow.connection, _UNACCEPTED, given)
-        for case in uow.store(CaseStore).lock_unlocked([each.case_id for each in found]):
+        ids = list(uow.connection.scalars(_UNACCEPTED, {"before": uow.now - _REMIND_AFTER}))
+        for case in uow.store(CaseStore).lock_unlocked(ids):
             _remind(case, uow)
 
 

@@ -1,0 +1,63 @@
+"""SQL expressions for the properties of a row of `cases`, shared by the queries that read cases."""
+
+import sqlalchemy as sa
+
+from chassis.data.sql import equals_any, inline, is_one_of, json_at, text_at
+from contracts.procedures import APPLICATIONS, PETITIONS, PROCEDURES, CaseAudience, Procedure
+from contracts.vocabulary import WATCH, WRONGDOING, Kind, Urgency
+from services.danger_order import build_rank
+from services.intake.case.models import cases, waits
+from services.intake.case.states import By
+from services.intake.case.time_limits import DUE_BY_DEPARTMENT
+
+c = cases.c
+
+# Neither closed nor set aside. This is the condition of the partial indexes of open cases.
+IS_OPEN = sa.and_(c.closed_at.is_(None), c.aside_at.is_(None))
+IS_CALL = c.reported_by == inline(By.HOTLINE)
+# The hotline or a clerk has entered the report for somebody else.
+IS_RELAYED = is_one_of(c.reported_by, (By.HOTLINE, By.CLERK))
+
+# Joins a case with the time limit of its present state.
+IS_CURRENT_WAIT = sa.and_(waits.c.case_id == c.case_id, waits.c.state == c.state)
+IS_DUE_BY_DEPARTMENT = equals_any(c.state, DUE_BY_DEPARTMENT)
+# The same as `time_limits.current_deadline`. It needs the join by `IS_CURRENT_WAIT`.
+NEXT_DUE_AT = sa.func.coalesce(waits.c.due_at, sa.case((IS_DUE_BY_DEPARTMENT, c.due_at)))
+
+IS_POSSIBLE_DANGER = json_at(c.alarm, "possible") == inline("true")
+IS_DENIED_DANGER = json_at(c.alarm, "denied") == inline("true")
+DANGER_RANK = build_rank(danger=c.danger, possible=IS_POSSIBLE_DANGER, denied=IS_DENIED_DANGER)
+
+# The same as `Case.is_complaint` and `Case.procedure`.
+IS_COMPLAINT = sa.or_(c.accusation.is_not(None), c.category.is_not_distinct_from(inline(WRONGDOING)))
+PROCEDURE = sa.case(
+    (IS_COMPLAINT, inline(Procedure.COMPLAINT)),
+    (is_one_of(c.category, APPLICATIONS), inline(Procedure.APPLICATION)),
+    (
+        sa.or_(c.kind == inline(Kind.DISPUTE), c.urgency == inline(Urgency.MEDIATION)),
+        inline(Procedure.DISPUTE),
+    ),
+    (
+        sa.or_(c.urgency == inline(Urgency.PETITION), sa.func.starts_with(c.category, inline(PETITIONS))),
+        inline(Procedure.PETITION),
+    ),
+    else_=inline(Procedure.REPAIR),
+)
+# The same as `Case.confidential`.
+IS_CONFIDENTIAL = sa.or_(c.confidential_by.is_not(None), IS_COMPLAINT)
+# The same as `Restriction.is_hidden` and `Restriction.accused_role` of `Case.restriction`.
+IS_HIDDEN = sa.or_(IS_COMPLAINT, c.audience.is_not_distinct_from(inline(CaseAudience.HIDDEN)))
+ACCUSED_ROLE = sa.func.coalesce(
+    text_at(c.accusation, "role"), text_at(c.privacy, "inherited", "accused_role")
+)
+
+# Somebody who asks for such a case by its number does not even get its category.
+IS_WITHHELD = sa.or_(IS_CONFIDENTIAL, c.audience.is_not(None))
+# Such a case is in no public list. The alarm of a watch stays within its community.
+IS_PRIVATE = sa.or_(
+    IS_WITHHELD,
+    ~is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if rules.public)),
+    c.category.is_not_distinct_from(inline(WATCH)),
+)
+# A report without a category may turn out to be private, and what was published cannot be taken back.
+HIDES_PLACE = sa.or_(c.category.is_(None), IS_PRIVATE)

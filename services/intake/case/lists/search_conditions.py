@@ -1,0 +1,146 @@
+"""The SQL conditions of a text search, on the rows of the search index `case_words`."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+import sqlalchemy as sa
+
+from chassis.data.sql import Condition, Expression, inline
+from chassis.masking import INDEXED_NUMBER
+from contracts.vocabulary import WRONGDOING
+from services.intake.case.authority import Visibility
+from services.intake.case.lists.conditions import (
+    Listing,
+    collect_column_filters,
+    contains,
+    is_supported_by,
+    list_visibility_rules,
+)
+from services.intake.case.lists.expressions import IS_CALL
+from services.intake.case.lists.filters import Filters
+from services.intake.case.models import cases, words
+from services.intake.case.search.tags import TimeRange, tag
+from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, place_key
+
+KEYS = words.c["keys"]
+IS_INDEX_ROW = words.c.case_id == cases.c.case_id
+_NOTHING = inline("")
+_CONFIDENTIAL_TAGS = [CONFIDENTIAL, tag("category", WRONGDOING)]
+
+
+class IndexRow(NamedTuple):
+    """A case's row in the search index, and the condition that it is a call, for which there is no key."""
+
+    table: sa.FromClause
+    is_call: Condition
+
+
+_ROW = IndexRow(words, sa.exists().where(IS_INDEX_ROW, IS_CALL).correlate(words))
+
+
+class Searchable(NamedTuple):
+    """The expressions for as much of a case's text, number and address as the caller may search."""
+
+    text: Expression
+    number: Expression
+    address: Expression
+
+
+def build_searchable(listing: Listing, row: IndexRow = _ROW) -> Searchable:
+    """Return what the caller may search in a row of the index."""
+    columns, visibility = row.table.c, listing.visibility
+    address = _build_readable(visibility, row, columns.address, redacted=_NOTHING)
+    return Searchable(
+        text=_build_readable(visibility, row, columns.text, redacted=columns.redacted),
+        number=columns.number,
+        address=sa.case((_covers(listing.places, row, _list_tags(listing.places)), address), else_=_NOTHING),
+    )
+
+
+def _build_readable(
+    visibility: Visibility, row: IndexRow, column: Expression, *, redacted: Expression
+) -> Expression:
+    """Return as much of a column as `disclosure.py` lets the caller read; a match would reveal the rest."""
+    if visibility.confidential:
+        return column
+    keys = row.table.c["keys"]
+    as_staff = _covers(visibility, row, _list_tags(visibility, "community", "grid"))
+    # A department's own search contains only its cases, including those that it co-handles.
+    handles_all = visibility.department is not None and visibility.reporter_id is None
+    as_department = sa.true() if handles_all else keys.overlap(_list_tags(visibility, "lead"))
+    return sa.case(
+        (keys.overlap(_list_tags(visibility, "reporter_id")), column),
+        (~sa.or_(as_staff, as_department), _NOTHING),
+        (keys.overlap(_CONFIDENTIAL_TAGS), redacted),
+        (as_staff, column),
+        else_=sa.func.regexp_replace(column, INDEXED_NUMBER, inline(" "), inline("g")),
+    )
+
+
+def _covers(visibility: Visibility, row: IndexRow, tags: list[str]) -> Condition:
+    """Return the condition that a visibility covers a row: as the district, by a tag, or as a call."""
+    if visibility.district:
+        return sa.true()
+    has_tag: Condition = row.table.c["keys"].overlap(tags)
+    return sa.or_(has_tag, row.is_call) if visibility.calls else has_tag
+
+
+def contains_words(listing: Listing, row: IndexRow = _ROW) -> Condition:
+    """Return the condition that each search word occurs in the text, number or visible address."""
+    text, number, address = build_searchable(listing, row)
+    found = []
+    for word in listing.sought.words:
+        columns = (text, number, address) if may_be_case_number(word) else (text, address)
+        found.append(sa.or_(*(contains(column, word) for column in columns)))
+    return sa.and_(*found)
+
+
+def has_search_keys(listing: Listing, within: TimeRange | None = None) -> Condition:
+    """Return the condition that a row has the keys of the search words, in its text or visible address.
+
+    The index answers it quickly, but it also matches some rows that `contains_words` rejects.
+    """
+    always = [] if within is None else [KEYS.overlap(within.tags)]
+    if filter_tags := _list_filter_tags(listing.filters):
+        always.append(KEYS.contains(filter_tags))
+    in_text = sa.and_(*always, KEYS.contains(list(listing.sought.keys)))
+    in_address = sa.and_(
+        *always,
+        *(KEYS.overlap([key, place_key(key)]) for key in listing.sought.keys),
+        _covers(listing.places, _ROW, _list_tags(listing.places)),
+    )
+    return sa.or_(in_address, *(sa.and_(in_text, each) for each in _list_text_only_conditions(listing)))
+
+
+def _list_text_only_conditions(listing: Listing) -> Iterator[Condition]:
+    """Yield conditions for the cases whose text the caller may search, but not their address."""
+    seen = listing.seen
+    if seen.district:
+        if not listing.places.district:
+            yield sa.true()
+        return
+    if seen.reporter_id is not None:
+        yield is_supported_by(words.c.case_id, seen.reporter_id)
+    if not set(_list_tags(seen)) <= set(_list_tags(listing.places)):
+        yield KEYS.overlap(_list_tags(seen))
+
+
+def may_be_visible(listing: Listing) -> Condition:
+    """Return a condition on index rows that every visible case meets, to discard others early."""
+    seen = listing.seen
+    # The index has no key for calls or co-handlers.
+    if seen.district or seen.calls or seen.department is not None:
+        return sa.true()
+    supported = [] if seen.reporter_id is None else [is_supported_by(words.c.case_id, seen.reporter_id)]
+    return sa.or_(KEYS.overlap(_list_tags(seen)), *supported)
+
+
+def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
+    """Return the index keys of a visibility's rules: of all, or only of those on the given columns."""
+    return [tag(*rule) for rule in list_visibility_rules(visibility) if not columns or rule.column in columns]
+
+
+def _list_filter_tags(filters: Filters) -> list[str]:
+    """Return the index keys of the filters. Of the states, only those that are set aside have a key."""
+    found = collect_column_filters(filters).items()
+    return [tag(name, value) for name, value in found if name != "state" or value in SET_ASIDE]
