@@ -33,6 +33,10 @@ END_ROLES = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
 #    `:callers` those who were noted under the same names and phone numbers.
 DELETE_ROWS = Hook[str](_SERVICE)
 
+# Statements that run when persons are signed out on every device. A store sends them, so they take psycopg's
+# placeholder `%(rows)s`: a JSON array of objects with `person_id` and `cause`.
+SIGN_OUT = Hook[str](_SERVICE)
+
 # Statements that run before the places with these `:codes` are removed.
 DELETE_PLACE_ROWS = Hook[str](_SERVICE)
 

@@ -3,7 +3,7 @@
 from functools import partial
 
 from chassis.features import ONLY_IDS, Every, Feature, erased, kept
-from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, SIGN_OUT, EncryptedTable
 from services.registry.messaging import contact_queries, preview, sender, trial
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import any_configured, configured
@@ -15,6 +15,19 @@ DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS 
 """
 _DELETE_TO_OLD_NUMBERS = """
 DELETE FROM delivery USING phone_change WHERE delivery_id = change_id AND person_id = ANY(:ids)
+"""
+_UNLINK_WECHAT = """
+DELETE FROM contact USING json_to_recordset(%(rows)s::json) AS change (person_id uuid)
+WHERE account_id = person_id AND channel = 'wechat'
+"""
+# A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so that it
+# goes to the next channel.
+_CANCEL_WAITING = """
+UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
+    reason = '', sealed = NULL, next_at = NULL
+FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
+WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
+AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))
 """
 
 
@@ -52,6 +65,7 @@ MESSAGING = Feature(
         DELETE_ROWS.attach(
             "DELETE FROM contact WHERE account_id = ANY(:ids)", _DELETE_UNSETTLED, _DELETE_TO_OLD_NUMBERS
         ),
+        SIGN_OUT.attach(_UNLINK_WECHAT, _CANCEL_WAITING),
         ENCRYPTED_TABLES.attach(
             EncryptedTable("contact", "contact_id", ("sealed",)),
             EncryptedTable("delivery", "delivery_id", ("sealed",)),

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.parametrize("service", SERVICES)
 
 # The store of cases rewrites the search index whenever a case's text changes.
 ERASED_BY_A_STORE = {"case_words"}
-NOT_FOR_DELETION = {hooks.DELETE_PLACE_ROWS, hooks.DELETE_UNREADABLE}
+NOT_FOR_DELETION = {hooks.DELETE_PLACE_ROWS, hooks.DELETE_UNREADABLE, hooks.SIGN_OUT}
 
 
 def list_definitions(service):

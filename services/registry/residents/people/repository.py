@@ -14,6 +14,7 @@ from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
 from chassis.yielding import iter_yielding
+from services.registry.hooks import SIGN_OUT
 from services.registry.residents.people.correction import Correction, Earlier
 from services.registry.residents.people.facts import FACTS, decode_facts, known_facts
 from services.registry.residents.people.identity import Register, RegisteredPerson
@@ -80,27 +81,13 @@ _QUEUE_REVIEWS = """
 INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL
 FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
 """
-_SIGN_OUT = (
-    # A person who has never signed in has no session to end.
-    """INSERT INTO sign_out (person_id, cause, signed_out_by) SELECT person_id, cause, changed_by
-       FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)
-       JOIN person USING (person_id)
-       WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",
-    """DELETE FROM contact USING json_to_recordset(%(rows)s::json) AS change (person_id uuid)
-       WHERE account_id = person_id AND channel = 'wechat'""",
-    # A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so
-    # that it goes to the next channel.
-    """UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
-       reason = '', sealed = NULL, next_at = NULL
-       FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
-       WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
-       AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",
-    # A locked code is being used: that sign-in waits for the person's row, and then reads the register again.
-    """UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
-       SELECT request_id FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid)
-       JOIN person p USING (person_id) JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
-       WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",
-)
+# A person who has never signed in has no session to end.
+_SIGN_OUT = """
+INSERT INTO sign_out (person_id, cause, signed_out_by) SELECT person_id, cause, changed_by
+FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)
+JOIN person USING (person_id)
+WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)
+"""
 
 
 class Corrections(TableJournal[Correction], table=corrections):
@@ -282,6 +269,6 @@ class RegisterChanges(Journal[RegisterChange]):
         direct.execute(self.connection, _QUEUE_REVIEWS, {"rows": msgspec.json.encode(rows).decode()})
         if signed_out := [each for each in rows if each.cause is not None]:
             given = {"rows": msgspec.json.encode(signed_out).decode()}
-            for statement in _SIGN_OUT:
+            for statement in (_SIGN_OUT, *SIGN_OUT.collect()):
                 direct.execute(self.connection, statement, given)
             advance_revision(self.connection)
