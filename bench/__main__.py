@@ -21,7 +21,7 @@ from bench import imports as import_bench
 from bench import phone as phone_bench
 from bench import tables
 from bench import votes as vote_bench
-from bench.cells import running_cell
+from bench.cells import run_cell
 from bench.lists import search as search_bench
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, sign_in_participants
@@ -100,12 +100,12 @@ def main(
     if against is not None:
         _print_results(
             _compare_with_revision(against, smoke=smoke, quiet=as_json),
-            tables.comparison_report,
+            tables.print_comparison,
             as_json=as_json,
         )
     elif vote:
         voted = _measure_vote(quiet=as_json)
-        _print_results(voted, tables.vote, as_json=as_json)
+        _print_results(voted, tables.print_vote, as_json=as_json)
         sys.exit(0 if voted.counted == voted.households else 1)
     elif roster:
         imported = _measure_roster(persons, quiet=as_json)
@@ -117,18 +117,20 @@ def main(
         sys.exit(0 if added.meets_goals else 1)
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
-        _print_results(found, tables.search, as_json=as_json)
+        _print_results(found, tables.print_search, as_json=as_json)
     elif desks:
         opened = _measure_desks(cases or desk_bench.CASES, quiet=as_json)
-        _print_results(opened, tables.desks, as_json=as_json)
+        _print_results(opened, tables.print_desks, as_json=as_json)
         sys.exit(0 if opened.worst_p95_ms <= desk_bench.GOAL_MS else 1)
     elif phone:
         visited = _measure_phone(quiet=as_json)
-        _print_results(visited, tables.phone, as_json=as_json)
+        _print_results(visited, tables.print_phone, as_json=as_json)
         sys.exit(0 if visited.meets_goal else 1)
     elif figures:
         _print_results(
-            _measure_figures(cases or figure_bench.CASES, quiet=as_json), tables.figures, as_json=as_json
+            _measure_figures(cases or figure_bench.CASES, quiet=as_json),
+            tables.print_figures,
+            as_json=as_json,
         )
     else:
         _measure_loops(folder, in_flight, smoke=smoke, as_json=as_json)
@@ -141,9 +143,9 @@ def _measure_loops(folder: Path | None, in_flight: int, *, smoke: bool, as_json:
         _refuse_production(cell)
         found = _measure(cell, loops=loops, in_flight=in_flight)
     else:
-        with running_cell(cell, Display(quiet=as_json)):
+        with run_cell(cell, Display(quiet=as_json)):
             found = _measure(cell, loops=loops, in_flight=in_flight)
-    _print_results(found, tables.loops, as_json=as_json)
+    _print_results(found, tables.print_loops, as_json=as_json)
     sys.exit(0 if found.loops == loops else 1)
 
 
@@ -167,7 +169,7 @@ def _refuse_production(cell: Cell) -> None:
 def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
     cell, display = Cell(FIGURES_FOLDER), Display(quiet=quiet)
     with (
-        running_cell(cell, display),
+        run_cell(cell, display),
         display.stage(f"{figure_bench.CONNECTIONS} connections have queried {cases:,} cases"),
     ):
         return figure_bench.measure(Servers(cell).databases.url("intake"), cases=cases)
@@ -175,7 +177,7 @@ def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
 
 def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
     cell, display = Cell(VOTE_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display):
+    with run_cell(cell, display):
         pids = {each.name: each.pid for each in list_components(cell) if each.pid}
         with display.stage(f"{vote_bench.CONNECTIONS} connections have cast the ballots of an estate"):
             return vote_bench.measure(cell, pids)
@@ -185,7 +187,7 @@ def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
     # Whoever has been imported once would be known.
     delete_data(Cell(ROSTER_FOLDER))
     cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
+    with run_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
         return import_bench.measure(cell, persons)
 
 
@@ -193,14 +195,14 @@ def _measure_history(cases: int, *, quiet: bool) -> history_bench.HistoryFigures
     # What has been imported once would be known.
     delete_data(Cell(HISTORY_FOLDER))
     cell, display = Cell(HISTORY_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
+    with run_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
         return history_bench.measure(cell, cases)
 
 
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
     # This cell is used for nothing else: a hundred thousand more cases would slow down closed loops.
     cell, display = Cell(SEARCH_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display):
+    with run_cell(cell, display):
         return search_bench.measure(
             cell, display, cases=cases, connections=search_bench.CONNECTIONS, seconds=search_bench.SECONDS
         )
@@ -208,13 +210,13 @@ def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
 
 def _measure_desks(cases: int, *, quiet: bool) -> desk_bench.DeskFigures:
     cell, display = Cell(DESKS_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display):
+    with run_cell(cell, display):
         return desk_bench.measure(cell, display, cases=cases)
 
 
 def _measure_phone(*, quiet: bool) -> phone_bench.PhoneFigures:
     cell, display = Cell(PHONE_FOLDER), Display(quiet=quiet)
-    with running_cell(cell, display):
+    with run_cell(cell, display):
         return phone_bench.measure(cell, display)
 
 

@@ -129,13 +129,13 @@ class _Runner:
 
 def compare(revision: str, plan: Plan) -> ComparisonReport:
     """Measure both sides in turn. Raises: OperatorError."""
-    this, other = _Side(REPOSITORY, FOLDER / "this"), _Side(_checkout(revision), FOLDER / "other")
-    with _running_cell(this) as here, _running_cell(other) as there:
+    this, other = _Side(REPOSITORY, FOLDER / "this"), _Side(_ensure_checkout(revision), FOLDER / "other")
+    with _run_cell(this) as here, _run_cell(other) as there:
         runners = {"this": _Runner(here), "other": _Runner(there)}
-        reported, answered = _idle_latencies(runners)
+        reported, answered = _measure_idle_latencies(runners)
         before = work.read_counters(here)
         comparisons = tuple(_compare_at_concurrency(runners, each, plan) for each in plan.in_flight)
-        a_loop = work.per_loop(before, work.read_counters(here), runners["this"].loops)
+        a_loop = work.compute_per_loop(before, work.read_counters(here), runners["this"].loops)
         return ComparisonReport(
             revision=revision,
             reported=reported,
@@ -145,7 +145,7 @@ def compare(revision: str, plan: Plan) -> ComparisonReport:
         )
 
 
-def _idle_latencies(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
+def _measure_idle_latencies(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
     """Return the latency of a report, and the time from a case's result to its answer."""
     found: dict[str, list[alone.Waits]] = {name: [] for name in runners}
     for order in (*_ORDER, *_ORDER):
@@ -157,10 +157,12 @@ def _idle_latencies(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
 
 
 def _summarise_waits(found: dict[str, list[float]]) -> Waits:
-    return Waits(**{name: (_percentile(0.5, ms), _percentile(0.95, ms)) for name, ms in found.items()})
+    return Waits(
+        **{name: (_compute_percentile(0.5, ms), _compute_percentile(0.95, ms)) for name, ms in found.items()}
+    )
 
 
-def _percentile(part: float, found: list[float]) -> float:
+def _compute_percentile(part: float, found: list[float]) -> float:
     return sorted(found)[int(len(found) * part)]
 
 
@@ -174,16 +176,16 @@ def _compare_at_concurrency(runners: dict[str, _Runner], in_flight: int, plan: P
     return Comparison(
         in_flight=in_flight,
         pairs=tuple(pairs),
-        cpu_ratio=_median([each.cpu_ratio for each in pairs]),
-        speed_ratio=_median([each.speed_ratio for each in pairs]),
+        cpu_ratio=_compute_median([each.cpu_ratio for each in pairs]),
+        speed_ratio=_compute_median([each.speed_ratio for each in pairs]),
     )
 
 
-def _median(ratios: Sequence[float]) -> float:
+def _compute_median(ratios: Sequence[float]) -> float:
     return round(statistics.median(ratios), 2)
 
 
-def _checkout(revision: str) -> Path:
+def _ensure_checkout(revision: str) -> Path:
     """Return a working tree of a revision; it is cached with its installed packages."""
     folder = FOLDER / "checkout"
     # Names such as HEAD~1 mean another commit in the other working tree.
@@ -206,7 +208,7 @@ def _run_git(*arguments: str, at: Path | None = None) -> str:
 
 
 @contextmanager
-def _running_cell(side: _Side) -> Iterator[Cell]:
+def _run_cell(side: _Side) -> Iterator[Cell]:
     """Run a new cell with its own checkout's commands, without sample cases."""
     _remove_cell(side)
     try:

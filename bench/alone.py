@@ -36,13 +36,13 @@ def measure(host: str, port: int, participants: Participants, *, cases: int) -> 
                 grid = participants.grids[number % len(participants.grids)]
                 began = time.monotonic()
                 case_id = steps.report(client, participants, grid)["case_id"]
-                reported.append(_ms_since(began))
+                reported.append(_measure_ms_since(began))
                 order_id = _wait_for_order_id(case_id, orders)
                 result = steps.hand_in(client, participants, order_id)
                 began = time.monotonic()
                 department.complete(order_id, result)
                 _wait_for_answer(client, case_id, participants.workers[grid])
-                answered.append(_ms_since(began))
+                answered.append(_measure_ms_since(began))
     finally:
         department.stop()
     return Waits(reported=tuple(reported), answered=tuple(answered))
@@ -63,5 +63,5 @@ def _wait_for_answer(client: Client, case_id: str, token: str) -> None:
         time.sleep(_LOOK_EVERY_S)
 
 
-def _ms_since(began: float) -> float:
+def _measure_ms_since(began: float) -> float:
     return round((time.monotonic() - began) * 1000, 1)

@@ -13,7 +13,7 @@ from ops.runtime.supervision import Supervisor
 
 
 @contextmanager
-def running_cell(cell: Cell, display: Display) -> Iterator[None]:
+def run_cell(cell: Cell, display: Display) -> Iterator[None]:
     """Start a demo cell without cases, and stop it afterwards."""
     try:
         Startup(cell, display, mode="demo").run()

@@ -118,9 +118,9 @@ def main(folder: Path, number: int) -> None:
 @contextmanager
 def _record_cpu(pids: dict[str, int], spent: list[float]) -> Iterator[None]:
     """Append to `spent` the CPU seconds that the cell uses within the `with` block."""
-    before = sum(cpu.seconds(pids).values()) - cpu.seconds({})["load"]
+    before = sum(cpu.measure_seconds(pids).values()) - cpu.measure_seconds({})["load"]
     yield
-    spent.append(sum(cpu.seconds(pids).values()) - cpu.seconds({})["load"] - before)
+    spent.append(sum(cpu.measure_seconds(pids).values()) - cpu.measure_seconds({})["load"] - before)
 
 
 def _sign_in(client: Client, login: str) -> str:

@@ -6,27 +6,27 @@ from collections.abc import Mapping
 import psutil
 
 
-def seconds(pids: Mapping[str, int]) -> dict[str, float]:
+def measure_seconds(pids: Mapping[str, int]) -> dict[str, float]:
     """Return the CPU seconds (user and system) of each process, including its children.
 
     The calling process is listed under the name `load`.
     """
-    spent = {name: _cpu_seconds_with_children(pid) for name, pid in pids.items()}
+    spent = {name: _measure_with_children(pid) for name, pid in pids.items()}
     own = os.times()
     spent["load"] = own.user + own.system
     return spent
 
 
-def _cpu_seconds_with_children(pid: int) -> float:
+def _measure_with_children(pid: int) -> float:
     try:
         root = psutil.Process(pid)
         processes = [root, *root.children(recursive=True)]
     except psutil.NoSuchProcess:
         return 0.0
-    return sum(_cpu_seconds(process) for process in processes)
+    return sum(_measure_process(process) for process in processes)
 
 
-def _cpu_seconds(process: psutil.Process) -> float:
+def _measure_process(process: psutil.Process) -> float:
     try:
         times = process.cpu_times()
     except psutil.NoSuchProcess:

@@ -17,12 +17,12 @@ from typing import Any
 import msgspec
 import sqlalchemy as sa
 
-from bench.generated.messages import item_of, messages_of
-from bench.generated.orders import OrderRecords, order_records_of
+from bench.generated.messages import build_agenda_item, iter_messages
+from bench.generated.orders import OrderRecords, build_order_records
 from bench.generated.reports import Reports
-from bench.generated.timelines import CaseRecords, case_records_of
-from bench.lists.desks import DESKS, TABLE, FirstOpening, ListRequest, requests_of
-from bench.lists.search import Latency, latency
+from bench.generated.timelines import CaseRecords, build_case_records
+from bench.lists.desks import DESKS, TABLE, FirstOpening, ListRequest, list_requests
+from bench.lists.search import Latency, summarise_latency
 from bench.memory import ExportFigures
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -72,7 +72,7 @@ class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
 def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
     """Fill a running cell, open every desk in a browser, and repeat its requests one after another."""
     # Only the benchmarks that need a browser install what drives it.
-    from bench.browser.chromium import find_chromium, launched  # noqa: PLC0415
+    from bench.browser.chromium import find_chromium, launch_browser  # noqa: PLC0415
     from bench.browser.desks import measure_rendering, open_first  # noqa: PLC0415
     from bench.export import measure_export  # noqa: PLC0415
 
@@ -82,7 +82,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         orders = fill(databases.url, cases, until=datetime.now(UTC))
     loaded = time.monotonic() - began
     base = f"http://{LOOPBACK}:{cell.ports['gateway']}"
-    with display.stage("every desk was opened in a browser"), launched(chromium) as browser:
+    with display.stage("every desk was opened in a browser"), launch_browser(chromium) as browser:
         openings = tuple(
             open_first(browser, base, address, login=login)
             for login, addresses in DESKS.items()
@@ -94,7 +94,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         closing(Client(LOOPBACK, cell.ports["gateway"])) as client,
     ):
         tokens = {login: _sign_in(client, login) for login in DESKS}
-        found = tuple(_time_list(client, each, tokens[each.login]) for each in requests_of(openings))
+        found = tuple(_time_list(client, each, tokens[each.login]) for each in list_requests(openings))
         middle = client.post(
             f"/api/v1{TABLE}", {"offset": cases // 2, "limit": 1}, token=tokens["dispatcher"]
         )
@@ -127,15 +127,17 @@ def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
     calendar = Calendar.of(data.years)
     reports = iter(Reports(number, data, until=until))
     with (
-        _empty_database(url_of("intake"), "intake", _INTAKE) as intake,
-        _empty_database(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,
-        _empty_database(url_of("notify"), "notify", _NOTIFY) as notify,
-        _empty_database(url_of("governance"), "governance", _GOVERNANCE) as governance,
+        _open_empty_database(url_of("intake"), "intake", _INTAKE) as intake,
+        _open_empty_database(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,
+        _open_empty_database(url_of("notify"), "notify", _NOTIFY) as notify,
+        _open_empty_database(url_of("governance"), "governance", _GOVERNANCE) as governance,
     ):
         while batch := list(islice(reports, _BATCH)):
-            lives = [case_records_of(case, calendar, random, now=until) for case in batch]
+            lives = [build_case_records(case, calendar, random, now=until) for case in batch]
             cases = [life.case for life in lives]
-            tasks = [order_records_of(case, limits[case.category], random) for case in cases if case.category]
+            tasks = [
+                build_order_records(case, limits[case.category], random) for case in cases if case.category
+            ]
             handled = [task for task in tasks if task is not None]
             _save_in_transaction(intake, lives, _save_case)
             _save_in_transaction(dispatch, handled, _save_order)
@@ -148,7 +150,7 @@ def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
 
 
 @contextmanager
-def _empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
+def _open_empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
     """Yield a service's database without cases; update PostgreSQL's statistics afterwards."""
     database = Database(url, source=service, timeout_s=_TIMEOUT_S)
     with closing(database), database.autocommitting() as connection:
@@ -176,12 +178,12 @@ def _save_case(life: CaseRecords, uow: UnitOfWork) -> None:
 
 
 def _save_messages(life: CaseRecords, uow: UnitOfWork) -> None:
-    for message in messages_of(life):
+    for message in iter_messages(life):
         uow.store(Outgoing).append(message)
 
 
 def _save_agenda_item(life: CaseRecords, uow: UnitOfWork) -> None:
-    if item := item_of(life):
+    if item := build_agenda_item(life):
         uow.store(Items).put(item.id, item)
 
 
@@ -206,4 +208,4 @@ def _time_list(client: Client, request: ListRequest, token: str) -> Latency:
         began = time.perf_counter()
         send(token=token)
         spent.append(time.perf_counter() - began)
-    return latency(f"{request.login} {request.path} {request.body or ''}".strip(), spent)
+    return summarise_latency(f"{request.login} {request.path} {request.body or ''}".strip(), spent)

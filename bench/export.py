@@ -30,7 +30,7 @@ _FLAGS = (
     "--remote-debugging-port=0",
 )
 _SAVED = "saved"
-_LONGEST_S = 900
+_MAX_WAIT_S = 900
 # The page presses the button by itself, and says in its title that the file is made.
 _EXPORT_SOON = """(button, saved) => {
   const run = (window.run = { steps: new Set() })
@@ -52,17 +52,17 @@ _EXPORT_SOON = """(button, saved) => {
 
 def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, int]) -> ExportFigures:
     """Export the cases reported since a day, and watch the memory of the page and of the given processes."""
-    groups = {name: partial(memory.family, pid) for name, pid in pids.items()}
-    with _running(chromium) as port:
-        with _controlled(port) as page:
+    groups = {name: partial(memory.list_process_tree, pid) for name, pid in pids.items()}
+    with _run_browser(chromium) as port:
+        with _connect_to_page(port) as page:
             page.request.post(f"{base}/api/v1/sessions", data={"login": "dispatcher", "password": PASSWORD})
             page.goto(f"{base}/desk/cases#since={since}")
             page.locator(".results").wait_for()
             page.get_by_role("button", name="导出 Excel").evaluate(_EXPORT_SOON, _SAVED)
-        before_mb = memory.largest_mb(_renderers())
-        with memory.peaks_mb({"page": _renderers, **groups}) as peaks:
-            _wait(lambda: _SAVED in _titles(port), "The export did not end.")
-        with _controlled(port) as page:
+        before_mb = memory.measure_largest_mb(_list_renderers())
+        with memory.watch_peaks_mb({"page": _list_renderers, **groups}) as peaks:
+            _wait(lambda: _SAVED in _list_titles(port), "The export did not end.")
+        with _connect_to_page(port) as page:
             return ExportFigures(
                 seconds=round(page.evaluate("run.ended - run.began") / 1000, 1),
                 rows=int("".join(filter(str.isdigit, page.get_by_text("已导出").inner_text()))),
@@ -74,7 +74,7 @@ def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, i
 
 
 @contextmanager
-def _running(chromium: str) -> Iterator[int]:
+def _run_browser(chromium: str) -> Iterator[int]:
     """Start a browser with an empty profile, and yield the port of its debugger."""
     # Chromium refuses to start its sandbox as root.
     as_root = ("--no-sandbox",) if os.geteuid() == 0 else ()
@@ -90,12 +90,12 @@ def _running(chromium: str) -> Iterator[int]:
 
 
 @contextmanager
-def _controlled(port: int) -> Iterator[Page]:
+def _connect_to_page(port: int) -> Iterator[Page]:
     with sync_playwright() as playwright:
         yield playwright.chromium.connect_over_cdp(f"http://{LOOPBACK}:{port}").contexts[0].pages[0]
 
 
-def _titles(port: int) -> list[str]:
+def _list_titles(port: int) -> list[str]:
     debugger = HTTPConnection(LOOPBACK, port)
     try:
         debugger.request("GET", "/json/list")
@@ -105,12 +105,16 @@ def _titles(port: int) -> list[str]:
 
 
 def _wait(is_done: Callable[[], bool], otherwise: str) -> None:
-    latest = time.monotonic() + _LONGEST_S
+    latest = time.monotonic() + _MAX_WAIT_S
     while not is_done():
         if time.monotonic() > latest:
             raise OperatorError(otherwise)
         time.sleep(0.2)
 
 
-def _renderers() -> list[psutil.Process]:
-    return [each for each in memory.family(os.getpid()) if "--type=renderer" in " ".join(each.cmdline())]
+def _list_renderers() -> list[psutil.Process]:
+    return [
+        each
+        for each in memory.list_process_tree(os.getpid())
+        if "--type=renderer" in " ".join(each.cmdline())
+    ]

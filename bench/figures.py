@@ -115,7 +115,7 @@ def measure(
         ):
             for kind, took in found:
                 spent.setdefault(kind, []).append(took)
-    latencies = tuple(_latency_percentiles(kind, sorted(spent[kind])) for kind in sorted(spent))
+    latencies = tuple(_compute_percentiles(kind, sorted(spent[kind])) for kind in sorted(spent))
     return FigureResults(
         cases=cases,
         connections=connections,
@@ -156,20 +156,20 @@ def _run_client(url: str, seed: int, seconds: float) -> list[tuple[str, float]]:
     with closing(database):
         while time.monotonic() < until:
             kind, ask = random.choice(_QUESTIONS)
-            period = _random_period(random)
+            period = _draw_period(random)
             began = time.perf_counter()
             ask(database, random, period)
             spent.append((kind, time.perf_counter() - began))
     return spent
 
 
-def _random_period(random: Random) -> Any:
+def _draw_period(random: Random) -> Any:
     days = random.choice((7, 30, 90, 183, DAYS))
     since = BEGIN + timedelta(days=random.randrange(DAYS - days + 1))
     return {"since": since, "until": since + timedelta(days=days)}
 
 
-def _figures_query(scope: Scope) -> Any:
+def _make_figures_query(scope: Scope) -> Any:
     """Return a function that queries the figures of this scope."""
 
     def ask(database: Database, _: Random, period: Any) -> None:
@@ -189,13 +189,13 @@ def _query_figure_cases(database: Database, random: Random, period: Any) -> None
 
 
 _QUESTIONS: tuple[tuple[str, Any], ...] = (
-    *((f"figures by {scope}", _figures_query(scope)) for scope in Scope),
+    *((f"figures by {scope}", _make_figures_query(scope)) for scope in Scope),
     ("ranking", _query_ranking),
     ("cases behind a figure", _query_figure_cases),
 )
 
 
-def _latency_percentiles(kind: str, ordered: list[float]) -> FigureLatency:
+def _compute_percentiles(kind: str, ordered: list[float]) -> FigureLatency:
     def at(share: float) -> float:
         return round(ordered[min(len(ordered) - 1, int(len(ordered) * share))] * 1000, 1)
 

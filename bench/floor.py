@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 import psycopg
 
-from bench.cpu import seconds
+from bench.cpu import measure_seconds
 from bench.work import Work
 from chassis.bus.link import PERSISTENT, Link
 from ops.cell import Cell
@@ -20,7 +20,7 @@ from ops.servers.servers import Servers
 
 LOOPS = 300
 # Messages that are published, and confirmed, together.
-_TOGETHER = 20
+_BATCH_SIZE = 20
 _QUEUES = 4
 _MESSAGE = b"x" * 620
 _NAME = "bench.floor"
@@ -38,10 +38,10 @@ class Floor(msgspec.Struct, frozen=True, kw_only=True):
 def measure(cell: Cell, work: Work, pids: Mapping[str, int]) -> Floor:
     """Do the work of `LOOPS` loops in a cell where nothing else happens."""
     servers = {name: pids[name] for name in ("postgres", "rabbitmq")}
-    before = seconds(servers)
+    before = measure_seconds(servers)
     _run_commits(Servers(cell).databases.url("intake"), work)
     _publish_and_consume(Servers(cell).broker.url("operator"), work)
-    after = seconds(servers)
+    after = measure_seconds(servers)
     spent = {name: round((after[name] - before[name]) * 1000 / LOOPS, 2) for name in after}
     return Floor(cpu_ms_per_loop={**spent, "total": round(sum(spent.values()), 2)})
 
@@ -64,7 +64,7 @@ def _publish_and_consume(uri: str, work: Work) -> None:
     """Publish events to as many quorum queues as a loop's events reach, and consume them."""
     copies = max(1, round(work.deliveries / work.messages))
     total = round(work.deliveries / copies * LOOPS)
-    with _temporary_queues(uri, copies) as queues, closing(Link(uri)) as link:
+    with _declare_temporary_queues(uri, copies) as queues, closing(Link(uri)) as link:
         takers = [threading.Thread(target=_consume, args=(uri, each, total)) for each in queues]
         for each in takers:
             each.start()
@@ -90,7 +90,7 @@ def _publish(link: Link, total: int) -> None:
             content_type="application/json",
             delivery_mode=PERSISTENT,
         )
-        while (number % _TOGETHER == 0 or number == total) and confirmed < number:
+        while (number % _BATCH_SIZE == 0 or number == total) and confirmed < number:
             link.drain(1.0)
 
 
@@ -103,7 +103,7 @@ def _consume(uri: str, queue: str, total: int) -> None:
 
     until = time.monotonic() + _WITHIN_S
     with closing(Link(uri)) as link:
-        link.channel.basic_qos(0, _TOGETHER * 10, a_global=False)
+        link.channel.basic_qos(0, _BATCH_SIZE * 10, a_global=False)
         link.consume(queue, arrived)
         acknowledged = 0
         while acknowledged < total and time.monotonic() < until:
@@ -120,7 +120,7 @@ def _drain(link: Link, wanted: Callable[[], bool]) -> None:
 
 
 @contextmanager
-def _temporary_queues(uri: str, number: int) -> Iterator[list[str]]:
+def _declare_temporary_queues(uri: str, number: int) -> Iterator[list[str]]:
     names = [f"{_NAME}.{each}" for each in range(number)]
     with closing(Link(uri)) as link:
         channel = link.channel

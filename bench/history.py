@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import msgspec
 
-from bench.generated.tickets import history, workbook
+from bench.generated.tickets import make_history, make_workbook
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
@@ -39,17 +39,17 @@ class HistoryFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 def measure(cell: Cell, cases: int) -> HistoryFigures:
     """Check and import invented cases in a cell in which nobody else works."""
-    content = workbook(history(cases))
+    content = make_workbook(make_history(cases))
     with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=30, timeout_s=_TIMEOUT_S)) as client:
         client.token = _sign_in(client, OPERATOR)
         reader = _sign_in(client, "dispatcher")
         _report_and_wait(client)
-        before, begun = _published(client), time.monotonic()
+        before, begun = _fetch_published(client), time.monotonic()
         imported = _import(client, content)
         seconds = time.monotonic() - begun
         found = len(client.post(f"{_API}/history/search", {"q": "路灯"}, token=reader)["items"])
         search_s = time.monotonic() - begun - seconds
-        is_unchanged = _published(client) == before
+        is_unchanged = _fetch_published(client) == before
     return HistoryFigures(
         cases=cases,
         imported=imported,
@@ -79,7 +79,7 @@ def _sign_in(client: Client, login: str) -> str:
     return str(client.post(f"{_API}/sessions", {"login": login, "password": PASSWORD})["token"])
 
 
-def _published(client: Client) -> list[object]:
+def _fetch_published(client: Client) -> list[object]:
     """Return the published figures without the times at which they were read."""
     answers = (client.get(_API + path) for path in _PUBLISHED)
     return [{name: value for name, value in each.items() if name != "at"} for each in answers]
@@ -87,14 +87,14 @@ def _published(client: Client) -> list[object]:
 
 def _report_and_wait(client: Client) -> None:
     """Report a case and wait until it is counted, so that the figures are not all empty."""
-    before, until = _published(client), time.monotonic() + _FIGURES_WITHIN_S
+    before, until = _fetch_published(client), time.monotonic() + _FIGURES_WITHIN_S
     report = {"grid": "c01-g01", "category": "0202", "text": "路灯不亮, 请维修。", "channel": "hotline"}
     report["occurred_at"] = datetime.now(UTC).isoformat()
     client.post(f"{_API}/cases", report, token=_sign_in(client, "hotline"))
-    while _published(client) == before and time.monotonic() < until:
+    while _fetch_published(client) == before and time.monotonic() < until:
         time.sleep(_LOOK_S)
     # The report's later steps may still be on their way into the figures.
-    while (now := _published(client)) != before:
+    while (now := _fetch_published(client)) != before:
         before = now
         time.sleep(_SETTLED_S)
 

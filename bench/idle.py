@@ -24,11 +24,11 @@ def main(folder: Path, seconds: float) -> None:
     pids = {each.name: each.pid for each in list_components(Cell(folder)) if each.pid}
     # Timers slow down some time after the last change.
     time.sleep(_AT_REST_AFTER_S)
-    before = cpu.seconds(pids)
+    before = cpu.measure_seconds(pids)
     time.sleep(seconds)
-    after = cpu.seconds(pids)
+    after = cpu.measure_seconds(pids)
     spent = {name: 1000 * (after[name] - before[name]) / seconds for name in pids}
-    held = {name: _memory(pid) / _MIB for name, pid in pids.items()}
+    held = {name: _measure_memory(pid) / _MIB for name, pid in pids.items()}
     table = Table("process", "CPU ms a second", "MB")
     for name in sorted(pids, key=spent.__getitem__, reverse=True):
         table.add_row(name, f"{spent[name]:.1f}", f"{held[name]:.0f}")
@@ -36,7 +36,7 @@ def main(folder: Path, seconds: float) -> None:
     Console(highlight=False).print(table)
 
 
-def _memory(pid: int) -> int:
+def _measure_memory(pid: int) -> int:
     """Return the memory of a process and its children; shared memory is divided between them."""
     root = psutil.Process(pid)
     return sum(each.memory_full_info().pss for each in (root, *root.children(recursive=True)))

@@ -13,7 +13,7 @@ from threading import Event
 import msgspec
 
 from bench import cpu
-from bench.generated.roster import roster
+from bench.generated.roster import make_roster
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
@@ -68,7 +68,7 @@ def measure(cell: Cell, persons: int) -> RosterFigures:
     # Hashing passwords takes CPU too, so it is kept out of the comparison.
     done = Event()
     with ThreadPoolExecutor(1) as pool:
-        slowest = pool.submit(_slowest_sign_in_s, cell, done)
+        slowest = pool.submit(_time_slowest_sign_in, cell, done)
         try:
             busy = _import(cell, min(persons, PERSONS), first=3 * apart)
         finally:
@@ -94,7 +94,7 @@ def show(figures: RosterFigures) -> None:
     )
 
 
-def _client(cell: Cell) -> closing[Client]:
+def _open_client(cell: Cell) -> closing[Client]:
     return closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=30))
 
 
@@ -102,9 +102,9 @@ def _sign_in(client: Client, login: str) -> str:
     return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
 
 
-def _slowest_sign_in_s(cell: Cell, done: Event) -> float:
+def _time_slowest_sign_in(cell: Cell, done: Event) -> float:
     slowest = 0.0
-    with _client(cell) as client:
+    with _open_client(cell) as client:
         while not done.wait(_BETWEEN_SIGN_INS_S):
             begun = time.monotonic()
             _sign_in(client, "clerk-c01")
@@ -116,19 +116,21 @@ def _import(cell: Cell, persons: int, *, first: int) -> Import:
     pids = {
         each.name: each.pid for each in list_components(cell) if each.pid and each.name.startswith(_WORKING)
     }
-    with _client(cell) as client:
+    with _open_client(cell) as client:
         client.token = _sign_in(client, OPERATOR)
         sizes = {at: min(MAX_ROWS, persons - at) for at in range(0, persons, MAX_ROWS)}
-        files = [(roster(size, _grids(client), first=first + at), size) for at, size in sizes.items()]
-        before, begun = cpu.seconds(pids), time.monotonic()
+        files = [
+            (make_roster(size, _fetch_grids(client), first=first + at), size) for at, size in sizes.items()
+        ]
+        before, begun = cpu.measure_seconds(pids), time.monotonic()
         for content, size in files:
             for dry_run in ("true", "false"):
                 _run_job(client, content, size, dry_run=dry_run)
-        seconds, after = time.monotonic() - begun, cpu.seconds(pids)
+        seconds, after = time.monotonic() - begun, cpu.measure_seconds(pids)
     return Import(persons=persons, seconds=seconds, cpu_s=sum(after[name] - before[name] for name in pids))
 
 
-def _grids(client: Client) -> Sequence[tuple[str, str]]:
+def _fetch_grids(client: Client) -> Sequence[tuple[str, str]]:
     communities, grids = (
         client.get(f"/api/v1/reference/places?tier={tier}")["items"] for tier in ("community", "grid")
     )

@@ -18,7 +18,7 @@ THREADS = 32
 LIST_EVERY_S = 0.5
 REPEAT_AFTER_S = 3.0
 # With more, the repeats would keep the department's queue of replies full.
-_MOST_REPEATS_PER_S = 10
+_MAX_REPEATS_PER_S = 10
 
 
 @dataclass
@@ -47,7 +47,7 @@ class Loops:
         self._retry_for_s = retry_for_s
         self._participants = participants
         self._total = total
-        self._repeat_after_s = max(REPEAT_AFTER_S, in_flight / _MOST_REPEATS_PER_S)
+        self._repeat_after_s = max(REPEAT_AFTER_S, in_flight / _MAX_REPEATS_PER_S)
         self._slots = threading.Semaphore(in_flight)
         self._tasks: SimpleQueue[Callable[[Client], None]] = SimpleQueue()
         self._stopped = threading.Event()
@@ -119,7 +119,7 @@ class Loops:
         with closing(LoadClient(*self._address, retry_for_s=self._retry_for_s)) as client:
             while not self._stopped.wait(LIST_EVERY_S):
                 try:
-                    cases = steps.answered_cases(client, self._participants, grid)
+                    cases = steps.list_answered_cases(client, self._participants, grid)
                 except (RefusedError, OSError) as error:
                     self.tally.errors.append(str(error)[:300])
                 else:

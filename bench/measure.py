@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from bench.cpu import seconds
+from bench.cpu import measure_seconds
 from bench.loop import Loops, Tally
 from bench.participants import Participants
 
@@ -45,16 +45,16 @@ def measure(
     """Warm up, then measure `loops` closed loops, of which `in_flight` run at a time."""
     if warm_up:
         Loops(host, port, participants, total=warm_up, in_flight=in_flight).run(within_s=WITHIN_S)
-    before = seconds(pids)
+    before = measure_seconds(pids)
     began = time.monotonic()
     tally = Loops(host, port, participants, total=loops, in_flight=in_flight).run(within_s=WITHIN_S)
     took = max(tally.ended.values(), default=time.monotonic()) - began
     # The events of the last loops are still being handled.
     time.sleep(1.0)
-    after = seconds(pids)
+    after = measure_seconds(pids)
     done = max(1, len(tally.ended))
     spent = {name: round((after[name] - before[name]) * 1000 / done, 2) for name in after}
-    durations = sorted(_loop_durations(tally)) or [0.0]
+    durations = sorted(_list_loop_durations(tally)) or [0.0]
     return Figures(
         loops=len(tally.ended),
         in_flight=in_flight,
@@ -68,5 +68,5 @@ def measure(
     )
 
 
-def _loop_durations(tally: Tally) -> list[float]:
+def _list_loop_durations(tally: Tally) -> list[float]:
     return [ended - tally.began[case] for case, ended in tally.ended.items() if case in tally.began]

@@ -24,7 +24,7 @@ class ExportFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @contextmanager
-def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> Iterator[dict[str, int]]:
+def watch_peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> Iterator[dict[str, int]]:
     """Yield the largest resident size that any one process of each group reaches, once the block ends."""
     peaks, ended = defaultdict[str, int](int), threading.Event()
 
@@ -32,7 +32,7 @@ def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> It
         while not ended.wait(_EVERY_S):
             for name, processes in groups.items():
                 with suppress(psutil.NoSuchProcess):
-                    peaks[name] = max(peaks[name], largest_mb(processes()))
+                    peaks[name] = max(peaks[name], measure_largest_mb(processes()))
 
     sampler = threading.Thread(target=sample)
     sampler.start()
@@ -43,12 +43,12 @@ def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> It
         sampler.join()
 
 
-def largest_mb(processes: Iterable[psutil.Process]) -> int:
+def measure_largest_mb(processes: Iterable[psutil.Process]) -> int:
     """Return the resident size of the largest of some processes."""
     return max((each.memory_info().rss // _MB for each in processes), default=0)
 
 
-def family(pid: int) -> list[psutil.Process]:
+def list_process_tree(pid: int) -> list[psutil.Process]:
     """Return a process and all its descendants."""
     root = psutil.Process(pid)
     return [root, *root.children(recursive=True)]

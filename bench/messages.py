@@ -97,9 +97,9 @@ def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
         spent[is_sending].append(found.cpu_ms_per_loop)
         busy.append(found.cpu_ms_per_loop["total"] * found.loops_per_s)
     time.sleep(_QUIET_S / 2)
-    quiet = _cpu_ms_per_second(pids)
+    quiet = _measure_cpu_ms_per_second(pids)
     _postpone_deliveries(cell, hours=-1)
-    sending = _cpu_ms_per_second(pids) - quiet
+    sending = _measure_cpu_ms_per_second(pids) - quiet
     share = sending / statistics.median(busy)
     pairs = list(zip(spent[True], spent[False], strict=True))
     ratios = {
@@ -119,10 +119,10 @@ def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
     ]
 
 
-def _cpu_ms_per_second(pids: dict[str, int]) -> float:
-    before = sum(cpu.seconds(pids).values())
+def _measure_cpu_ms_per_second(pids: dict[str, int]) -> float:
+    before = sum(cpu.measure_seconds(pids).values())
     time.sleep(_QUIET_S)
-    return 1000 * (sum(cpu.seconds(pids).values()) - before) / _QUIET_S
+    return 1000 * (sum(cpu.measure_seconds(pids).values()) - before) / _QUIET_S
 
 
 def _postpone_deliveries(cell: Cell, *, hours: int) -> None:

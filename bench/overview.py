@@ -56,14 +56,14 @@ def main(folder: Path) -> None:
         connection.execute(sa.text("ANALYZE current_case, figure_case"))
         now = cell_now(connection) + timedelta(seconds=1)
         server = psutil.Process(connection.scalar(sa.text("SELECT pg_backend_pid()")))
-        spent_ms = _cpu_ms(lambda: overview_in(connection, now=now), server)
+        spent_ms = _measure_cpu_ms(lambda: overview_in(connection, now=now), server)
         kept.rollback()
     Console(highlight=False).print(
         f"an overview of {CASES:,} open cases: [bold]{spent_ms:.0f} ms[/bold] of CPU"
     )
 
 
-def _cpu_ms(ask: Callable[[], object], server: psutil.Process) -> float:
+def _measure_cpu_ms(ask: Callable[[], object], server: psutil.Process) -> float:
     """Return the CPU milliseconds of one call, in this process and in PostgreSQL."""
     ask()
     began = time.process_time() + sum(server.cpu_times()[:2])

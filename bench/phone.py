@@ -40,18 +40,18 @@ class PhoneFigures(msgspec.Struct, frozen=True, kw_only=True):
 def measure(cell: Cell, display: Display) -> PhoneFigures:
     """Go to the report form of a running cell as a guest and as a resident, each time with an empty cache."""
     # Only the benchmarks that need a browser install what drives it.
-    from bench.browser.chromium import find_chromium, launched  # noqa: PLC0415
+    from bench.browser.chromium import find_chromium, launch_browser  # noqa: PLC0415
     from bench.browser.phone import visit  # noqa: PLC0415
 
     port = cell.ports["gateway"]
-    doorway = _doorway_address(port)
+    doorway = _fetch_doorway_address(port)
     starts = {
         "a guest, from a doorway's QR code": (None, doorway),
         "a resident, from a doorway's QR code": (RESIDENT, doorway),
         "a resident, from the home page": (RESIDENT, "/"),
     }
     journeys = []
-    with launched(find_chromium()) as browser:
+    with launch_browser(find_chromium()) as browser:
         for name, (login, address) in starts.items():
             with display.stage(f"{VISITS} first visits of {name}"):
                 visits = [visit(browser, port, address, login=login) for _ in range(VISITS)]
@@ -60,7 +60,7 @@ def measure(cell: Cell, display: Display) -> PhoneFigures:
     return PhoneFigures(journeys=tuple(journeys))
 
 
-def _doorway_address(port: int) -> str:
+def _fetch_doorway_address(port: int) -> str:
     with closing(Client(LOOPBACK, port)) as client:
         client.token = client.post("/api/v1/sessions", {"login": WORKER, "password": PASSWORD})["token"]
         return f"/card/{client.get('/api/v1/round/cards')['items'][0]['code']}"

@@ -76,15 +76,15 @@ def verify(path: Path) -> Usage:
 def make_bundle(ballots: int) -> bytes:
     """Return a signed bundle with this number of secret ballots."""
     random = Random(1)
-    roll = _random_roll(ballots * 5 // 4, random)
+    roll = _draw_roll(ballots * 5 // 4, random)
     cast = tuple(
-        Ballot(id=_random_uuid(random), choice=(random.choice(OPTIONS),), nonce=random.randbytes(32).hex())
+        Ballot(id=_draw_uuid(random), choice=(random.choice(OPTIONS),), nonce=random.randbytes(32).hex())
         for _ in range(ballots)
     )
     counted, rule = tally(cast, OPTIONS), rule_of("CN-2026.residents")
     counts = Counts(n=roll.count, p=counted.all.heads, y=counted.options["yes"].heads)
     closed = BundleContent(
-        id=_random_uuid(random),
+        id=_draw_uuid(random),
         place="c01",
         mode=BallotMode.SECRET,
         question=Question(title="公交候车亭", text="是否同意?"),
@@ -106,9 +106,9 @@ def make_bundle(ballots: int) -> bytes:
     return encode(bundle(closed, district=key.district, key=key.public, sign=key.sign))
 
 
-def _random_roll(count: int, random: Random) -> Roll:
+def _draw_roll(count: int, random: Random) -> Roll:
     entries = [
-        RollEntry(entitlement_id=_random_uuid(random), electors=(_random_uuid(random),)) for _ in range(count)
+        RollEntry(entitlement_id=_draw_uuid(random), electors=(_draw_uuid(random),)) for _ in range(count)
     ]
     leaves = tuple(rolls.leaves(entries))
     return Roll(
@@ -121,7 +121,7 @@ def _random_roll(count: int, random: Random) -> Roll:
     )
 
 
-def _random_uuid(random: Random) -> UUID:
+def _draw_uuid(random: Random) -> UUID:
     return UUID(bytes=random.randbytes(16), version=4)
 
 

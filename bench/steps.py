@@ -37,7 +37,7 @@ def hand_in(client: Client, participants: Participants, order_id: str) -> dict[s
     )
 
 
-def answered_cases(client: Client, participants: Participants, grid: str) -> list[dict[str, Any]]:
+def list_answered_cases(client: Client, participants: Participants, grid: str) -> list[dict[str, Any]]:
     """Return the cases that wait for a grid worker's check."""
     page = client.get(f"/api/v1/cases?state=answered&grid={grid}&limit=100", token=participants.workers[grid])
     return list(page["items"])

@@ -34,7 +34,7 @@ SELECT relname, pg_total_relation_size(oid) FROM pg_class
 WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace
 """
 _CLOSED = "SELECT count(*) FROM cases WHERE state = 'archived'"
-_AT_A_TIME, _IN_FLIGHT = 5000, 384
+_BATCH_SIZE, _IN_FLIGHT = 5000, 384
 _WITHIN_S, _RETRY_FOR_S = 36_000.0, 3600.0
 # Notify and governance take their events up to four seconds later.
 _SETTLED_AFTER_S = 10.0
@@ -80,14 +80,14 @@ def main(folder: Path, marks: Sequence[int]) -> None:
     readings: list[Reading] = []
     for mark in sorted(set(marks)):
         while (missing := mark - _count_closed(urls["intake"])) > 0:
-            _close_cases(port, participants, min(missing, _AT_A_TIME))
+            _close_cases(port, participants, min(missing, _BATCH_SIZE))
         time.sleep(_SETTLED_AFTER_S)
         times = _prune_and_time(urls) | _time_requests(port, participants)
-        readings.append(Reading(_count_closed(urls["intake"]), _table_sizes_kb(urls), times))
-        Console(highlight=False).print(table(readings))
+        readings.append(Reading(_count_closed(urls["intake"]), _measure_table_sizes_kb(urls), times))
+        Console(highlight=False).print(build_table(readings))
 
 
-def table(readings: Sequence[Reading]) -> Table:
+def build_table(readings: Sequence[Reading]) -> Table:
     """Return a table with a column for each reading; the slope is the growth per case between readings."""
     shown = Table("closed cases", *(f"{each.cases:,}" for each in readings))
     last = readings[-1]
@@ -136,7 +136,10 @@ def _prune_and_time(urls: dict[str, str]) -> dict[str, float]:
         with closing(psycopg.connect(url, autocommit=True)) as connection:
             # Gives the free space back, which a running cell would fill again.
             connection.execute("VACUUM (FULL, ANALYZE)")
-    times = {"pruning": _median_ms(partial(hourly, timedelta(days=1))), "nightly jobs": _median_ms(nightly)}
+    times = {
+        "pruning": _measure_median_ms(partial(hourly, timedelta(days=1))),
+        "nightly jobs": _measure_median_ms(nightly),
+    }
     for database in databases.values():
         database.close()
     return times
@@ -144,10 +147,10 @@ def _prune_and_time(urls: dict[str, str]) -> dict[str, float]:
 
 def _time_requests(port: int, participants: Participants) -> dict[str, float]:
     with closing(Client(LOOPBACK, port, participants.archivist, retry_for_s=_RETRY_FOR_S)) as client:
-        return {name: _median_ms(partial(client.get, path)) for name, path in _PATHS.items()}
+        return {name: _measure_median_ms(partial(client.get, path)) for name, path in _PATHS.items()}
 
 
-def _median_ms(work: Callable[[], object]) -> float:
+def _measure_median_ms(work: Callable[[], object]) -> float:
     taken = []
     for _ in range(_REPEATS):
         began = time.perf_counter()
@@ -156,7 +159,7 @@ def _median_ms(work: Callable[[], object]) -> float:
     return statistics.median(taken)
 
 
-def _table_sizes_kb(urls: dict[str, str]) -> dict[str, float]:
+def _measure_table_sizes_kb(urls: dict[str, str]) -> dict[str, float]:
     sizes: dict[str, float] = {}
     for service, url in urls.items():
         with closing(psycopg.connect(url, autocommit=True)) as connection:

@@ -16,7 +16,7 @@ from bench.measure import Figures
 from ops.runtime.display import Display
 
 
-def loops(found: Figures) -> None:
+def print_loops(found: Figures) -> None:
     """Print the results of the closed-loop benchmark."""
     console = Console(highlight=False)
     table = Table(title="CPU milliseconds a loop", title_justify="left", header_style="bold")
@@ -35,7 +35,7 @@ def loops(found: Figures) -> None:
         console.print(error, markup=False, style="red")
 
 
-def comparison_report(found: against_bench.ComparisonReport) -> None:
+def print_comparison(found: against_bench.ComparisonReport) -> None:
     """Print the comparison of this checkout with another."""
     display = Display()
     for each in found.comparisons:
@@ -56,7 +56,7 @@ def comparison_report(found: against_bench.ComparisonReport) -> None:
         display.print(
             f"Median ratio: CPU [bold]{each.cpu_ratio}[/bold], speed [bold]{each.speed_ratio}[/bold]\n"
         )
-        display.table("Medians by part", ("CPU ms a loop", "this", found.revision), _cpu_rows(each))
+        display.table("Medians by part", ("CPU ms a loop", "this", found.revision), _format_cpu_rows(each))
     waits = {"a report is answered": found.reported, "the department's result is seen": found.answered}
     display.table(
         "One case at a time: milliseconds, half of them and 95%",
@@ -71,7 +71,7 @@ def _format_waits(waits: tuple[float, float]) -> str:
     return " / ".join(f"{each:.0f}" for each in waits)
 
 
-def _cpu_rows(comparison: against_bench.Comparison) -> list[tuple[str, str, str]]:
+def _format_cpu_rows(comparison: against_bench.Comparison) -> list[tuple[str, str, str]]:
     here = [pair.this.cpu_ms_per_loop for pair in comparison.pairs]
     there = [pair.other.cpu_ms_per_loop for pair in comparison.pairs]
     return [
@@ -84,7 +84,7 @@ def _cpu_rows(comparison: against_bench.Comparison) -> list[tuple[str, str, str]
     ]
 
 
-def vote(found: votes_bench.VoteFigures) -> None:
+def print_vote(found: votes_bench.VoteFigures) -> None:
     """Print the results of the ballot benchmark."""
     rows = [(name, f"{spent:.2f}") for name, spent in found.cpu_ms_per_vote.items()]
     display = Display()
@@ -100,7 +100,7 @@ def vote(found: votes_bench.VoteFigures) -> None:
         console.print(error, markup=False, style="red")
 
 
-def search(found: search_bench.SearchFigures) -> None:
+def print_search(found: search_bench.SearchFigures) -> None:
     """Show how long lists and searches take."""
     console = Console(highlight=False)
     for way, latencies in found.latencies.items():
@@ -120,7 +120,7 @@ def search(found: search_bench.SearchFigures) -> None:
         )
 
 
-def desks(found: desks_bench.DeskFigures) -> None:
+def print_desks(found: desks_bench.DeskFigures) -> None:
     """Show how long the lists of the desks take."""
     rows: list[tuple[str, ...]] = [
         (each.desk, f"{each.scripts}", f"{each.styles}", f"{each.kilobytes}", f"{each.ms}")
@@ -141,7 +141,7 @@ def desks(found: desks_bench.DeskFigures) -> None:
     Display().table(title, ("process", "peak MB"), [(name, f"{mb}") for name, mb in sizes.items()])
 
 
-def phone(found: phone_bench.PhoneFigures) -> None:
+def print_phone(found: phone_bench.PhoneFigures) -> None:
     """Show how long a first visit takes to reach the report form."""
     rows = [
         (
@@ -161,7 +161,7 @@ def phone(found: phone_bench.PhoneFigures) -> None:
     Display().print(f"Medians of {phone_bench.VISITS} visits. Goal: the form within {phone_bench.GOAL_S} s.")
 
 
-def figures(found: figures_bench.FigureResults) -> None:
+def print_figures(found: figures_bench.FigureResults) -> None:
     """Show how long public figures take."""
     rows = [
         (each.kind, f"{each.asked}", f"{each.p50_ms}", f"{each.p95_ms}", f"{each.p99_ms}")

@@ -21,7 +21,7 @@ import msgspec
 import sqlalchemy as sa
 
 from bench import cockpits
-from bench.cpu import seconds
+from bench.cpu import measure_seconds
 from chassis.data.engine import Database
 from demo.http_client import Client, RefusedError
 from gateway.answers import Account
@@ -113,7 +113,7 @@ class Committee:
         self._client.close()
 
 
-def voters(cell: Cell, vote_id: str, *, electors: int = 1, most: int | None = None) -> list[Voter]:
+def sign_in_voters(cell: Cell, vote_id: str, *, electors: int = 1, most: int | None = None) -> list[Voter]:
     """Create sessions for electors of a vote's entitlements, at most `most` entitlements."""
     databases = Servers(cell).databases
     with closing(Database(databases.url("governance"))) as governance, governance.reading() as connection:
@@ -141,13 +141,13 @@ def measure(cell: Cell, pids: Mapping[str, int]) -> VoteFigures:
     port = cell.ports["gateway"]
     with closing(Committee(port)) as committee:
         committee.open(lasts=timedelta(hours=1))
-        everybody = voters(cell, committee.vote_id)
+        everybody = sign_in_voters(cell, committee.vote_id)
         BallotLoad(port, committee.path, everybody[:WARM_UP]).run()
-        before = seconds(pids)
+        before = measure_seconds(pids)
         load = BallotLoad(port, committee.path, everybody[WARM_UP:])
         with cockpits.open_cockpits(port, COCKPITS):
             took = load.run()
-        after = seconds(pids)
+        after = measure_seconds(pids)
         counted = committee.view()["participated"]
     times = sorted(load.times_ms) or [0.0]
     number = max(1, len(load.times_ms))

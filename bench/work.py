@@ -34,16 +34,16 @@ def read_counters(cell: Cell) -> Work:
     """Return the work that a cell's servers have done since they started."""
     with psycopg.connect(Servers(cell).databases.url("intake")) as connection:
         commits, rows, wal_bytes = connection.execute(_WRITTEN).fetchone() or (0, 0, 0)
-    messages, deliveries = _message_counts(cell.ports["rabbitmq-metrics"])
+    messages, deliveries = _count_messages(cell.ports["rabbitmq-metrics"])
     return Work(int(commits), int(rows), int(wal_bytes), messages, deliveries)
 
 
-def per_loop(before: Work, after: Work, loops: int) -> Work:
+def compute_per_loop(before: Work, after: Work, loops: int) -> Work:
     """Return the work of one loop."""
     return Work(*((later - earlier) / loops for earlier, later in zip(before, after, strict=True)))
 
 
-def _message_counts(port: int) -> tuple[int, int]:
+def _count_messages(port: int) -> tuple[int, int]:
     """Return how many messages the broker has confirmed, and how many were consumed from quorum queues."""
     with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=10)) as connection:
         connection.request("GET", "/metrics")

@@ -16,7 +16,7 @@ from demo.departments import Departments
 from demo.plans.case_builder import DISPATCHER
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import Slot
-from demo.users import API, Users, waits_for_reading
+from demo.users import API, Users, needs_confirmation
 
 # Requests about a case, by the last part of their path.
 _TO_CASE = {
@@ -75,7 +75,7 @@ class ActionExecutor:
         """Sign the user in and upload the evidence of an action ahead of time."""
         action = case.actions[number]
         self._users.token(action.by)
-        self._upload_ids(action.by, (*action.evidence_before, *action.evidence))
+        self._upload_pictures(action.by, (*action.evidence_before, *action.evidence))
 
     def execute(self, case: PlannedCase, number: int, slot: Slot) -> None:
         """Carry out one action of a case; repeating the action changes nothing.
@@ -86,39 +86,44 @@ class ActionExecutor:
         key = f"{self._run}:{case.key}:{number}"
         match action.kind:
             case ActionKind.REPORT:
-                receipt = self._post("/cases", self._request_body(action), action.by, key)
+                receipt = self._post("/cases", self._build_body(action), action.by, key)
                 self._case_ids[case.key] = receipt["case_id"]
-                if waits_for_reading(action.body, receipt):
+                if needs_confirmation(action.body, receipt):
                     chosen = {"category": action.body["category"]}
-                    self._post(f"{self._case_path(case)}/classification", chosen, DISPATCHER, f"{key}:read")
+                    self._post(
+                        f"{self._get_case_path(case)}/classification", chosen, DISPATCHER, f"{key}:read"
+                    )
             case ActionKind.SPOT:
                 self._case_ids[case.key] = self._settle_on_spot(action, key)
             case ActionKind.MEDIATE_AT_DOOR:
-                body = action.body | {"parties": self._parties_of(case, action.by, key)}
+                body = action.body | {"parties": self._record_parties(case, action.by, key)}
                 self._case_ids[case.key] = self._post("/disputes", body, action.by, key)["case_id"]
             case ActionKind.OPEN_MEDIATION:
                 parties = [
-                    {"person_id": each, "agrees": True} for each in self._parties_of(case, action.by, key)
+                    {"person_id": each, "agrees": True} for each in self._record_parties(case, action.by, key)
                 ]
                 self._post(
-                    f"{self._case_path(case)}/mediation", action.body | {"parties": parties}, action.by, key
+                    f"{self._get_case_path(case)}/mediation",
+                    action.body | {"parties": parties},
+                    action.by,
+                    key,
                 )
             case ActionKind.MERGE:
                 master = self._case_ids[str(action.case)]
-                self._post(f"{self._case_path(case)}/merge", {"master": master}, action.by, key)
+                self._post(f"{self._get_case_path(case)}/merge", {"master": master}, action.by, key)
             case ActionKind.ADOPT | ActionKind.DECLINE:
-                item = self._conference.item(self._case_ids[case.key], action.cycle, slot)
+                item = self._conference.find_item(self._case_ids[case.key], action.cycle, slot)
                 self._post(f"{item}/{action.kind.value}", action.body, action.by, key)
             case kind if kind in _TO_CASE:
                 self._post(
-                    f"{self._case_path(case)}/{_TO_CASE[kind]}", self._request_body(action), action.by, key
+                    f"{self._get_case_path(case)}/{_TO_CASE[kind]}", self._build_body(action), action.by, key
                 )
             case _:
                 self._execute_on_order(case, action, key)
 
     def _execute_on_order(self, case: PlannedCase, action: Action, key: str) -> None:
         """Carry out an action that concerns the case's work order."""
-        order = self._departments.order(
+        order = self._departments.wait_for_order(
             action.lead, self._case_ids[case.key], action.cycle, within_s=self._timeout_s
         )
         match action.kind:
@@ -136,7 +141,7 @@ class ActionExecutor:
             case _:
                 self._submit_result(action, order, key)
 
-    def _parties_of(self, case: PlannedCase, who: str, key: str) -> list[str]:
+    def _record_parties(self, case: PlannedCase, who: str, key: str) -> list[str]:
         """Return the parties to a dispute, who are noted by name: most communities have no register here."""
         if case.key not in self._parties:
             self._parties[case.key] = [
@@ -158,7 +163,10 @@ class ActionExecutor:
     def _submit_result(self, action: Action, order: str, key: str) -> None:
         path = f"/department/orders/{order}/results"
         receipt = self._post(
-            path, action.body | {"evidence": self._upload_ids(action.by, action.evidence)}, action.by, key
+            path,
+            action.body | {"evidence": self._upload_pictures(action.by, action.evidence)},
+            action.by,
+            key,
         )
         categorised = {"result_id": receipt["result_id"], "result_sha256": receipt["sha256"]}
         self._send_department_message(action, _RESULTS[action.kind], order, categorised)
@@ -166,7 +174,7 @@ class ActionExecutor:
     def _settle_on_spot(self, action: Action, key: str) -> str:
         """Report a case that was settled on the spot, and return its id."""
         evidence = {
-            name: self._upload_ids(action.by, which)
+            name: self._upload_pictures(action.by, which)
             for name, which in (("before", action.evidence_before), ("after", action.evidence))
         }
         return str(self._post("/cases/on-the-spot", action.body | evidence, action.by, key)["case_id"])
@@ -174,18 +182,18 @@ class ActionExecutor:
     def _send_department_message(self, action: Action, kind: str, order: str, data: JSON) -> None:
         self._departments.send(action.by, kind, order, {"order_id": order} | data)
 
-    def _request_body(self, action: Action) -> JSON:
+    def _build_body(self, action: Action) -> JSON:
         return action.body | (
-            {"evidence": self._upload_ids(action.by, action.evidence)}
+            {"evidence": self._upload_pictures(action.by, action.evidence)}
             if action.kind in _WITH_EVIDENCE
             else {}
         )
 
-    def _upload_ids(self, who: str, names: tuple[str, ...]) -> list[str]:
+    def _upload_pictures(self, who: str, names: tuple[str, ...]) -> list[str]:
         """Return the media ids of the named pictures, uploading them as this user if necessary."""
         return [self._users.upload_id(who, name) for name in names]
 
-    def _case_path(self, case: PlannedCase) -> str:
+    def _get_case_path(self, case: PlannedCase) -> str:
         return f"/cases/{self._case_ids[case.key]}"
 
     def _post(self, path: str, body: JSON, who: str, key: str) -> JSON:

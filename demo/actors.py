@@ -25,7 +25,7 @@ class Actors:
         return self._users.client.post(f"{API}{path}", dict(body), token=self._users.token(login), key=key)
 
     def post_when_found(self, login: str, path: str) -> None:
-        """Send a command without a body, as soon as its service has heard of what the path names."""
+        """Send a command without a body, repeating it until the service knows the object in its path."""
         until = time.monotonic() + _WAIT_S
         while True:
             try:
@@ -37,7 +37,7 @@ class Actors:
             else:
                 return
 
-    def hand_in(self, login: str, path: str, table: str, **fields: str) -> None:
+    def import_table(self, login: str, path: str, table: str, **fields: str) -> None:
         """Send a CSV file to an import, once."""
         key, token = str(uuid5(NAMESPACE_URL, f"{path} {table}")), self._users.token(login)
         self._users.client.upload(f"{API}{path}", "table.csv", table.encode(), token=token, key=key, **fields)

@@ -18,7 +18,7 @@ from psycopg.rows import class_row
 
 from contracts.procedures import APPLICATIONS, ENQUIRY
 from demo.http_client import Client, RefusedError
-from demo.pictures import content_of, file_name
+from demo.pictures import get_file_name, render_picture
 from demo.plans.matters import Matters
 from demo.users import API
 from ops.cell import Cell
@@ -93,7 +93,7 @@ class AutoReplies:
         """Close the connection."""
         self._dispatch.close()
 
-    def open_orders(self) -> list[OpenOrder]:
+    def list_open_orders(self) -> list[OpenOrder]:
         """Return the orders that may need an answer."""
         with self._dispatch.cursor(row_factory=class_row(OpenOrder)) as cursor:
             found = cursor.execute(_OPEN_ORDERS, {"since": self._since}).fetchall()
@@ -106,7 +106,7 @@ class AutoReplies:
         self._due_s[order.key] = now_s + DELAY_S
         if self._ask(_IS_REPORTED_BY_PROGRAM, reporter=order.reporter_id):
             self._left_alone.add(order.key)
-        elif not self._is_played(order):
+        elif not self._is_handled_by_others(order):
             try:
                 self._answer(order)
             except RefusedError as refusal:
@@ -114,8 +114,8 @@ class AutoReplies:
                 if refusal.status < HTTPStatus.TOO_MANY_REQUESTS:
                     self._left_alone.add(order.key)
 
-    def _is_played(self, order: OpenOrder) -> bool:
-        """Return whether an officer, the browser's tour or a program on the queue attends to an order."""
+    def _is_handled_by_others(self, order: OpenOrder) -> bool:
+        """Return whether an officer, the browser's tour or a program on the queue is handling an order."""
         departments = [order.lead, *order.co_handlers]
         if self._ask(_HAS_VISITOR, departments=departments, tour=f"tour {order.number}"):
             return True
@@ -129,7 +129,7 @@ class AutoReplies:
 
     def _answer(self, order: OpenOrder) -> None:
         path = f"{API}/department/orders/{order.order_id}"
-        with closing(Client(*self._cell.gateway, self._token(order.lead))) as client:
+        with closing(Client(*self._cell.gateway, self._read_token(order.lead))) as client:
             # Repeating our own signature changes nothing; after somebody else's it is refused.
             client.post(f"{path}/signature", {}, key=order.key)
             # An incident stays open until a visitor completes its order.
@@ -144,11 +144,13 @@ class AutoReplies:
                 return
             contact = {"channel": "app", "at": order.signed_at.isoformat()}
             for code in (*order.co_handlers, order.lead):
-                client.token, key = self._token(code), f"{order.key}:{code}"
+                client.token, key = self._read_token(code), f"{order.key}:{code}"
                 step = "completion" if code == order.lead else "parts"
-                client.post(f"{path}/{step}", _result(client, order, key) | {"contact": contact}, key=key)
+                client.post(
+                    f"{path}/{step}", _build_result(client, order, key) | {"contact": contact}, key=key
+                )
 
-    def _token(self, code: str) -> str:
+    def _read_token(self, code: str) -> str:
         return read_settings(self._cell, code).get("QIAOTOU_TOKEN", "")
 
 
@@ -158,19 +160,19 @@ def _is_incident(client: Client, order: OpenOrder) -> bool:
     return any(each["number"] == order.number for each in client.get(f"{API}/incidents/public")["items"])
 
 
-def _result(client: Client, order: OpenOrder, key: str) -> dict[str, Any]:
+def _build_result(client: Client, order: OpenOrder, key: str) -> dict[str, Any]:
     """Upload a picture that fits the order's category, and return a result with it."""
     matters = Matters(reference_data.read().categories).all
     motif = next((each.picture for each in matters if each.code == order.category), "house")
     name = f"{motif}-after{key}"
-    media = client.upload(f"{API}/media", file_name(motif), content_of(name), key=f"{key}:photo")
+    media = client.upload(f"{API}/media", get_file_name(motif), render_picture(name), key=f"{key}:photo")
     return {"text": _RESULT, "evidence": [media["media_id"]]}
 
 
 def _poll(cell: Cell, since: datetime) -> None:
     with closing(AutoReplies(cell, since)) as replies:
         while get_marker(cell).exists():
-            for order in replies.open_orders():
+            for order in replies.list_open_orders():
                 replies.advance(order, time.monotonic())
             time.sleep(_POLL_S)
 

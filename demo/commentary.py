@@ -115,9 +115,9 @@ class Commentary:
         details = f"{self._names.grids[case.grid]} · {self._names.categories[case.category]}"
         by_bus = _VIA_BUS if action.kind in SENT_BY_DEPARTMENTS else ""
         self._print(
-            f"[{colour}]{_fit_to_width(step, 5)}[/{colour}] {_fit_to_width(self._actor_label(action), 28)} "
+            f"[{colour}]{_fit_to_width(step, 5)}[/{colour}] {_fit_to_width(self._label_actor(action), 28)} "
             f"[{colour}]{chinese}[/{colour}] {english}{by_bus}  [bold]{details}[/bold]",
-            text="" if action.kind in _REASON_IS_CODE else _action_text(action),
+            text="" if action.kind in _REASON_IS_CODE else _get_action_text(action),
         )
 
     def department_received(self, code: str, kind: str, data: dict[str, Any]) -> None:
@@ -130,7 +130,7 @@ class Commentary:
             return
         self._print(f"[dim]      → {self._names.departments[code]} department.{code}  {what}[/dim]")
 
-    def _actor_label(self, action: Action) -> str:
+    def _label_actor(self, action: Action) -> str:
         name = self._names.departments.get(action.by)
         return f"{name} {action.by}" if name else _ROLES[action.by.partition("-")[0]]
 
@@ -140,7 +140,7 @@ class Commentary:
             self._console.print(f"[dim]{self._clock}[/dim]  {line}{words}")
 
 
-def _action_text(action: Action) -> str:
+def _get_action_text(action: Action) -> str:
     return str(action.body.get("text") or action.body.get("reason", ""))
 
 

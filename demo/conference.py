@@ -21,7 +21,7 @@ class Conference:
         self._lock = threading.Lock()
         self._items: dict[tuple[str, int], str] = {}
 
-    def item(self, case_id: str, cycle: int, slot: Slot) -> str:
+    def find_item(self, case_id: str, cycle: int, slot: Slot) -> str:
         """Return the API path of a case's agenda item."""
         with self._lock:
             key = (case_id, cycle)

@@ -52,7 +52,7 @@ class Departments:
         for each in self._subscribers.values():
             each.stop()
 
-    def order(self, code: str, case_id: str, cycle: int, *, within_s: float) -> str:
+    def wait_for_order(self, code: str, case_id: str, cycle: int, *, within_s: float) -> str:
         """Return the id of a department's order for a case and cycle. Raises: OperatorError."""
         key = (code, case_id, cycle)
         with self._changed:

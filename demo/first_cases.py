@@ -18,14 +18,14 @@ from chassis.working_calendar import Calendar
 from contracts.naming import department_queue
 from contracts.topology import department_user
 from demo.http_client import RefusedError
-from demo.life.schedule import grant_this_year, life_before
+from demo.life.schedule import grant_this_year, plan_life
 from demo.pictures import SIZE
-from demo.plans.history import history
-from demo.plans.last_days import last_days
+from demo.plans.history import plan_history
+from demo.plans.last_days import plan_last_days
 from demo.plans.moments import Moments
 from demo.samples import hotline
 from demo.samples.journal import Journal
-from demo.samples.sessions import PATIENCE_S, demo_users
+from demo.samples.sessions import PATIENCE_S, open_demo_users
 from demo.samples.steps import TurnTaker
 from demo.users import Users
 from ops.admin import clock as cell_clock
@@ -62,9 +62,9 @@ def main(folder: Path) -> None:
         except RefusedError as error:
             if error.status < HTTPStatus.INTERNAL_SERVER_ERROR:
                 # It would be refused again, and the cell would never open.
-                _open(cell)
+                _open_for_visitors(cell)
             raise
-        _open(cell)
+        _open_for_visitors(cell)
 
 
 def _can_continue(journal: Path) -> bool:
@@ -72,7 +72,8 @@ def _can_continue(journal: Path) -> bool:
     return bool(journal.stat().st_size) and "now" not in Journal(journal)
 
 
-def _open(cell: Cell) -> None:
+def _open_for_visitors(cell: Cell) -> None:
+    """Return to real time, turn on the automatic replies, and let the waiting browsers in."""
     cell_clock.open_clock(cell).reset(backwards=True, within_s=PATIENCE_S)
     auto_replies.enable(cell)
     cell.samples_journal.unlink()
@@ -82,14 +83,14 @@ def _load(cell: Cell, journal: Journal) -> None:
     now = datetime.fromisoformat(journal.once("began", datetime.now(UTC).isoformat))
     clock, between_cases = cell_clock.open_clock(cell), cell_clock.open_clock(cell)
     with (
-        demo_users(cell) as users,
+        open_demo_users(cell) as users,
         # Few of the drawn cases are ever opened, and small photos cost a quarter.
-        demo_users(cell, SIZE) as others,
+        open_demo_users(cell, SIZE) as others,
         clock.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED, events_only=True),
         between_cases.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED_BETWEEN_CASES, events_only=True),
         ThreadPoolExecutor(_THREADS) as pool,
     ):
-        life, cases, before = life_before(now, users), _cases(now, users, others, journal), None
+        life, cases, before = plan_life(now, users), _plan_cases(now, users, others, journal), None
         for at in sorted(life.keys() | cases.keys()):
             moved = clock if before is None or before in life or at in life else between_cases
             work = [*life.get(at, ()), *cases.get(at, ())]
@@ -102,11 +103,11 @@ def _load(cell: Cell, journal: Journal) -> None:
     replace_private(cell.present_journal, "{}")
 
 
-def _cases(now: datetime, users: Users, others: Users, journal: Journal) -> dict[datetime, Work]:
+def _plan_cases(now: datetime, users: Users, others: Users, journal: Journal) -> dict[datetime, Work]:
     """Return the steps of the cases for each time of the cell clock; all of them are idempotent."""
     data, schedule, orders = reference_data.read(), defaultdict[datetime, Work](list), dict[str, str]()
     moments = Moments.before(now, Calendar.of(data.years))
-    for plan, actors in ((last_days, users), (history, others)):
+    for plan, actors in ((plan_last_days, users), (plan_history, others)):
         for turn in plan(moments, data):
             schedule[turn.at].append(TurnTaker(turn, actors, journal, orders).take)
     return schedule

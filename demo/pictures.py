@@ -7,7 +7,7 @@ from random import Random
 
 from PIL import Image, ImageDraw
 
-from demo.scenes import scene
+from demo.scenes import draw_scene
 
 # The half-year uploads thousands of photos, so they are small.
 SIZE, LARGE = (320, 240), (640, 480)
@@ -15,29 +15,29 @@ PAPER, TALLY_SHEET = "signed-paper", "tally-sheet"
 
 
 @cache
-def content_of(name: str, size: tuple[int, int] = SIZE) -> bytes:
+def render_picture(name: str, size: tuple[int, int] = SIZE) -> bytes:
     """Return the file of a picture named `MOTIF-STAGE[-PLACE]`, e.g. `lamp-before`; `PAPER` is a PDF."""
     if name == PAPER:
         # Fixed dates, so that a repeated upload is the same file.
-        return _encoded(_signed_paper(), "PDF", creationDate=time.gmtime(0), modDate=time.gmtime(0))
+        return _encode(_draw_signed_paper(), "PDF", creationDate=time.gmtime(0), modDate=time.gmtime(0))
     if name.startswith(TALLY_SHEET):
-        return _encoded(_signed_paper().rotate(Random(name).uniform(-3, 3), fillcolor="#6b5138"), "JPEG")
+        return _encode(_draw_signed_paper().rotate(Random(name).uniform(-3, 3), fillcolor="#6b5138"), "JPEG")
     motif, _, rest = name.partition("-")
     stage, _, place = rest.partition("-")
-    image = scene(motif, place, done=stage.startswith(("after", "done")), width=size[0] * 3 // 2)
+    image = draw_scene(motif, place, done=stage.startswith(("after", "done")), width=size[0] * 3 // 2)
     # Each is framed a little differently: evidence that was used before is refused.
     rng = Random(name)
     left, top = (rng.uniform(0, 0.08) * each for each in image.size)
     frame = (left, top, left + 0.92 * image.width, top + 0.92 * image.height)
-    return _encoded(image.resize(size, Image.Resampling.BILINEAR, frame), "JPEG", quality=80)
+    return _encode(image.resize(size, Image.Resampling.BILINEAR, frame), "JPEG", quality=80)
 
 
-def file_name(name: str) -> str:
+def get_file_name(name: str) -> str:
     """Return the name under which a picture is uploaded."""
     return f"{name}.pdf" if name == PAPER else f"{name}.jpg"
 
 
-def _signed_paper() -> Image.Image:
+def _draw_signed_paper() -> Image.Image:
     image = Image.new("RGB", (595, 842), "white")
     draw = ImageDraw.Draw(image)
     for line in range(12):
@@ -46,7 +46,7 @@ def _signed_paper() -> Image.Image:
     return image
 
 
-def _encoded(image: Image.Image, kind: str, **options: object) -> bytes:
+def _encode(image: Image.Image, kind: str, **options: object) -> bytes:
     stream = io.BytesIO()
     image.save(stream, kind, **options)
     return stream.getvalue()

@@ -15,7 +15,7 @@ from demo.life.schedule import TODAY
 from demo.life.setting import Days
 from demo.samples import messages
 from demo.samples.journal import Journal
-from demo.samples.sessions import PATIENCE_S, demo_users
+from demo.samples.sessions import PATIENCE_S, open_demo_users
 from ops.cell import Cell
 from ops.runtime import auto_replies
 from ops.servers.servers import Servers
@@ -44,8 +44,8 @@ def main(folder: Path) -> None:
 
 def _load(cell: Cell, journal: Journal) -> None:
     opened_at = datetime.fromisoformat(auto_replies.get_marker(cell).read_text())
-    with demo_users(cell) as users, ThreadPoolExecutor(_THREADS) as pool:
-        work = [partial(_take_part, name, Actors(users), journal) for name in TODAY]
+    with open_demo_users(cell) as users, ThreadPoolExecutor(_THREADS) as pool:
+        work = [partial(_play_part, name, Actors(users), journal) for name in TODAY]
         work += [partial(messages.read_older, users, login, before=opened_at) for login in OFFERED]
         done = [pool.submit(each) for each in work]
         with closing(
@@ -57,7 +57,7 @@ def _load(cell: Cell, journal: Journal) -> None:
             each.result()
 
 
-def _take_part(name: str, actors: Actors, journal: Journal) -> None:
+def _play_part(name: str, actors: Actors, journal: Journal) -> None:
     """Play a part of community life; if it was interrupted, with the same dates as before."""
     now = datetime.fromisoformat(journal.once(f"began:{name}", datetime.now(UTC).isoformat))
     journal.once(name, partial(TODAY[name], actors, Days(now)))

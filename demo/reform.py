@@ -58,7 +58,7 @@ class Reform:
 
     def draft(self, effective_on: date) -> None:
         """Draft the reorganisation. Raises: RefusedError."""
-        body = {"title": TITLE, "effective_on": str(effective_on), "plan": self._reorganisation_plan()}
+        body = {"title": TITLE, "effective_on": str(effective_on), "plan": self._build_plan()}
         self.path = (
             f"/reorganisations/{self.post('dispatcher', '/reorganisations', body)['reorganisation_id']}"
         )
@@ -103,7 +103,7 @@ class Reform:
             self.post("dispatcher", f"{self.path}/handover", {**signed, "day": str(day)})
         self.post("dispatcher", f"{self.path}/settlement", {})
 
-    def units(self) -> list[tuple[str, ...]]:
+    def list_units(self) -> list[tuple[str, ...]]:
         """Return a table row per unit, old units first: name, grids, staff, square metres and yuan."""
         funds = {each["community"]: each for each in self.get("dispatcher", f"{self.path}/preview")["funds"]}
         units = self.get("dispatcher", self.path)["effects"]["units"]
@@ -134,7 +134,7 @@ class Reform:
         listed = self.post(login, "/directory", {"name": name, "premises": rooms})
         self._rooms.append({"listing_id": listed["listing_id"], "community": to[0], "use": to[1]})
 
-    def _reorganisation_plan(self) -> dict[str, Any]:
+    def _build_plan(self) -> dict[str, Any]:
         places = reference_data.read().places
         return {
             "founded": [
@@ -147,13 +147,13 @@ class Reform:
                 *({"place": code, "heir": heir} for code, (*_, heir) in OLD.items()),
                 {"place": OFFICE, "heir": NEW[0]},
             ],
-            "staff": [{"account_id": str(account_id_of(login)), **to} for login, to in _staff_posts()],
+            "staff": [{"account_id": str(account_id_of(login)), **to} for login, to in _iter_staff_posts()],
             "premises": self._rooms,
             "pooled": True,
         }
 
 
-def _staff_posts() -> Iterator[tuple[str, dict[str, Any]]]:
+def _iter_staff_posts() -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the new post of each staff member who has no grid."""
     for code, leader in zip(NEW, LEADERS, strict=True):
         yield leader, {"community": code, "secretary": True}
@@ -167,7 +167,7 @@ def _staff_posts() -> Iterator[tuple[str, dict[str, Any]]]:
 
 
 @contextmanager
-def reform_of(cell: Cell) -> Iterator[Reform]:
+def open_reform(cell: Cell) -> Iterator[Reform]:
     """Yield a `Reform` that is connected to a cell."""
     with closing(Users(*cell.gateway, departments={}, retry_for_s=_PATIENCE_S)) as users:
         yield Reform(users)

@@ -94,7 +94,7 @@ def make_report(cell: Cell, plan: Plan, *, since: date, until: date) -> DemoRepo
     publish(cell, since=since, until=until, folder=folder)
     api = ApiFigures(cell, since=since, until=until)
     report = _verify(folder)
-    return build_report(plan, api, verification_of(report, api), folder)
+    return build_report(plan, api, compare_with_verifier(report, api), folder)
 
 
 class ApiFigures:
@@ -130,7 +130,7 @@ def _parse_figure(item: dict[str, Any]) -> tuple[str, Ratio]:
 
 def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Path) -> DemoReport:
     """Add up the figures of the API and compare them with the plan."""
-    communities = tuple(_community_figures(code, api) for code in REFORMED)
+    communities = tuple(_build_community_figures(code, api) for code in REFORMED)
     reported, closed = (sum(getattr(each, name) for each in communities) for name in ("reported", "closed"))
     disputes, petitions, spot = (
         _sum_over_reformed_communities(api.communities, name) for name in ("disputes", "petitions", "spot")
@@ -154,7 +154,7 @@ def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Pa
         reported=reported,
         closed=closed,
         open=reported - closed,
-        completion_percent=percent((closed, reported)),
+        completion_percent=to_percent((closed, reported)),
         disputes=disputes,
         petitions=petitions,
         spot=spot[0],
@@ -167,13 +167,13 @@ def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Pa
     )
 
 
-def percent(ratio: Ratio) -> int | None:
+def to_percent(ratio: Ratio) -> int | None:
     """Return a ratio in whole per cent, rounded half up; None if the denominator is zero."""
     above, below = ratio
     return (200 * above + below) // (2 * below) if below else None
 
 
-def _community_figures(code: str, api: ApiFigures) -> CommunityFigures:
+def _build_community_figures(code: str, api: ApiFigures) -> CommunityFigures:
     figures = api.communities[code]
     closed, reported = figures[COMPLETION]
     headline, all_ = figures[REPORTING]
@@ -210,23 +210,23 @@ def _verify(folder: Path) -> dict[str, Any]:
     return report
 
 
-def verification_of(report: dict[str, Any], api: ApiFigures) -> Verification:
+def compare_with_verifier(report: dict[str, Any], api: ApiFigures) -> Verification:
     """Compare the verifier's report with the figures of the API."""
     return Verification(
         holds=report["holds"],
-        agrees_with_api=not list(_differences(report, api)),
+        agrees_with_api=not list(_find_differences(report, api)),
         cases=report["cases"],
         events=report["events"],
         figures=report["figures"],
         seals=report["seals"],
         findings=(
             *(f"{each['check']}: {each['text']}" for each in report["findings"][:10]),
-            *list(_differences(report, api))[:10],
+            *list(_find_differences(report, api))[:10],
         ),
     )
 
 
-def _differences(report: dict[str, Any], api: ApiFigures) -> Iterator[str]:
+def _find_differences(report: dict[str, Any], api: ApiFigures) -> Iterator[str]:
     """Yield every figure and rank in which the verifier and the API differ."""
     for code, figures in api.communities.items():
         for name, (above, below) in figures.items():

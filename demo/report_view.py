@@ -28,17 +28,17 @@ FICTIONAL = "*"
 def show(report: DemoReport, names: Mapping[str, tuple[str, str]], console: Console) -> None:
     """Print the report; `names` are the Chinese and English name of each community."""
     console.print()
-    console.print(_community_table(report, names))
+    console.print(_build_community_table(report, names))
     console.print(f"\n[dim]{FICTIONAL} 虚构名称: the article does not name this community.[/dim]\n")
-    console.print(_other_figures_table(report))
-    for line in _article_comparison_lines(report):
+    console.print(_build_other_figures_table(report))
+    for line in _compare_with_article(report):
         console.print(line)
     console.print()
-    for line in _verification_lines(report):
+    for line in _describe_verification(report):
         console.print(line)
 
 
-def _community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -> Table:
+def _build_community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -> Table:
     last = report.communities_in_the_district
     table = Table(
         title="桥头模式 2012年6月至11月 · Half a year, 1 June to 30 November 2012\n",
@@ -78,11 +78,11 @@ def _community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -
     for place, (header, footer) in enumerate(zip(headers, footers, strict=True)):
         table.add_column(header, footer, justify="right" if place else "left", no_wrap=True)
     for each in whole:
-        table.add_row(*_community_cells(each, names))
+        table.add_row(*_iter_community_cells(each, names))
     return table
 
 
-def _community_cells(community: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
+def _iter_community_cells(community: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
     yield " ".join(names[community.code])
     yield str(community.reported)
     yield str(community.closed)
@@ -93,7 +93,7 @@ def _community_cells(community: CommunityFigures, names: Mapping[str, tuple[str,
     yield _format_rank(community.reporting_rank)
 
 
-def _other_figures_table(report: DemoReport) -> Table:
+def _build_other_figures_table(report: DemoReport) -> Table:
     table = Table.grid(padding=(0, 2))
     closed, disputes = report.disputes
     settled, petitions = report.petitions
@@ -108,7 +108,7 @@ def _other_figures_table(report: DemoReport) -> Table:
     return table
 
 
-def _article_comparison_lines(report: DemoReport) -> Iterator[str]:
+def _compare_with_article(report: DemoReport) -> Iterator[str]:
     yield ""
     if report.scale != 1.0:
         yield f"[dim]At scale {report.scale:g} the volumes are not those of the article.[/dim]"
@@ -119,29 +119,29 @@ def _article_comparison_lines(report: DemoReport) -> Iterator[str]:
     matters = all(rank is not None and rank <= _FIRST for rank in ranks)
     petitions = report.petitions == (BACKLOG - BACKLOG_OPEN, BACKLOG)
     yield "[bold]原文 The article[/bold]"
-    yield f"{_tick(same)} 共上报反映各类问题{REPORTED}件，处理解决{closed}件，办结率达97%"
+    yield f"{_mark(same)} 共上报反映各类问题{REPORTED}件，处理解决{closed}件，办结率达97%"
     yield f"  [dim]{REPORTED} matters reported, {closed} of them resolved: a completion rate of 97%[/dim]"
-    yield f"{_tick(matters)} 在全区38个社区……上报率和办结率方面均位居前10名"
+    yield f"{_mark(matters)} 在全区38个社区……上报率和办结率方面均位居前10名"
     yield "  [dim]among the first ten of the district's 38 communities by both rates[/dim]"
-    yield f"{_tick(petitions)} 共化解各类历史信访积案8件，仅剩的一件也正在协商解决中"
+    yield f"{_mark(petitions)} 共化解各类历史信访积案8件，仅剩的一件也正在协商解决中"
     yield "  [dim]eight petitions of the backlog resolved, the only one left is being worked at[/dim]"
 
 
-def _verification_lines(report: DemoReport) -> Iterator[str]:
+def _describe_verification(report: DemoReport) -> Iterator[str]:
     verified = report.verified
-    yield f"{_tick(report.as_planned)} The API counts what the plan of seed {report.seed} foresaw."
+    yield f"{_mark(report.as_planned)} The API counts what the plan of seed {report.seed} foresaw."
     yield (
-        f"{_tick(verified.holds)} The verifier recomputed {verified.figures:,} figures of {verified.cases:,} "
+        f"{_mark(verified.holds)} The verifier recomputed {verified.figures:,} figures of {verified.cases:,} "
         f"cases from {verified.events:,} published entries, and {verified.seals:,} seals"
         f"{'.' if verified.holds else ': they do not hold.'}"
     )
-    yield f"{_tick(verified.agrees_with_api)} Verifier and API agree on every community's figures and ranks."
-    yield f"[dim]Once more: .venv/bin/qiaotou-verify publication {_relative_path(report.publication)}[/dim]"
+    yield f"{_mark(verified.agrees_with_api)} Verifier and API agree on every community's figures and ranks."
+    yield f"[dim]Once more: .venv/bin/qiaotou-verify publication {_shorten_path(report.publication)}[/dim]"
     for finding in verified.findings:
         yield f"[red]✗[/red] {finding}"
 
 
-def _relative_path(path: str) -> str:
+def _shorten_path(path: str) -> str:
     here = Path.cwd()
     return str(Path(path).relative_to(here) if Path(path).is_relative_to(here) else path)
 
@@ -156,12 +156,12 @@ def _format_rank(rank: int | None) -> str:
     return "—" if rank is None else str(rank)
 
 
-def _tick(holds: bool) -> str:  # noqa: FBT001 - one thing is asked
+def _mark(holds: bool) -> str:  # noqa: FBT001 - one thing is asked
     """Return the mark that shows whether a check has passed."""
     return _YES if holds else _NO
 
 
-def community_names(data: ReferenceData) -> dict[str, tuple[str, str]]:
+def map_community_names(data: ReferenceData) -> dict[str, tuple[str, str]]:
     """Return the name of each community, Chinese and English; fictional ones are marked."""
     found = {}
     for place in data.places:

@@ -71,7 +71,7 @@ class PlanRunner:
         self._retry_for_s = retry_for_s
         self._callbacks = callbacks
         self._reported: set[tuple[str, int]] = set()
-        self._actions_by_slot = actions_by_slot(plan)
+        self._actions_by_slot = group_actions_by_slot(plan)
 
     def run(self, slots: Iterable[Slot]) -> None:
         """Run the slots, then wait until the cell is idle. Raises: OperatorError, RefusedError."""
@@ -158,7 +158,7 @@ class Attempt:
         return Attempt(slot, self.number + 1, self._began) if slot is self.slot else Attempt(slot, 1)
 
 
-def actions_by_slot(plan: Plan) -> dict[int, list[tuple[PlannedCase, list[int]]]]:
+def group_actions_by_slot(plan: Plan) -> dict[int, list[tuple[PlannedCase, list[int]]]]:
     """Return, for each slot number, the cases that act in the slot and the indexes of their actions.
 
     Messages of departments come first, since they cause the most work in the background; the rest follows in
@@ -169,9 +169,9 @@ def actions_by_slot(plan: Plan) -> dict[int, list[tuple[PlannedCase, list[int]]]
         for slot, actions in groupby(range(len(case.actions)), key=lambda number: case.actions[number].slot):
             agenda[slot].append((case, list(actions)))
     for entries in agenda.values():
-        entries.sort(key=lambda entry: _sort_key(entry[0].actions[entry[1][0]].kind))
+        entries.sort(key=lambda entry: _rank_action(entry[0].actions[entry[1][0]].kind))
     return agenda
 
 
-def _sort_key(kind: ActionKind) -> tuple[bool, int]:
+def _rank_action(kind: ActionKind) -> tuple[bool, int]:
     return kind not in SENT_BY_DEPARTMENTS, _IN_ORDER.index(kind)

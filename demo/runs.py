@@ -18,12 +18,12 @@ from demo.actions import ActionExecutor
 from demo.commentary import Commentary, Names
 from demo.departments import Departments, OnMessage
 from demo.http_client import Client
-from demo.life.community_life import community_life
-from demo.plans.one_day import DAY, one_day
-from demo.plans.plan import Plan, half_year
+from demo.life.community_life import open_community_life
+from demo.plans.one_day import DAY, plan_one_day
+from demo.plans.plan import Plan, plan_half_year
 from demo.plans.slots import BEGIN, END, Slot
 from demo.progress import ProgressBar
-from demo.reform import reform_of
+from demo.reform import open_reform
 from demo.report import DemoReport, make_report
 from demo.runner import PlanRunner, ProgressCallbacks
 from demo.users import API, Users
@@ -56,22 +56,22 @@ def run_half_year(
     began = time.monotonic()
     data = reference_data.read()
     cell, plan = _start_cell_and_plan(
-        folder, display, lambda: half_year(seed, scale, data), before_reform=reform
+        folder, display, lambda: plan_half_year(seed, scale, data), before_reform=reform
     )
     if reform:
         _run_reform(cell, display)
     display.print()
-    with ProgressBar(plan, display.console) as progress, community_life(cell) as life:
+    with ProgressBar(plan, display.console) as progress, open_community_life(cell) as life:
 
         def slot_started(slot: Slot) -> None:
             progress.slot_started(slot)
             life.slot_started(slot)
 
         run_plan(cell, plan, ProgressCallbacks(slot_started, progress.action_done))
-        counted = life.counted()
+        counted = life.count_activities()
     with display.stage("Publishing and verifying figures"):
         report = replace(make_report(cell, plan, since=BEGIN, until=END), **counted)
-    report_view.show(report, report_view.community_names(data), display.console)
+    report_view.show(report, report_view.map_community_names(data), display.console)
     display.print(
         f"志愿服务队 volunteer teams {report.teams}; 有民情日志的网格 grids with a diary {report.diaries}"
     )
@@ -90,7 +90,7 @@ def _run_reform(cell: Cell, display: Display) -> None:
         )
         return day
 
-    with reform_of(cell) as reform:
+    with open_reform(cell) as reform:
         with display.stage("Seven communities and a street office become five"):
             drafted_on = on(42)
             reform.furnish()
@@ -103,13 +103,13 @@ def _run_reform(cell: Cell, display: Display) -> None:
             on(0)
             reform.wait_until_in_force()
             reform.hand_over(BEGIN)
-        display.table("区直管社区 the reform", ("", "grids", "staff", "m²", "yuan"), reform.units())
+        display.table("区直管社区 the reform", ("", "grids", "staff", "m²", "yuan"), reform.list_units())
 
 
 def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
     """Run one day in three minutes, with a commentary. Raises: OperatorError, RefusedError."""
     data = reference_data.read()
-    cell, plan = _start_cell_and_plan(folder, display, lambda: one_day(seed, data))
+    cell, plan = _start_cell_and_plan(folder, display, lambda: plan_one_day(seed, data))
     display.print(f"\n[bold]{DAY.isoformat()}, 矿区一天 · a day of the district[/bold]\n")
     commentary = Commentary(display.console, Names.of(data))
     run_plan(
@@ -156,7 +156,7 @@ def run_plan(
 
     `on_message` is called with every message that a department receives.
     """
-    with running_plan(
+    with open_plan_runner(
         cell,
         plan,
         callbacks,
@@ -164,11 +164,11 @@ def run_plan(
         timers_s=float(os.environ[_TIMERS]),
         on_message=on_message,
     ) as runner:
-        runner.run([*plan.slots, _slot_after(plan)])
+        runner.run([*plan.slots, _make_final_slot(plan)])
 
 
 @contextmanager
-def running_plan(
+def open_plan_runner(
     cell: Cell,
     plan: Plan,
     callbacks: ProgressCallbacks,
@@ -206,7 +206,7 @@ def running_plan(
         users.close()
 
 
-def _slot_after(plan: Plan) -> Slot:
+def _make_final_slot(plan: Plan) -> Slot:
     """Return an extra slot just after the plan's end, in which the remaining due work is done."""
     last = plan.slots[-1]
     at = datetime.combine(last.day + timedelta(days=1), _JUST_AFTER_MIDNIGHT, SHANGHAI)

@@ -39,15 +39,15 @@ class Canvas:
         self.shape(colour, *(v for a, r in rays for v in (x + across * r * cos(a), y + up * r * sin(a))))
 
 
-def scene(motif: str, place: str, *, done: bool, width: int) -> Image.Image:
+def draw_scene(motif: str, place: str, *, done: bool, width: int) -> Image.Image:
     """Return the picture of a motif; the same place always has the same street."""
     canvas = Canvas(width, Random(place or motif), done=done)
-    _street(canvas)
-    _PAINTERS.get(motif, _cones)(canvas)
+    _draw_street(canvas)
+    _PAINTERS.get(motif, _draw_cones)(canvas)
     return canvas.image
 
 
-def _street(c: Canvas) -> None:
+def _draw_street(c: Canvas) -> None:
     c.box("#b4c4d0", 250, 50, 44, 100)
     c.box("#c0ced8", 290, 74, 30, 80)
     c.box(c.rng.choice(_WALLS), 0, 0, 244, 150)
@@ -74,7 +74,7 @@ def _street(c: Canvas) -> None:
         c.blot(green, c.rng.uniform(260, 302), c.rng.uniform(58, 100), 19, 16)
 
 
-def _lamp(c: Canvas) -> None:
+def _draw_lamp(c: Canvas) -> None:
     c.box("#0d1636b0", 0, 0, 320, 240)
     for x, y in ((16, 50), (29, 50), (104, 8), (205, 92)):
         c.box("#e8c56e", x, y, 11, 22)
@@ -86,7 +86,7 @@ def _lamp(c: Canvas) -> None:
     c.oval("#161a24", 150, 39, 16, 4)
 
 
-def _rubbish(c: Canvas) -> None:
+def _draw_rubbish(c: Canvas) -> None:
     for x, colour in ((120, "#3f8a5a"), (156, "#3c6fa8"), (192, "#666c72")):
         c.oval(_SHADOW, x + 16, 174, 19, 4)
         c.shape(colour, x, 130, x + 30, 130, x + 27, 173, x + 3, 173)
@@ -99,7 +99,7 @@ def _rubbish(c: Canvas) -> None:
         c.shape(colour, x, y - 8, x - 5, y - 16, x + 5, y - 15)
 
 
-def _posters(c: Canvas) -> None:
+def _draw_posters(c: Canvas) -> None:
     c.box("#e4e1da", 96, 84, 170, 90)
     c.box("#6d7278", 92, 79, 178, 6)
     for _ in range(0 if c.done else 18):
@@ -110,7 +110,7 @@ def _posters(c: Canvas) -> None:
             c.box(_DARK, x + 3, y + line, c.rng.uniform(9, 16), 0.8)
 
 
-def _stalls(c: Canvas) -> None:
+def _draw_stalls(c: Canvas) -> None:
     for x, colour in () if c.done else ((96, "#c4483c"), (204, "#3c6fa8")):
         c.oval(_SHADOW, x, 190, 46, 6)
         c.box(_DARK, x - 1, 110, 2, 50)
@@ -118,25 +118,25 @@ def _stalls(c: Canvas) -> None:
         for step in range(-30, 35, 10):
             c.blot(c.rng.choice(("#6aa84f", "#e0862e", "#cf4436")), x + step, 155, 7, 7)
         c.box(_WOOD, x - 38, 158, 76, 20)
-        _wheels(c, x)
+        _draw_wheels(c, x)
 
 
-def _cars(c: Canvas) -> None:
+def _draw_cars(c: Canvas) -> None:
     for x, colour in () if c.done else ((92, "#f0f0ec"), (208, "#a8433a")):
         c.oval(_SHADOW, x, 189, 54, 5)
         c.shape(colour, x - 38, 162, x - 26, 142, x + 16, 142, x + 32, 162)
         c.shape("#56718a", x - 31, 160, x - 23, 146, x + 14, 146, x + 25, 160)
         c.shape(colour, x - 48, 160, x + 32, 160, x + 50, 166, x + 50, 181, x - 50, 181)
-        _wheels(c, x)
+        _draw_wheels(c, x)
 
 
-def _wheels(c: Canvas, x: float) -> None:
+def _draw_wheels(c: Canvas, x: float) -> None:
     for side in (-27, 27):
         c.oval(_DARK, x + side, 181, 9, 9)
         c.oval("#b9bdc2", x + side, 181, 4, 4)
 
 
-def _garden(c: Canvas) -> None:
+def _draw_garden(c: Canvas) -> None:
     c.shape("#74a659" if c.done else "#7d5d3e", 100, 150, 250, 150, 280, 190, 70, 190)
     for x, y in product(range(106, 250, 17), (158, 170, 182)):
         if c.done:
@@ -146,7 +146,7 @@ def _garden(c: Canvas) -> None:
             c.box(_WOOD, 1.35 * x - 60, 168, 2, 23)
 
 
-def _road(c: Canvas) -> None:
+def _draw_road(c: Canvas) -> None:
     c.box("#7b7e82", 0, 168, 320, 72)
     if c.done:
         c.shape("#55585d", 105, 176, 220, 176, 238, 216, 88, 216)
@@ -155,7 +155,7 @@ def _road(c: Canvas) -> None:
         c.blot(colour, 162, 196, across, across / 3)
 
 
-def _drain(c: Canvas) -> None:
+def _draw_drain(c: Canvas) -> None:
     for across in () if c.done else (120, 90, 60):
         c.blot("#55603c90", 150, 186, across, across / 4)
     c.oval(_DARK, 160, 178, 30, 10)
@@ -164,7 +164,7 @@ def _drain(c: Canvas) -> None:
         c.box(_DARK, x if c.done else x + 12, 173, 1.5, 8)
 
 
-def _bench(c: Canvas) -> None:
+def _draw_bench(c: Canvas) -> None:
     c.oval(_SHADOW, 170, 187, 68, 5)
     for x in (120, 216):
         c.box(_DARK, x, 128, 5, 58)
@@ -175,12 +175,12 @@ def _bench(c: Canvas) -> None:
         c.shape(_WOOD, 230, 162, 184, 172, 190, 179, 231, 170)
 
 
-def _smoke(c: Canvas) -> None:
+def _draw_smoke(c: Canvas) -> None:
     for step in range(0 if c.done else 14):
         c.blot("#77706650", 110 + 9 * step, 150 - 7 * step, 14 + 3 * step, 10 + 2 * step)
 
 
-def _cones(c: Canvas) -> None:
+def _draw_cones(c: Canvas) -> None:
     for x in () if c.done else (110, 160, 210):
         c.box(_DARK, x - 14, 184, 28, 3)
         c.shape("#e5682d", x - 2, 148, x + 2, 148, x + 11, 184, x - 11, 184)
@@ -188,14 +188,14 @@ def _cones(c: Canvas) -> None:
 
 
 _PAINTERS: dict[str, Callable[[Canvas], None]] = {
-    "lamp": _lamp,
-    "rubbish": _rubbish,
-    "bills": _posters,
-    "cars": _cars,
-    "garden": _garden,
-    "road": _road,
-    "gym": _bench,
-    **dict.fromkeys(("stall", "food", "school"), _stalls),
-    **dict.fromkeys(("dust", "gas"), _smoke),
-    **dict.fromkeys(("drain", "burst", "flood", "manhole"), _drain),
+    "lamp": _draw_lamp,
+    "rubbish": _draw_rubbish,
+    "bills": _draw_posters,
+    "cars": _draw_cars,
+    "garden": _draw_garden,
+    "road": _draw_road,
+    "gym": _draw_bench,
+    **dict.fromkeys(("stall", "food", "school"), _draw_stalls),
+    **dict.fromkeys(("dust", "gas"), _draw_smoke),
+    **dict.fromkeys(("drain", "burst", "flood", "manhole"), _draw_drain),
 }

@@ -61,7 +61,7 @@ class Subscriber:
         There is no publisher confirm. The same content always has the same id, so the message can be
         published again until it is answered.
         """
-        message_id = self.message_id_of(kind, order_id, data)
+        message_id = self.derive_message_id(kind, order_id, data)
         link = self._link
         if link is None:
             return message_id
@@ -79,7 +79,7 @@ class Subscriber:
         return message_id
 
     @staticmethod
-    def message_id_of(kind: str, order_id: str, data: Message) -> str:
+    def derive_message_id(kind: str, order_id: str, data: Message) -> str:
         """Return the id of a message with this content."""
         return str(uuid5(UUID(order_id), f"{kind} {json.dumps(data, sort_keys=True)}"))
 

@@ -7,7 +7,7 @@ from contextlib import closing
 from typing import Any
 
 from demo.http_client import Client
-from demo.pictures import SIZE, content_of, file_name
+from demo.pictures import SIZE, get_file_name, render_picture
 from services.registry.demo import PASSWORD
 
 API = "/api/v1"
@@ -65,12 +65,12 @@ class Users:
     def client(self) -> Client:
         """The connection of this thread."""
         if not hasattr(self._threads, "client"):
-            self._threads.client = self.new_client()
+            self._threads.client = self.open_client()
             self._opened.append(self._threads.client)
         client: Client = self._threads.client
         return client
 
-    def new_client(self) -> Client:
+    def open_client(self) -> Client:
         """Return a new connection, to be closed by the caller."""
         return Client(*self._address, retry_for_s=self._retry_for_s)
 
@@ -83,7 +83,7 @@ class Users:
         return self._pictures.get(f"{who} {name}")
 
     def _sign_in(self, login: str) -> str:
-        with closing(self.new_client()) as client:
+        with closing(self.open_client()) as client:
             return str(client.post(f"{API}/sessions", {"login": login, "password": PASSWORD})["token"])
 
     def _upload(self, user_and_name: str) -> str:
@@ -91,15 +91,15 @@ class Users:
         who, _, name = user_and_name.partition(" ")
         media = self.client.upload(
             f"{API}/media",
-            file_name(name),
-            content_of(name, self._picture_size),
+            get_file_name(name),
+            render_picture(name, self._picture_size),
             token=self.token(who),
             key=user_and_name.replace(" ", ":"),
         )
         return str(media["media_id"])
 
 
-def waits_for_reading(report: Mapping[str, Any], receipt: Mapping[str, Any]) -> bool:
-    """Return whether a report only needs a dispatcher to confirm its category, because it names a post."""
+def needs_confirmation(report: Mapping[str, Any], receipt: Mapping[str, Any]) -> bool:
+    """Return whether a report waits only for a dispatcher to confirm its category, as it mentions a post."""
     is_delicate = receipt.get("danger") or receipt.get("confidential")
     return receipt["state"] == "reported" and bool(report.get("category")) and not is_delicate

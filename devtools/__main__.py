@@ -25,13 +25,13 @@ class Options(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     def names(self) -> list[str]:
         """Return the checks and parts to run. Raises: OperatorError."""
-        known = suite.names_in(set(Size))
+        known = suite.list_names(set(Size))
         if unknown := set(self.parts) - set(known):
             raise OperatorError(f"No part is called {min(unknown)}. Choose from: {', '.join(known)}.")
         if self.everything:
             return known
         sizes = [*([Size.QUICK, Size.CI] if self.ci else []), *([Size.ALL] if self.extended else [])]
-        return [*suite.names_in(sizes), *self.parts] or suite.names_in([Size.QUICK])
+        return [*suite.list_names(sizes), *self.parts] or suite.list_names([Size.QUICK])
 
 
 def main(verb: str, arguments: Sequence[str]) -> int:

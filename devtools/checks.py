@@ -28,10 +28,10 @@ STATIC = (
 
 def check(display: Display) -> int:
     """Run every check even if one fails; return how many failed."""
-    return jobs.count_failures(jobs.run(every_check(), display), display)
+    return jobs.count_failures(jobs.run(list_checks(), display), display)
 
 
-def every_check() -> list[Job]:
+def list_checks() -> list[Job]:
     """Return the checks, the longest first."""
     pytest = (*PYTHON, "pytest", "-q", "-m", "not slow")
     halves = enumerate(_split_in_two(REPOSITORY / UNIT), start=1)
@@ -45,7 +45,11 @@ def _split_in_two(folder: Path) -> list[list[str]]:
     """
     halves: list[list[str]] = [[], []]
     sizes = [0, 0]
-    parts = ((weight(each), str(each.relative_to(REPOSITORY))) for each in folder.iterdir() if each.is_dir())
+    parts = (
+        (estimate_duration(each), str(each.relative_to(REPOSITORY)))
+        for each in folder.iterdir()
+        if each.is_dir()
+    )
     for size, name in sorted(parts, reverse=True):
         if size:
             smaller = sizes.index(min(sizes))
@@ -54,6 +58,6 @@ def _split_in_two(folder: Path) -> list[list[str]]:
     return halves
 
 
-def weight(folder: Path) -> int:
+def estimate_duration(folder: Path) -> int:
     """Estimate the relative duration of a folder's tests from the size of their files."""
     return sum(each.stat().st_size for each in folder.rglob("test_*.py"))

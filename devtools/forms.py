@@ -106,18 +106,18 @@ _ORDER = (
 # Any channel is accepted; these are offered.
 _USUAL_VALUES = {"contact.channel": ["phone", "door", "app", NO_ANSWER]}
 _FORMATS = {"date": "day", "date-time": "moment"}
-_LONGEST_LINE = 500
+_MAX_LINE_CHARS = 500
 
 
-def forms_of(api: dict[str, Any]) -> dict[str, Any]:
+def build_forms(api: dict[str, Any]) -> dict[str, Any]:
     """Return the path and the fields of each step, by the step's name in its life cycle."""
     forms: dict[str, Any] = {}
     for path, operations in api["paths"].items():
         operation = operations.get("post", {})
         if operation.get("operationId") == _MOVES:
-            forms |= dict(_hearing_forms(api, path, operation))
+            forms |= dict(_iter_hearing_forms(api, path, operation))
         if operation.get("operationId") == _MOVES_OF_ASSEMBLY:
-            forms |= dict(_assembly_forms(api, path, operation))
+            forms |= dict(_iter_assembly_forms(api, path, operation))
         if not _is_step(path, operation):
             continue
         in_path = [name for name in re.findall(r"{(\w+)}", path) if not name.endswith("_id")]
@@ -126,14 +126,14 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
         forms[_NAMED.get(name) or re.sub("_(case|order|vote)$", "", name)] = {
             "path": path.removeprefix(PREFIX),
             "fields": [
-                *(_form_field(each, {"type": "string"}, is_required=True) for each in in_path),
+                *(_build_field(each, {"type": "string"}, is_required=True) for each in in_path),
                 *sorted(
                     (
                         each
-                        for each in _fields(api, _resolve(api, body))
+                        for each in _iter_fields(api, _resolve(api, body))
                         if name not in ("draft_vote", "edit_draft") or each["name"] not in _NOT_OF_A_DRAFT
                     ),
-                    key=_field_position,
+                    key=_rank_field,
                 ),
             ],
         }
@@ -141,11 +141,13 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
     return forms | {"release": forms["lift_confidentiality"]}
 
 
-def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+def _iter_hearing_forms(
+    api: dict[str, Any], path: str, operation: dict[str, Any]
+) -> Iterator[tuple[str, Any]]:
     """Yield the forms of the hearing steps that take no input or only a reason."""
     body = _resolve(api, operation["requestBody"]["content"]["application/json"]["schema"])
     for step in _resolve(api, body["properties"]["step"])["enum"]:
-        reason = [_form_field("reason", body["properties"]["reason"], is_required=True)]
+        reason = [_build_field("reason", body["properties"]["reason"], is_required=True)]
         yield (
             f"hearing.{step}",
             {
@@ -156,9 +158,11 @@ def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) ->
         )
 
 
-def _assembly_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+def _iter_assembly_forms(
+    api: dict[str, Any], path: str, operation: dict[str, Any]
+) -> Iterator[tuple[str, Any]]:
     """Yield the forms of the assembly steps that take a reason; its page has buttons for the others."""
-    for _, form in _hearing_forms(api, path, operation):
+    for _, form in _iter_hearing_forms(api, path, operation):
         if form["fields"]:
             yield f"assembly.{form['fixed']['step']}", form
 
@@ -181,7 +185,7 @@ def _resolve(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
     return api["components"]["schemas"][name] if name else schema
 
 
-def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> Iterator[Field]:
+def _iter_fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> Iterator[Field]:
     """Yield the form fields of a request body; nested fields get dotted names such as `contact.at`."""
     for name, each in schema.get("properties", {}).items():
         if name in _NOT_ASKED:
@@ -190,21 +194,21 @@ def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> It
         if "longitude_deg" in found.get("properties", {}):
             yield {"name": name, "kind": "point"}
         elif "properties" in found:
-            yield from _fields(api, found, within=f"{name}.")
+            yield from _iter_fields(api, found, within=f"{name}.")
         else:
-            yield _form_field(f"{within}{name}", found, is_required=is_required)
+            yield _build_field(f"{within}{name}", found, is_required=is_required)
 
 
-def _field_position(field: Field) -> int:
+def _rank_field(field: Field) -> int:
     return _ORDER.index(field["name"]) if field["name"] in _ORDER else len(_ORDER)
 
 
-def _form_field(name: str, schema: dict[str, Any], *, is_required: bool) -> Field:
-    field: Field = {"name": name, **_input_type(name, schema)}
+def _build_field(name: str, schema: dict[str, Any], *, is_required: bool) -> Field:
+    field: Field = {"name": name, **_choose_input_type(name, schema)}
     return {**field, "required": True} if is_required else field
 
 
-def _input_type(name: str, schema: dict[str, Any]) -> Field:
+def _choose_input_type(name: str, schema: dict[str, Any]) -> Field:
     """Return a field's input type and limits. Raises: ValueError if forms do not support the type."""
     form = schema.get("format")
     types = schema["type"] if isinstance(schema["type"], list) else [schema["type"]]
@@ -217,7 +221,7 @@ def _input_type(name: str, schema: dict[str, Any]) -> Field:
         case "string" if form in _FORMATS:
             found = {"kind": _FORMATS[form]}
         case "string" if form is None:
-            found = _text_field(schema)
+            found = _build_text_field(schema)
         case "boolean":
             found = {"kind": "flag"}
         case "integer":
@@ -229,16 +233,16 @@ def _input_type(name: str, schema: dict[str, Any]) -> Field:
     return found
 
 
-def _text_field(schema: dict[str, Any]) -> Field:
+def _build_text_field(schema: dict[str, Any]) -> Field:
     """Return a text field with the length limit that its service enforces."""
     least, most = schema.get("x-minLength", 0), schema.get("x-maxLength", 0)
     limits = {"least": least, "most": most} if most else {}
-    return {"kind": "text" if most > _LONGEST_LINE else "line", **limits}
+    return {"kind": "text" if most > _MAX_LINE_CHARS else "line", **limits}
 
 
 def render_forms() -> str:
     """Return the forms as JSON, one field per line."""
-    forms = forms_of(json.loads(API.read_text(encoding="utf-8")))
+    forms = build_forms(json.loads(API.read_text(encoding="utf-8")))
     steps = (f'  "{step}": {_render_form(forms[step])}' for step in sorted(forms))
     return "{\n" + ",\n".join(steps) + "\n}\n"
 

@@ -48,7 +48,7 @@ class _RunningJob:
             self._process = subprocess.Popen(
                 job.command,
                 cwd=REPOSITORY,
-                env=environment() | {"PYTEST_DEBUG_TEMPROOT": folder, **job.variables},
+                env=build_environment() | {"PYTEST_DEBUG_TEMPROOT": folder, **job.variables},
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,
@@ -114,6 +114,6 @@ def count_failures(results: Sequence[Result], display: Display) -> int:
     return len(failed)
 
 
-def environment() -> dict[str, str]:
+def build_environment() -> dict[str, str]:
     """Return the environment with bytecode caching on: otherwise pytest rewrites every test module."""
     return {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}

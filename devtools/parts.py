@@ -21,7 +21,7 @@ class Size(IntEnum):
 
 
 class Requirement(msgspec.Struct, frozen=True):
-    """What not every machine has, and a shell command that succeeds where it is present."""
+    """A program that some machines lack, and a shell command that succeeds where it is installed."""
 
     description: str
     probe: str
@@ -80,7 +80,7 @@ PARTS = (
 )
 
 
-def part_of(file: Path, marks: Collection[str]) -> Part:
+def find_part(file: Path, marks: Collection[str]) -> Part:
     """Return the part of a test, whose file is relative to the repository. Raises: LookupError."""
     if "timed" in marks:
         return _TIMED
@@ -91,12 +91,12 @@ def part_of(file: Path, marks: Collection[str]) -> Part:
     raise LookupError(f"{file} belongs to no part of devtools/parts.py")
 
 
-def files_by_part(repository: Path) -> dict[Part, list[str]]:
+def group_files_by_part(repository: Path) -> dict[Part, list[str]]:
     """Return the files in which each part may have tests; collecting all would take it half a minute."""
     found: dict[Part, list[str]] = {part: [] for part in PARTS}
     for path in sorted(repository.glob("tests/**/test_*.py")):
         file, source = path.relative_to(repository), path.read_text("utf-8")
-        marked = (part_of(file, [mark]) for mark in _SIZE_OF_MARK if f"mark.{mark}" in source)
-        for part in {part_of(file, []), *marked}:
+        marked = (find_part(file, [mark]) for mark in _SIZE_OF_MARK if f"mark.{mark}" in source)
+        for part in {find_part(file, []), *marked}:
             found[part].append(str(file))
     return found

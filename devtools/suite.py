@@ -26,14 +26,14 @@ EXAMPLES = Job(
     {"QIAOTOU_WHOLE_TEST": "1"},
 )
 # Running cells cost CPU even while their tests wait, so more than three at a time make a run longer.
-_AT_A_TIME = 3
+_MAX_PARALLEL = 3
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 # In pytest's output: where a test failed, why, and its name.
 _FAILURE = re.compile(r"(?m)^(?:tests/\S+:\d+: in |E  |FAILED |ERROR ).*")
-_MOST_LINES, _LONGEST_LINE = 40, 300
+_MAX_LINES, _MAX_LINE_CHARS = 40, 300
 
 
-def names_in(sizes: Collection[Size]) -> list[str]:
+def list_names(sizes: Collection[Size]) -> list[str]:
     """Return the checks and parts that these sizes add to a run."""
     return [
         *(each.name for each in checks.STATIC if Size.QUICK in sizes),
@@ -46,31 +46,31 @@ def run(display: Display, names: Collection[str], *, resume: bool = False) -> in
     """Run checks and parts, with `resume` only those that have not passed; return the exit code."""
     began, progress = time.monotonic(), Progress(REPOSITORY / "var" / "passed-tests.json")
     _install_packages(display)
-    earlier = {name: at for name, at in progress.passed().items() if resume and name in names}
-    left_out = _unavailable(names) | {name: f"passed on {at}" for name, at in earlier.items()}
+    earlier = {name: at for name, at in progress.read_passed().items() if resume and name in names}
+    left_out = _find_unavailable(names) | {name: f"passed on {at}" for name, at in earlier.items()}
     wanted = set(names) - left_out.keys()
-    progress.forget(wanted)
+    progress.clear(wanted)
     results: list[Result] = []
-    for stage, at_a_time in _stages():
+    for stage, at_a_time in _plan_stages():
         chosen = [job for job in stage if job.name in wanted]
         results += jobs.run(chosen, display, verbose=True, at_a_time=at_a_time, on_result=progress.record)
     failures = _summarise(results, left_out, display)
-    display.print(f"{_totals(results)} in {time.monotonic() - began:.2f}s")
+    display.print(f"{_sum_totals(results)} in {time.monotonic() - began:.2f}s")
     return failures if results or earlier else 1
 
 
-def _stages() -> list[tuple[list[Job], int]]:
+def _plan_stages() -> list[tuple[list[Job], int]]:
     """Return the jobs of each stage, and how many of them run at a time."""
-    files = parts.files_by_part(REPOSITORY)
+    files = parts.group_files_by_part(REPOSITORY)
     shared: list[Job] = []
     exclusive: list[Job] = []
     for part in sorted(parts.PARTS, key=lambda each: -each.size):
         job = Job(part.name, (*PYTEST, f"--in-part={part.name}", *files[part]))
         (exclusive if part.exclusive else shared).append(job)
-    return [([*checks.STATIC, *shared, EXAMPLES], _AT_A_TIME), (exclusive, 1)]
+    return [([*checks.STATIC, *shared, EXAMPLES], _MAX_PARALLEL), (exclusive, 1)]
 
 
-def _unavailable(names: Collection[str]) -> dict[str, str]:
+def _find_unavailable(names: Collection[str]) -> dict[str, str]:
     """Return the parts that this machine cannot run, each with the reason."""
     return {
         part.name: f"not run: needs {part.needs.description}"
@@ -90,12 +90,12 @@ def _summarise(results: Sequence[Result], left_out: Mapping[str, str], display: 
         display.print(f"- {name:<34} {reason}")
     # A CI service may keep only the end of a long output.
     for result in results:
-        for line in _FAILURE.findall(result.output)[-_MOST_LINES:]:
-            display.console.out(line[:_LONGEST_LINE], highlight=False)
+        for line in _FAILURE.findall(result.output)[-_MAX_LINES:]:
+            display.console.out(line[:_MAX_LINE_CHARS], highlight=False)
     return jobs.count_failures(results, display)
 
 
-def _totals(results: Sequence[Result]) -> str:
+def _sum_totals(results: Sequence[Result]) -> str:
     """Add up pytest's summary lines."""
     totals: Counter[str] = Counter()
     for result in results:
@@ -127,7 +127,7 @@ def run_selection(display: Display, selection: Sequence[str]) -> int:
                 [*PYTEST, *selection],
                 check=False,
                 cwd=REPOSITORY,
-                env=jobs.environment() | {"QIAOTOU_TEST_CELL": str(cell.folder)},
+                env=jobs.build_environment() | {"QIAOTOU_TEST_CELL": str(cell.folder)},
                 stdin=subprocess.DEVNULL,
             ).returncode
         finally:

@@ -8,7 +8,7 @@ import click
 import msgspec
 
 from fault.display import print_figures
-from fault.figures import missed_goals
+from fault.figures import find_missed_goals
 from fault.reading import UnreadableError
 from fault.runner import Options, run_faults
 from ops.errors import OperatorError
@@ -34,7 +34,7 @@ def main(seed: int, *, short: bool, cluster: bool, as_json: bool) -> None:
     print_figures(display.console, figures)
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(figures), ensure_ascii=False))
-    sys.exit(1 if missed_goals(figures) or figures.troubles else 0)
+    sys.exit(1 if find_missed_goals(figures) or figures.troubles else 0)
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ from fault.checks import received_messages as messages_check
 from fault.checks.recorded_run import RecordedRun
 from fault.checks.violations import Kind, Violation, ViolationCount, count_by_kind
 from fault.final_state import FinalState, load, save
-from fault.history import entries, received_messages, restores
+from fault.history import read_entries, read_received_messages, read_restores
 from fault.reading import OnProgress, read
 
 
@@ -50,9 +50,12 @@ class Verdict(msgspec.Struct, frozen=True, kw_only=True):
 def check(folder: Path, state: FinalState) -> Verdict:
     """Compare the histories in a run's folder with its final state."""
     run = RecordedRun(
-        tuple(entries(folder)), tuple(received_messages(folder)), state, tuple(restores(folder))
+        tuple(read_entries(folder)),
+        tuple(read_received_messages(folder)),
+        state,
+        tuple(read_restores(folder)),
     )
-    counts = count_by_kind(_all_violations(run))
+    counts = count_by_kind(_find_violations(run))
     return Verdict(
         accepted=sum(op.accepted for op in run.reports.values()),
         lost=counts[Kind.LOST],
@@ -60,7 +63,7 @@ def check(folder: Path, state: FinalState) -> Verdict:
         disordered=counts[Kind.DISORDERED],
         false_201=counts[Kind.FALSE_201],
         false_refusals=counts[Kind.FALSE_REFUSAL],
-        notes=_informational_counts(run),
+        notes=_count_notes(run),
     )
 
 
@@ -71,18 +74,18 @@ def read_and_check(
 
     `api` is the gateway's address, e.g. `http://127.0.0.1:8080`. Raises: UnreadableError.
     """
-    named = dict.fromkeys(each.case_id for each in entries(folder) if each.case_id)
+    named = dict.fromkeys(each.case_id for each in read_entries(folder) if each.case_id)
     state = read(api, token, named=named, on_progress=on_progress)
     save(folder, state)
     return check(folder, state)
 
 
-def _all_violations(run: RecordedRun) -> Iterator[Violation]:
+def _find_violations(run: RecordedRun) -> Iterator[Violation]:
     for module in (reports, lifecycle, steps, messages_check, seals):
         yield from module.check(run)
 
 
-def _informational_counts(run: RecordedRun) -> dict[str, int]:
+def _count_notes(run: RecordedRun) -> dict[str, int]:
     unknown = [op for op in run.reports.values() if not op.accepted and not op.refused]
     done = sum(op.name in run.cases_of for op in unknown)
     return {
@@ -92,7 +95,7 @@ def _informational_counts(run: RecordedRun) -> dict[str, int]:
         "unknown_not_done": len(unknown) - done,
         "cases": len(run.state.cases),
         "cases_of_others": len(run.state.cases) - len(run.op_of),
-        "numbers_left_out": reports.missing_numbers(run),
+        "numbers_left_out": reports.count_missing_numbers(run),
         "steps_nobody_asked_for": steps.count_unrequested(run),
         "steps_of_no_case": steps.count_without_case(run),
         "heard_again": len(run.received) - len({(each.department, each.event_id) for each in run.received}),

@@ -16,7 +16,7 @@ class Deliveries:
         self._since = float("inf")
         self._first: float | None = None
 
-    def order_received(self, accepted_at: float) -> None:
+    def record_order(self, accepted_at: float) -> None:
         """Record an order of a case that was accepted at `accepted_at` (monotonic seconds)."""
         with self._changed:
             if self._first is None and accepted_at >= self._since:
@@ -28,7 +28,7 @@ class Deliveries:
         with self._changed:
             self._since, self._first = time.monotonic(), None
 
-    def first_s(self, *, within_s: float) -> float | None:
+    def wait_for_first_s(self, *, within_s: float) -> float | None:
         """Return the seconds until the first delivery; None if there was none in time."""
         with self._changed:
             if not self._changed.wait_for(lambda: self._first is not None, within_s):

@@ -10,7 +10,7 @@ from rich.markup import escape
 from rich.status import Status
 from rich.table import Table
 
-from fault.figures import NEVER, Figures, goals
+from fault.figures import NEVER, Figures, list_goals
 from fault.history import InjectedFault
 from fault.load.loops import Tally
 
@@ -77,12 +77,12 @@ class ProgressLine:
         printed_at = time.monotonic()
         while not self._stopped.wait(_EVERY_S):
             if self._console.is_terminal:
-                self._status.update(self._status_text())
+                self._status.update(self._format_status())
             elif time.monotonic() - printed_at > _PLAIN_EVERY_S:
                 printed_at = time.monotonic()
-                self._console.print(f"  {self._status_text()}", soft_wrap=True)
+                self._console.print(f"  {self._format_status()}", soft_wrap=True)
 
-    def _status_text(self) -> str:
+    def _format_status(self) -> str:
         tally, minutes = self._tally, int(time.monotonic() - self._began)
         return (
             f"{minutes // 60:02}:{minutes % 60:02} [bold]{self._phase}[/bold]  "
@@ -98,7 +98,7 @@ def print_figures(console: Console, figures: Figures) -> None:
     table = Table(title=title, title_justify="left", header_style="bold")
     for name, side in (("figure", "left"), ("measured", "right"), ("goal", "right"), ("", "left")):
         table.add_column(name, justify=side)  # type: ignore[arg-type]
-    for goal in goals(short=figures.short, cluster=figures.cluster):
+    for goal in list_goals(short=figures.short, cluster=figures.cluster):
         measured = getattr(figures, goal.name)
         sign = "[green]✓[/green]" if goal.is_met(measured) else "[red]✗[/red]"
         table.add_row(goal.name, _format_figure(measured), goal.words, sign)

@@ -32,7 +32,7 @@ class EventLoop:
         (self._poll.modify if descriptor in self._handlers else self._poll.register)(descriptor, mask)
         self._handlers[descriptor] = handler
 
-    def forget(self, end: socket.socket) -> None:
+    def unwatch(self, end: socket.socket) -> None:
         """Stop watching a socket."""
         if self._handlers.pop(end.fileno(), None) is not None:
             self._poll.unregister(end.fileno())
@@ -61,13 +61,13 @@ class EventLoop:
 
     def _run(self) -> None:
         while not self._is_closed:
-            for descriptor, event in self._poll.poll(self._timeout_s()):
+            for descriptor, event in self._poll.poll(self._compute_timeout_s()):
                 if (handler := self._handlers.get(descriptor)) is not None:
                     handler(event)
             if self._timers:
                 self._run_timers()
 
-    def _timeout_s(self) -> float | None:
+    def _compute_timeout_s(self) -> float | None:
         """Return the seconds until the next timer is due; None if there is no timer."""
         if not self._timers:
             return None

@@ -63,14 +63,14 @@ class Goal(NamedTuple):
     is_met: Callable[[float], bool]
 
 
-def at_least(name: str, least: float) -> Goal:
+def at_least(name: str, minimum: float) -> Goal:
     """Return a goal with a minimum."""
-    return Goal(name, f">= {least:,g}", lambda measured: measured >= least)
+    return Goal(name, f">= {minimum:,g}", lambda measured: measured >= minimum)
 
 
-def at_most(name: str, most: float) -> Goal:
+def at_most(name: str, maximum: float) -> Goal:
     """Return a goal with a maximum; an unmeasured figure misses it."""
-    return Goal(name, f"<= {most:,g}", lambda measured: 0 <= measured <= most)
+    return Goal(name, f"<= {maximum:,g}", lambda measured: 0 <= measured <= maximum)
 
 
 def exactly(name: str, wanted: float) -> Goal:
@@ -134,12 +134,12 @@ _CLUSTER = (
 )
 
 
-def goals(*, short: bool, cluster: bool = False) -> tuple[Goal, ...]:
+def list_goals(*, short: bool, cluster: bool = False) -> tuple[Goal, ...]:
     """Return the goals in display order."""
     return _CLUSTER if cluster else (*(_SHORT if short else _WHOLE), *_BOTH)
 
 
-def missed_goals(figures: Figures) -> list[Goal]:
+def find_missed_goals(figures: Figures) -> list[Goal]:
     """Return the goals that are not met."""
-    wanted = goals(short=figures.short, cluster=figures.cluster)
+    wanted = list_goals(short=figures.short, cluster=figures.cluster)
     return [goal for goal in wanted if not goal.is_met(getattr(figures, goal.name))]

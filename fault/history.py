@@ -104,17 +104,17 @@ class Log:
         self._file.close()
 
 
-def entries(folder: Path) -> Iterator[Entry]:
+def read_entries(folder: Path) -> Iterator[Entry]:
     """Yield the clients' entries in the order in which they were written."""
     yield from _read_json_lines(folder / CLIENTS, Entry)
 
 
-def received_messages(folder: Path) -> Iterator[ReceivedMessage]:
+def read_received_messages(folder: Path) -> Iterator[ReceivedMessage]:
     """Yield the messages that departments received, in the order of arrival."""
     yield from _read_json_lines(folder / RECEIVED, ReceivedMessage)
 
 
-def restores(folder: Path) -> Iterator[RestoreRecord]:
+def read_restores(folder: Path) -> Iterator[RestoreRecord]:
     """Yield the restores, in order; most runs have none."""
     if (folder / RESTORES).exists():
         yield from _read_json_lines(folder / RESTORES, RestoreRecord)

@@ -139,7 +139,7 @@ class Links(Proxies):
 
     def of(self, process: str, server: str) -> Link:
         """Return the link between a process and its `broker` or its `postgres`."""
-        return self.link(_link_name(process, server))
+        return self.link(_name_link(process, server))
 
     def url_through(self, process: str, url: str) -> str:
         """Return a server's URL that leads through the process's link."""
@@ -148,12 +148,12 @@ class Links(Proxies):
         parts = urlsplit(url)
         server = "broker" if parts.scheme.startswith("amqp") else "postgres"
         user = parts.netloc.rpartition("@")[0]
-        port = self.port(_link_name(process, server))
+        port = self.port(_name_link(process, server))
         return urlunsplit(parts._replace(netloc=f"{user}@{LOOPBACK}:{port}"))
 
     def _start(self) -> None:
         targets = {
-            _link_name(process, server): self._cell.ports[port]
+            _name_link(process, server): self._cell.ports[port]
             for process in PROCESSES
             for server, port in SERVERS.items()
         }
@@ -161,7 +161,7 @@ class Links(Proxies):
         self.start(targets, taken=list(self._cell.ports.values()))
 
 
-def _link_name(process: str, server: str) -> str:
+def _name_link(process: str, server: str) -> str:
     return f"{process}-{server}"
 
 

@@ -47,7 +47,7 @@ class RawMessage(NamedTuple):
     headers: dict[str, Any]
 
 
-def event(way: Reaction, *, type_: str = FaultEvent.type) -> CloudEvent:
+def make_event(way: Reaction, *, type_: str = FaultEvent.type) -> CloudEvent:
     """Return the first event of a new aggregate."""
     aggregate = str(uuid4())
     return CloudEvent(
@@ -63,32 +63,32 @@ def event(way: Reaction, *, type_: str = FaultEvent.type) -> CloudEvent:
     )
 
 
-def as_message(event_: CloudEvent) -> RawMessage:
+def to_message(event_: CloudEvent) -> RawMessage:
     """Return an event as the relay publishes it."""
     return RawMessage(envelope.encode(event_), {ORDERING_KEY_HEADER: event_.orderingkey})
 
 
-def _message_without_ordering_key(_service: str) -> RawMessage:
-    fields = msgspec.json.decode(envelope.encode(event(Reaction.GO_ON)))
+def _make_message_without_key(_service: str) -> RawMessage:
+    fields = msgspec.json.decode(envelope.encode(make_event(Reaction.GO_ON)))
     del fields["orderingkey"]
     return RawMessage(msgspec.json.encode(fields), {})
 
 
-def _message_with_ordering_key(body: bytes) -> RawMessage:
+def _make_message_with_key(body: bytes) -> RawMessage:
     return RawMessage(body, {ORDERING_KEY_HEADER: str(uuid4())})
 
 
 # Each function returns a new message for the named service.
 KINDS: dict[str, Callable[[str], RawMessage]] = {
-    "bad JSON": lambda _service: _message_with_ordering_key(b'{"id": ' + os.urandom(8).hex().encode()),
-    "a pickle": lambda _service: _message_with_ordering_key(pickle.dumps({"id": os.urandom(8)})),
-    "no ordering key": _message_without_ordering_key,
-    "5 MB": lambda _service: _message_with_ordering_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
-    "nested too deep": lambda _service: _message_with_ordering_key(
+    "bad JSON": lambda _service: _make_message_with_key(b'{"id": ' + os.urandom(8).hex().encode()),
+    "a pickle": lambda _service: _make_message_with_key(pickle.dumps({"id": os.urandom(8)})),
+    "no ordering key": _make_message_without_key,
+    "5 MB": lambda _service: _make_message_with_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
+    "nested too deep": lambda _service: _make_message_with_key(
         b'{"id": "' + os.urandom(8).hex().encode() + _DEEP
     ),
-    "a future version": lambda service: as_message(event(Reaction.GO_ON, type_=_FUTURE[service])),
-    "a handler that raises": lambda _service: as_message(event(Reaction.RAISE)),
-    "kills the process": lambda _service: as_message(event(Reaction.DIE)),
+    "a future version": lambda service: to_message(make_event(Reaction.GO_ON, type_=_FUTURE[service])),
+    "a handler that raises": lambda _service: to_message(make_event(Reaction.RAISE)),
+    "kills the process": lambda _service: to_message(make_event(Reaction.DIE)),
 }
 KILLING = frozenset({"kills the process"})

@@ -13,7 +13,7 @@ from fault.event_loop import READABLE, WRITABLE, EventLoop
 from ops.ports import LOOPBACK, pick_free
 
 _RESET = struct.pack("ii", 1, 0)
-_MOST_HELD_BYTES = 2**20
+_MAX_HELD_BYTES = 2**20
 _READ_BYTES = 2**16
 
 
@@ -149,7 +149,7 @@ class Proxy:
 
     def _stop_listening(self) -> None:
         if self._listener is not None:
-            self._loop.forget(self._listener)
+            self._loop.unwatch(self._listener)
             self._listener.close()
             self._listener = None
 
@@ -171,7 +171,7 @@ class Proxy:
     def _drop_connection(self, each: _Connection, *, reset: bool = False) -> None:
         self._open.remove(each)
         for end in each.ends:
-            self._loop.forget(end)
+            self._loop.unwatch(end)
         each.close(reset=reset)
 
     def _accept(self) -> None:
@@ -194,9 +194,9 @@ class Proxy:
         """Register the socket events that a connection waits for; none while its bytes are held back."""
         for source_of, sink_of in (each.pipes, each.pipes[::-1]):
             if self._is_holding or each.is_stalled:
-                self._loop.forget(source_of.source)
+                self._loop.unwatch(source_of.source)
                 continue
-            mask = 0 if source_of.is_over or source_of.held_bytes > _MOST_HELD_BYTES else READABLE
+            mask = 0 if source_of.is_over or source_of.held_bytes > _MAX_HELD_BYTES else READABLE
             mask |= WRITABLE if sink_of.is_blocked else 0
             self._loop.watch(source_of.source, mask, partial(self._handle_socket_event, each, source_of))
 
@@ -259,7 +259,7 @@ class Proxy:
 
 
 @contextlib.contextmanager
-def proxied(target_url: str) -> Iterator[Proxy]:
+def run_proxy(target_url: str) -> Iterator[Proxy]:
     """Run a proxy, and close it afterwards."""
     proxy = Proxy(target_url)
     try:

@@ -41,7 +41,7 @@ class Restarts:
         so_far = self._delivered_before + self.delivered_again.total()
         self.delivered_again[name] += self._traffic.redelivered() - so_far
 
-    def executed_twice(self) -> int:
+    def count_executed_twice(self) -> int:
         """Return how many events reached an inbox that had already applied them."""
         return self._earlier_duplicates + sum(map(self._count_new_duplicates, SERVICES))
 

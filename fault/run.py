@@ -9,7 +9,7 @@ from fault.deliveries import Deliveries
 from fault.display import ProgressLine
 from fault.faults.fault import Fault, Measurements
 from fault.figures import NEVER
-from fault.history import FAULTS, InjectedFault, Log, received_messages
+from fault.history import FAULTS, InjectedFault, Log, read_received_messages
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.load.loops import REST, Loops, Pace
 from fault.pruning import prune_checked
@@ -17,7 +17,7 @@ from fault.restarts import Restarts
 from fault.scale import Scale
 from fault.suspects import settle_suspects
 from fault.target import Target
-from fault.traffic import Traffic, percentile
+from fault.traffic import Traffic, compute_percentile
 from ops.cell import PROCESSES
 from ops.errors import OperatorError
 from ops.parked.repository import ParkedMessages
@@ -90,8 +90,8 @@ class Run:
         time.sleep(self._scale.calm_s)
         until = time.time()
         wait_until(lambda: self._traffic.unsent() == 0, seconds=10)
-        lags = self._traffic.lags(since, until)
-        self.results.outbox_lag_p99_s = percentile(lags, 0.99)
+        lags = self._traffic.measure_lags(since, until)
+        self.results.outbox_lag_p99_s = compute_percentile(lags, 0.99)
         took = f"p99 {self.results.outbox_lag_p99_s:.3f} s of {len(lags):,} messages"
         self._line.done("outbox lag 发件延迟", took)
 
@@ -127,7 +127,7 @@ class Run:
         self._line.done("wrongly suspected 误判", f"{self.results.suspected} settled")
 
     def _inject_and_heal(self, fault: Fault) -> InjectedFault:
-        injected_at, pids, was_injected = time.time(), self._pids_by_process(), False
+        injected_at, pids, was_injected = time.time(), self._read_pids(), False
         try:
             fault.inject(self.target)
             was_injected = True
@@ -138,7 +138,7 @@ class Run:
         self._deliveries.count_from_now()
         facts, first_s = self._heal(fault)
         self._wait_until_healthy(fault.name)
-        for name in unexpected_exits(pids, self._pids_by_process(), fault, facts):
+        for name in find_unexpected_exits(pids, self._read_pids(), fault, facts):
             self._report_problem(f"{fault.name}: {name} has exited unexpectedly")
         return InjectedFault(
             name=fault.name,
@@ -157,9 +157,9 @@ class Run:
             facts = fault.heal(self.target)
         except Exception as error:  # noqa: BLE001 - as above
             self._report_problem(f"{fault.name} could not be healed: {error!r}")
-        for words in shortfalls(facts):
+        for words in describe_shortfalls(facts):
             self._report_problem(f"{fault.name}: {words}")
-        first_s = self._deliveries.first_s(within_s=_DELIVERED_S)
+        first_s = self._deliveries.wait_for_first_s(within_s=_DELIVERED_S)
         if first_s is None:
             self._report_problem(f"{fault.name}: nothing was delivered within {_DELIVERED_S:.0f} s")
         return facts, NEVER if first_s is None else round(first_s, 3)
@@ -176,7 +176,7 @@ class Run:
             self._wait_until_healthy(f"SIGTERM {name}")
             restarts.count_redeliveries(name)
         self.results.restarts, self.results.longest_stop_s = restarts.count, restarts.longest_stop_s
-        self.results.executed_twice = restarts.executed_twice()
+        self.results.executed_twice = restarts.count_executed_twice()
         self.results.delivered_again = {
             name: count for name, count in restarts.delivered_again.items() if count
         }
@@ -207,7 +207,7 @@ class Run:
             self._line.activity(f"{self.results.backlog:,} unsent")
             began = time.monotonic()
             supervisor.launch(["relay"])
-            self._wait(lambda: not self._traffic.unsent_up_to(last), _DRAINED_S, "the backlog is sent")
+            self._wait(lambda: not self._traffic.count_unsent_up_to(last), _DRAINED_S, "the backlog is sent")
             sent_s = time.monotonic() - began
             self._drain()
             self.results.drained_s = round(time.monotonic() - began, 3)
@@ -253,7 +253,7 @@ class Run:
         self._line.phase("looking behind 查库")
         url, until = self.target.servers.databases.url, time.monotonic() + _CONSISTENT_S
         while True:
-            received = {each.event_id for each in received_messages(self._folder)}
+            received = {each.event_id for each in read_received_messages(self._folder)}
             found = find_inconsistencies(url, received=received, departments=departments)
             if not any(found) or time.monotonic() > until:
                 break
@@ -261,7 +261,7 @@ class Run:
         self.results.inconsistencies = found
         self._line.done("left over 遗留", ", ".join(f"{name} {n}" for name, n in found._asdict().items()))
 
-    def _pids_by_process(self) -> dict[str, int]:
+    def _read_pids(self) -> dict[str, int]:
         known = self.target.supervisor.processes()
         return {name: known[name].pid for name in PROCESSES}
 
@@ -284,7 +284,7 @@ class Run:
         self._line.trouble(words[:300])
 
 
-def unexpected_exits(
+def find_unexpected_exits(
     before: Mapping[str, int], after: Mapping[str, int], fault: Fault, facts: Measurements
 ) -> list[str]:
     """Return the processes that restarted although the fault was not meant to end them."""
@@ -294,7 +294,7 @@ def unexpected_exits(
     return [name for name, pid in after.items() if pid != before[name] and name not in expected]
 
 
-def shortfalls(facts: Measurements) -> list[str]:
+def describe_shortfalls(facts: Measurements) -> list[str]:
     """Describe each measurement of a fault that is below its expected count."""
     return [
         f"of {facts[wanted]} {wanted} {facts.get(found, 0)} {found}"

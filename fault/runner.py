@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from fault.checker import Verdict, read_and_check
 from fault.checks.violations import Kind
-from fault.cluster.faults import node_faults
+from fault.cluster.faults import list_node_faults
 from fault.cluster.nodes import Cluster
 from fault.deliveries import Deliveries
 from fault.display import ProgressLine
@@ -20,11 +20,11 @@ from fault.figures import NEVER, Figures
 from fault.history import InjectedFault
 from fault.inconsistencies import Inconsistencies
 from fault.load.loops import Loops, Tally
-from fault.load.participants import sign_in_participants, with_every_node
+from fault.load.participants import sign_in_participants, use_every_node
 from fault.load.recording_client import LongestWait
 from fault.run import Results, Run
 from fault.scale import CLUSTER, SHORT, WHOLE
-from fault.startup import running_cluster, running_target, running_target_on
+from fault.startup import run_cluster, run_target, run_target_on
 from fault.target import Target
 from fault.watchdog import Watchdog
 from ops.cell import REPOSITORY, Cell
@@ -48,13 +48,11 @@ def run_faults(options: Options, display: Display) -> Figures:
     folder = FOLDER / (f"cluster-{options.seed}" if options.cluster else str(options.seed))
     _delete_earlier_run(folder)
     began = time.monotonic()
-    with _running(folder, options, display) as (target, cluster):
+    with _run_cell(folder, options, display) as (target, cluster):
         participants, deliveries = sign_in_participants(target.cell), Deliveries()
         if cluster is not None:
-            participants = with_every_node(participants, target.servers.broker)
-        loops = Loops(
-            target.cell.ports["gateway"], participants, folder, on_delivery=deliveries.order_received
-        )
+            participants = use_every_node(participants, target.servers.broker)
+        loops = Loops(target.cell.ports["gateway"], participants, folder, on_delivery=deliveries.record_order)
         with (
             closing(loops),
             Watchdog(target, participants.dispatcher) as watchdog,
@@ -67,7 +65,7 @@ def run_faults(options: Options, display: Display) -> Figures:
             if cluster is None:
                 _run_phases(run, options)
             else:
-                run.storm(node_faults(cluster, deliveries, target.random))
+                run.storm(list_node_faults(cluster, deliveries, target.random))
                 run.top_up()
             run.settle()
             run.check_databases(participants.departments)
@@ -75,7 +73,7 @@ def run_faults(options: Options, display: Display) -> Figures:
             verdict = read_and_check(
                 folder, get_api_url(target.cell), participants.dispatcher, on_progress=line.cases_read
             )
-    run.results.troubles.extend(unexpected_notes(verdict))
+    run.results.troubles.extend(describe_unexpected_notes(verdict))
     longest = max((each.longest for each in (loops, watchdog)), key=lambda each: each.seconds)
     return _build_figures(
         options,
@@ -88,17 +86,17 @@ def run_faults(options: Options, display: Display) -> Figures:
 
 
 @contextmanager
-def _running(folder: Path, options: Options, display: Display) -> Iterator[tuple[Target, Cluster | None]]:
+def _run_cell(folder: Path, options: Options, display: Display) -> Iterator[tuple[Target, Cluster | None]]:
     """Run the cell, and its cluster if it has one."""
     cell, random = Cell(folder / "cell"), Random(options.seed)
     if options.cluster:
         with (
-            running_cluster(folder, display) as cluster,
-            running_target_on(cluster, cell, display, random=random) as target,
+            run_cluster(folder, display) as cluster,
+            run_target_on(cluster, cell, display, random=random) as target,
         ):
             yield target, cluster
     else:
-        with running_target(cell, display, random=random) as target:
+        with run_target(cell, display, random=random) as target:
             yield target, None
 
 
@@ -144,28 +142,30 @@ def _build_figures(
         seed=options.seed,
         short=options.short,
         cluster=options.cluster,
-        failover_s=_max_measurement(results.faults, "failover_s", otherwise=NEVER),
+        failover_s=_find_max_measurement(results.faults, "failover_s", otherwise=NEVER),
         seconds=round(seconds, 1),
-        loops_per_s=_loops_per_second(tally),
+        loops_per_s=_compute_loops_per_second(tally),
         accepted=verdict.accepted,
         archived=len(tally.archived),
         faults=sum(each.was_injected for each in results.faults),
         **verdict.counts,
         **inconsistencies._asdict(),
         parked=round(_sum_measurement(results.faults, "parked") / poison, 4) if poison else -1.0,
-        exits=int(_max_measurement(results.faults, "exits", otherwise=-1)),
-        exits_too_many=sum(map(excess_exits, results.faults)),
+        exits=int(_find_max_measurement(results.faults, "exits", otherwise=-1)),
+        exits_too_many=sum(map(count_excess_exits, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),
         pruned=results.pruned,
         suspected=results.suspected,
         backlog=results.backlog,
         drain_10000_s=results.drained_s,
-        first_delivery_s=max(map(first_delivery_of, results.faults), default=NEVER),
-        reconnected_s=_max_measurement(results.faults, "reconnected_s", otherwise=NEVER),
+        first_delivery_s=max(map(get_first_delivery_s, results.faults), default=NEVER),
+        reconnected_s=_find_max_measurement(results.faults, "reconnected_s", otherwise=NEVER),
         longest_block_s=round(longest.seconds, 3),
         longest_block=longest.what,
         restarts=results.restarts,
-        longest_stop_s=max(results.longest_stop_s, _max_measurement(stopped, "stopped_s", otherwise=0.0)),
+        longest_stop_s=max(
+            results.longest_stop_s, _find_max_measurement(stopped, "stopped_s", otherwise=0.0)
+        ),
         executed_twice=results.executed_twice,
         delivered_again=results.delivered_again,
         troubles=tuple(results.troubles),
@@ -179,12 +179,12 @@ def _sum_measurement(faults: list[InjectedFault], name: str) -> int:
     return sum(int(each.facts.get(name, 0)) for each in faults)
 
 
-def _max_measurement(faults: list[InjectedFault], name: str, *, otherwise: float) -> float:
+def _find_max_measurement(faults: list[InjectedFault], name: str, *, otherwise: float) -> float:
     """Return the largest measurement with this name among all faults."""
     return max((float(each.facts[name]) for each in faults if name in each.facts), default=otherwise)
 
 
-def first_delivery_of(fault: InjectedFault) -> float:
+def get_first_delivery_s(fault: InjectedFault) -> float:
     """Return the seconds until the first delivery after a fault.
 
     If the time was not measured, the value returned misses every goal.
@@ -192,12 +192,12 @@ def first_delivery_of(fault: InjectedFault) -> float:
     return NEVER if fault.first_delivery_s is None else fault.first_delivery_s
 
 
-def excess_exits(fault: InjectedFault) -> int:
+def count_excess_exits(fault: InjectedFault) -> int:
     """Return how many more process exits a poison message caused than are allowed."""
     return max(0, int(fault.facts.get("exits", 0)) - int(fault.facts.get("allowed_exits", 0)))
 
 
-def unexpected_notes(verdict: Verdict) -> list[str]:
+def describe_unexpected_notes(verdict: Verdict) -> list[str]:
     """Describe each of the checker's notes that should be zero but is not.
 
     These notes should be zero because no other client uses the run's cell.
@@ -206,7 +206,7 @@ def unexpected_notes(verdict: Verdict) -> list[str]:
     return [f"{verdict.notes[name]} {name}" for name in notes if verdict.notes[name]]
 
 
-def _loops_per_second(tally: Tally) -> float:
+def _compute_loops_per_second(tally: Tally) -> float:
     """Return the finished loops per second, from the first accepted report to the last archived case."""
     if not tally.archived:
         return 0.0

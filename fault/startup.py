@@ -21,19 +21,19 @@ _OWN_SERVERS = "Fault runs need the cell's own servers: unset DATABASE_URL and A
 
 
 @contextmanager
-def running_target(cell: Cell, display: Display, *, random: Random, mode: str = "test") -> Iterator[Target]:
+def run_target(cell: Cell, display: Display, *, random: Random, mode: str = "test") -> Iterator[Target]:
     """Run a cell that every fault can be injected into. Raises: OperatorError."""
     links = Links(cell)
     try:
-        Startup(cell, display, mode=mode, wiring=wiring_through(links)).run()
-        yield target_of(cell, links, random=random)
+        Startup(cell, display, mode=mode, wiring=build_wiring(links)).run()
+        yield build_target(cell, links, random=random)
     finally:
         Supervisor(cell).shut_down(STOP_STAGES)
         links.close()
 
 
 @contextmanager
-def running_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
+def run_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
     """Run three broker nodes, and name them in this process's environment. Raises: OperatorError."""
     if read_servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
         raise OperatorError(_OWN_SERVERS)
@@ -49,7 +49,7 @@ def running_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
 
 
 @contextmanager
-def running_target_on(cluster: Cluster, cell: Cell, display: Display, *, random: Random) -> Iterator[Target]:
+def run_target_on(cluster: Cluster, cell: Cell, display: Display, *, random: Random) -> Iterator[Target]:
     """Run a cell on a running cluster. Its own links have no proxies. Raises: OperatorError."""
     supervisor = Supervisor(cell)
     try:
@@ -63,12 +63,12 @@ def running_target_on(cluster: Cluster, cell: Cell, display: Display, *, random:
         supervisor.shut_down(STOP_STAGES)
 
 
-def wiring_through(links: Links) -> Wiring:
+def build_wiring(links: Links) -> Wiring:
     """Return the wiring of a cell whose links have proxies, and whose services have handlers that fail."""
     return Wiring(links.url_through, dict.fromkeys(SERVICES, "fault.faulty_service"))
 
 
-def target_of(cell: Cell, links: Links, *, random: Random) -> Target:
+def build_target(cell: Cell, links: Links, *, random: Random) -> Target:
     """Return the target for a cell that was started with `wiring_through(links)`. Raises: OperatorError."""
     servers = Servers(cell)
     if servers.postgres is None or servers.rabbitmq is None:

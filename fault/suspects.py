@@ -1,4 +1,4 @@
-"""Does what an operator is told to do about a sound message that was in hand at two kills in a row."""
+"""Replays valid messages that were parked because their service was killed twice while handling them."""
 
 from chassis.processing.parking import SUSPECTED
 from fault import poison
@@ -6,7 +6,7 @@ from ops.parked.repository import ParkedMessages
 
 
 def settle_suspects(parked: ParkedMessages) -> int:
-    """Replay the sound messages that were parked as suspects, once; return how many there were.
+    """Replay the valid messages that were parked as crash suspects, once; return how many there were.
 
     A department's message cannot be replayed. It is skipped, and the department sends it again.
     """

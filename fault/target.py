@@ -39,7 +39,7 @@ class Target:
         """Return the pid of a process, 0 while it is down."""
         return self.supervisor.processes()[process].pid
 
-    def running_pid(self, process: str) -> int:
+    def wait_for_pid(self, process: str) -> int:
         """Wait until a process has a pid, and return it. Raises: OperatorError."""
         found: list[int] = []
 

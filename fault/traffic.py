@@ -30,7 +30,7 @@ class Traffic:
         self._urls = {service: servers.databases.url(service) for service in SERVICES}
         self._ports = cell.ports
 
-    def lags(self, since: float, until: float) -> list[float]:
+    def measure_lags(self, since: float, until: float) -> list[float]:
         """Return how long each message written between two times waited to be sent, in seconds, sorted.
 
         Times in epoch seconds; infinity for a message that is still unsent.
@@ -46,7 +46,7 @@ class Traffic:
         """Return the last position of every outbox."""
         return {service: self._query_number(service, _LAST) for service in SERVICES}
 
-    def unsent_up_to(self, last: Mapping[str, int]) -> int:
+    def count_unsent_up_to(self, last: Mapping[str, int]) -> int:
         """Return how many messages up to these positions are unsent."""
         return sum(self._query_number(service, _UNSENT_UP_TO, position) for service, position in last.items())
 
@@ -80,10 +80,10 @@ class Traffic:
 def read_metric(port: int, name: str) -> float:
     """Return the current value of a metric, summed over its labels. Raises: OSError, LookupError."""
     with urllib.request.urlopen(f"http://{LOOPBACK}:{port}/metrics", timeout=5) as answer:
-        return metric_sum(answer.read().decode(), name)
+        return sum_metric(answer.read().decode(), name)
 
 
-def metric_sum(text: str, name: str) -> float:
+def sum_metric(text: str, name: str) -> float:
     """Return the sum of a metric over its labels, from text in Prometheus's format.
 
     Raises: LookupError if there is no such metric, which is not the same as zero.
@@ -97,7 +97,7 @@ def _is_sample_of(line: str, name: str) -> bool:
     return line.startswith((f"{name}{{", f"{name} "))
 
 
-def percentile(sorted_values: Iterable[float], share: float) -> float:
+def compute_percentile(sorted_values: Iterable[float], share: float) -> float:
     """Return the value that `share` of the sorted values do not exceed; infinity without values."""
     values = list(sorted_values)
     return values[min(len(values) - 1, int(len(values) * share))] if values else float("inf")

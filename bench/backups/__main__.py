@@ -14,7 +14,7 @@ import click
 from PIL import Image
 
 from bench import steps
-from bench.cells import running_cell
+from bench.cells import run_cell
 from bench.participants import DEPARTMENT, sign_in_participants
 from demo.http_client import Client
 from gateway.media.storage import files_below
@@ -31,7 +31,7 @@ from ops.servers import debian
 from services.registry.demo import PASSWORD
 
 FOLDER = REPOSITORY / "var" / "bench-backups"
-CASES, MOST_SHARE, MOST_S = 20, 0.02, 60
+CASES, MAX_SHARE, MAX_S = 20, 0.02, 60
 _FILE_BYTES, _PHOTO = 500_000, (1280, 960)
 
 
@@ -46,15 +46,15 @@ def main(gigabytes: float, *, checks: bool) -> None:
     _delete()
     cell, display = Cell(FOLDER / "cell"), Display()
     try:
-        with running_cell(cell, display):
+        with run_cell(cell, display):
             with display.stage(f"Writing {gigabytes:g} GB of media"):
                 _fill(cell.media, files=int(gigabytes * 1e9 / _FILE_BYTES))
             set_up(cell, Target(repository=str(FOLDER / "repository"), keys=str(FOLDER / "keys")))
             first_bytes, first_s = _measure(cell, display)
-            media_bytes = _size_bytes(cell.media)
+            media_bytes = _measure_bytes(cell.media)
             with display.stage(f"Reporting {CASES} cases, each with a photo"):
                 _report(cell)
-            new_bytes = _size_bytes(cell.media) - media_bytes
+            new_bytes = _measure_bytes(cell.media) - media_bytes
             added_bytes, second_s = _measure(cell, display)
             if checks:
                 check(cell, display, scratch=FOLDER)
@@ -71,7 +71,7 @@ def main(gigabytes: float, *, checks: bool) -> None:
         ),
     ]
     display.table("Backups", ("backup", "new media", "added", "took"), rows)
-    sys.exit(0 if share < MOST_SHARE and second_s < MOST_S else 1)
+    sys.exit(0 if share < MAX_SHARE and second_s < MAX_S else 1)
 
 
 def _fill(media: Path, *, files: int) -> None:
@@ -96,14 +96,14 @@ def _report(cell: Cell) -> None:
 
 def _measure(cell: Cell, display: Display) -> tuple[int, float]:
     """Make a backup; return the bytes that it added and its seconds."""
-    before, began = _size_bytes(FOLDER / "repository"), time.monotonic()
+    before, began = _measure_bytes(FOLDER / "repository"), time.monotonic()
     cpu_s = sum(os.times()[:4])
     back_up(cell, display)
     display.print(f"  CPU: {sum(os.times()[:4]) - cpu_s:.1f} s; load average: {os.getloadavg()[0]:.0f}")
-    return _size_bytes(FOLDER / "repository") - before, time.monotonic() - began
+    return _measure_bytes(FOLDER / "repository") - before, time.monotonic() - began
 
 
-def _size_bytes(folder: Path) -> int:
+def _measure_bytes(folder: Path) -> int:
     return sum(each.stat().st_size for each in files_below(folder))
 
 

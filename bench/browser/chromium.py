@@ -25,14 +25,14 @@ def find_chromium() -> str:
 
 
 @contextmanager
-def launched(chromium: str) -> Iterator[Browser]:
+def launch_browser(chromium: str) -> Iterator[Browser]:
     """Start the browser, and close it afterwards."""
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=chromium) as browser:
         yield browser
 
 
 @contextmanager
-def new_window(browser: Browser, base: str, login: str | None, **options: Any) -> Iterator[Page]:
+def open_window(browser: Browser, base: str, login: str | None, **options: Any) -> Iterator[Page]:
     """Yield a blank page that has stored nothing but the session of `login`. `options` are Playwright's."""
     with browser.new_context(locale="zh-CN", base_url=base, **options) as context:
         context.add_init_script(_WITHOUT_DEMO)

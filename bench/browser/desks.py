@@ -6,9 +6,9 @@ from itertools import cycle, islice
 
 from playwright.sync_api import Browser, Page, Request, ViewportSize
 
-from bench.browser.chromium import new_window
+from bench.browser.chromium import open_window
 from bench.lists.desks import FirstOpening, ListRequest
-from bench.lists.search import Latency, latency
+from bench.lists.search import Latency, summarise_latency
 from ops.errors import OperatorError
 
 ROUNDS = 50
@@ -26,7 +26,7 @@ WORDS = ("路灯", "垃圾")
 NUMBER, PAUSE_MS = "20260101" * 6, 150
 _WINDOW = ViewportSize(width=1440, height=900)
 # A desk has loaded once it has had no request under way for this long.
-_QUIET_S, _LONGEST_S = 1.0, 120.0
+_QUIET_S, _MAX_WAIT_S = 1.0, 120.0
 # The worker stores the phone's pages in the background. If it were blocked, the page would fetch them itself.
 _WITHOUT_WORKER = "navigator.serviceWorker.register = () => new Promise(() => {})"
 _LOADED = "performance.getEntriesByType('resource').map(each => each.toJSON())"
@@ -70,7 +70,7 @@ _WATCH_LETTERS = """field => {
 
 def open_first(browser: Browser, base: str, address: str, *, login: str) -> FirstOpening:
     """Open a desk with an empty cache, and return what it loads. Raises: OperatorError."""
-    with new_window(browser, base, login, viewport=_WINDOW) as page:
+    with open_window(browser, base, login, viewport=_WINDOW) as page:
         page.add_init_script(_WITHOUT_WORKER)
         sent = _load_until_quiet(page, address)
         loaded = page.evaluate(_LOADED)
@@ -107,8 +107,8 @@ def _load_until_quiet(page: Page, address: str) -> list[Request]:
     page.on("requestfinished", lambda each: ended.append(each))  # noqa: PLW0108 - Playwright refuses built-ins
     page.on("requestfailed", lambda each: ended.append(each))  # noqa: PLW0108
     page.goto(address)
-    page.locator("main").wait_for(timeout=_LONGEST_S * 1000)
-    latest = time.monotonic() + _LONGEST_S
+    page.locator("main").wait_for(timeout=_MAX_WAIT_S * 1000)
+    latest = time.monotonic() + _MAX_WAIT_S
     while time.monotonic() < latest:
         known = len(sent)
         is_idle = set(sent) <= set(ended)
@@ -121,10 +121,10 @@ def _load_until_quiet(page: Page, address: str) -> list[Request]:
 def measure_rendering(browser: Browser, base: str) -> Iterator[Latency]:
     """Open and search the busiest desks of a running cell repeatedly, and yield the latencies."""
     for login in SCREENS:
-        with new_window(browser, base, login, viewport=_WINDOW) as page:
+        with open_window(browser, base, login, viewport=_WINDOW) as page:
             page.goto("/desk/cases")
             page.locator("main").wait_for()
-            yield from (latency(kind, spent) for kind, spent in _measure_desks_of_user(page, login))
+            yield from (summarise_latency(kind, spent) for kind, spent in _measure_desks_of_user(page, login))
 
 
 def _measure_desks_of_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:

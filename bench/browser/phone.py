@@ -2,13 +2,13 @@
 
 from playwright.sync_api import Browser, ViewportSize, expect
 
-from bench.browser.chromium import new_window
-from bench.browser.slow_line import slow_line
+from bench.browser.chromium import open_window
+from bench.browser.slow_line import open_slow_line
 from bench.browser.visit import CPU_SLOWDOWN, KBIT_PER_S, ROUND_TRIP_S, Visit
 from ops.ports import LOOPBACK
 
 _SCREEN = ViewportSize(width=360, height=720)
-_LONGEST_MS = 120_000
+_MAX_WAIT_MS = 120_000
 _TEXT = "楼道的灯不亮了"
 # The page taps the button as soon as it is drawn. Playwright would add the pauses between its looks.
 _GO_TO_FORM = """{
@@ -40,14 +40,14 @@ _GO_TO_FORM = """{
 def visit(browser: Browser, port: int, address: str, *, login: str | None) -> Visit:
     """Open an address of the gateway at `port`, tap its button for reporting, and type into the form."""
     with (
-        new_window(
+        open_window(
             browser, f"http://{LOOPBACK}:{port}", login, viewport=_SCREEN, is_mobile=True, has_touch=True
         ) as page,
-        slow_line(port, kbit_per_s=KBIT_PER_S, round_trip_s=ROUND_TRIP_S) as slow_port,
+        open_slow_line(port, kbit_per_s=KBIT_PER_S, round_trip_s=ROUND_TRIP_S) as slow_port,
     ):
         page.context.new_cdp_session(page).send("Emulation.setCPUThrottlingRate", {"rate": CPU_SLOWDOWN})
         page.add_init_script(_GO_TO_FORM)
-        page.set_default_timeout(_LONGEST_MS)
+        page.set_default_timeout(_MAX_WAIT_MS)
         page.goto(f"http://{LOOPBACK}:{slow_port}{address}", wait_until="commit")
         found = Visit(**page.wait_for_function("() => window.visit").json_value())
         page.locator("#text").press_sequentially(_TEXT)

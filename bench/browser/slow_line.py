@@ -44,7 +44,7 @@ def _deliver(packet: bytes, target: asyncio.StreamWriter) -> None:
 
 
 @contextmanager
-def slow_line(port: int, *, kbit_per_s: float, round_trip_s: float) -> Iterator[int]:
+def open_slow_line(port: int, *, kbit_per_s: float, round_trip_s: float) -> Iterator[int]:
     """Yield a port that leads to `port` at this speed each way. A new connection costs one round trip."""
     up, down = (_Direction(kbit_per_s=kbit_per_s, delay_s=round_trip_s / 2) for _ in range(2))
 

@@ -28,17 +28,17 @@ _HEARD = {
 }
 
 
-def messages_of(life: CaseRecords) -> Iterator[NewMessage]:
+def iter_messages(life: CaseRecords) -> Iterator[NewMessage]:
     """Yield the messages to a case's reporter, oldest first."""
     case = life.case
     for entry in life.entries if case.reporter_id is not None else ():
         if template := _HEARD.get(entry.step):
             assert case.reporter_id is not None
             note = Note(case.reporter_id, template, case.case_id, case.number, case.category, entry.at)
-            yield NewMessage(_event_id(case.case_id, entry.position), note)
+            yield NewMessage(_derive_event_id(case.case_id, entry.position), note)
 
 
-def item_of(life: CaseRecords) -> Item | None:
+def build_agenda_item(life: CaseRecords) -> Item | None:
     """Return a case's agenda item for the joint conference, or None if it has none."""
     case = life.case
     if case.state is not State.AWAITING_CONFERENCE:
@@ -57,5 +57,5 @@ def item_of(life: CaseRecords) -> Item | None:
     )
 
 
-def _event_id(case_id: UUID, position: int) -> UUID:
+def _derive_event_id(case_id: UUID, position: int) -> UUID:
     return uuid5(case_id, f"event {position}")

@@ -45,7 +45,7 @@ class OrderRecords(NamedTuple):
     result: Result | None
 
 
-def order_records_of(case: Case, limit: str, random: Random) -> OrderRecords | None:
+def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords | None:
     """Return the work order of a case, or None if it was never dispatched."""
     state = _STATES.get(case.state)
     if state is None or case.lead is None or case.category is None:
@@ -89,13 +89,13 @@ def order_records_of(case: Case, limit: str, random: Random) -> OrderRecords | N
     )
     return OrderRecords(
         order,
-        _case_record(order, case),
-        _initial_deadline(order, term),
+        _build_case_record(order, case),
+        _build_initial_deadline(order, term),
         _make_result(order, case) if done else None,
     )
 
 
-def _case_record(order: WorkOrder, case: Case) -> CaseRecord:
+def _build_case_record(order: WorkOrder, case: Case) -> CaseRecord:
     return CaseRecord(
         case_id=order.case_id,
         reporter_id=case.reporter_id,
@@ -115,7 +115,7 @@ def _case_record(order: WorkOrder, case: Case) -> CaseRecord:
     )
 
 
-def _initial_deadline(order: WorkOrder, term: Term) -> Deadline:
+def _build_initial_deadline(order: WorkOrder, term: Term) -> Deadline:
     return Deadline(
         case_id=order.case_id,
         cycle=1,

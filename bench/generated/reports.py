@@ -55,28 +55,28 @@ class Reports:
         self._subjects = [(kinds[code], words) for code, words in _WORDS["categories"].items()]
         self._weights = [words["weight"] for _, words in self._subjects]
         # The demo's resident reports twenty times as often as the others.
-        self._residents = [account_id_of("resident")] * 20 + [self._random_id() for _ in range(RESIDENTS)]
+        self._residents = [account_id_of("resident")] * 20 + [self._draw_id() for _ in range(RESIDENTS)]
 
     def __iter__(self) -> Iterator[Case]:
         """Yield the cases."""
         span = timedelta(days=365) * (self._number / A_YEAR)
         for age in sorted((self._random.random() for _ in range(self._number)), reverse=True):
-            yield self._random_case(self._until - span * age)
+            yield self._draw_case(self._until - span * age)
 
-    def _random_case(self, at: datetime) -> Case:
+    def _draw_case(self, at: datetime) -> Case:
         ((category, words),) = self._random.choices(self._subjects, self._weights)
         (grid,) = self._random.choices(list(self._grids), self._busy)
-        by, reporter = self._random_reporter(grid)
+        by, reporter = self._draw_reporter(grid)
         day = f"{local_day(at):%Y%m%d}"
         self._days[day] += 1
         return Case(
-            case_id=CaseId(self._random_id()),
+            case_id=CaseId(self._draw_id()),
             number=f"{self._district}-{day}-{self._days[day]:06d}",
             community=self._grids[grid],
             grid=grid,
-            text=self._random_text(words),
-            address=self._random_address(),
-            point=self._random_point(),
+            text=self._draw_text(words),
+            address=self._draw_address(),
+            point=self._draw_point(),
             occurred_at=at - timedelta(hours=1),
             channel=Channel.APP,
             reported_by=by,
@@ -86,16 +86,16 @@ class Reports:
             kind=category.kind,
             urgency=category.urgency,
             lead=category.department,
-            order_id=self._random_id(),
-            documents=tuple(map(self._random_document, (Stage.REPORT, Stage.RESULT, Stage.CHECK))),
+            order_id=self._draw_id(),
+            documents=tuple(map(self._draw_document, (Stage.REPORT, Stage.RESULT, Stage.CHECK))),
             version=7,
             emitted=6,
-            **self._state_fields(at),
+            **self._draw_state_fields(at),
         )
 
-    def _random_text(self, words: dict[str, Any]) -> str:
+    def _draw_text(self, words: dict[str, Any]) -> str:
         choose = self._random.choice
-        text = choose(_WORDS["openings"]) + self._random_place()
+        text = choose(_WORDS["openings"]) + self._draw_place()
         text += choose(words["things"]) + choose(words["troubles"])
         (more,) = self._random.choices((0, 1, 2, 3), (20, 40, 30, 10))
         text += "".join(f"，{choose(_WORDS['details'])}" for _ in range(more))
@@ -103,7 +103,7 @@ class Reports:
             text += f"，联系人{choose(_WORDS['surnames'])}{choose(('先生', '女士', '大爷', '阿姨'))}"
         return f"{text}。{choose(_WORDS['requests'])}"
 
-    def _random_place(self) -> str:
+    def _draw_place(self) -> str:
         choose = self._random.choice
         place = str(choose(_WORDS["places"]))
         if self._random.random() < 0.35:
@@ -113,17 +113,17 @@ class Reports:
             place += f"{''.join(name)}{choose(_WORDS['shops'])}门前"
         return place
 
-    def _random_address(self) -> str:
+    def _draw_address(self) -> str:
         number, door = self._random.randint(1, 200), self._random.randint(101, 604)
         return f"{self._random.choice(_WORDS['places'])}{number}号{door % 6 + 1}单元{door}室"
 
-    def _random_point(self) -> Point:
+    def _draw_point(self) -> Point:
         return Point(
             longitude_deg=_CORNER.longitude_deg + _WIDTH_DEG * self._random.random(),
             latitude_deg=_CORNER.latitude_deg + _WIDTH_DEG * self._random.random(),
         )
 
-    def _random_reporter(self, grid: str) -> tuple[By, UUID | None]:
+    def _draw_reporter(self, grid: str) -> tuple[By, UUID | None]:
         way = self._random.random()
         if way < 0.70:
             return By.GRID_WORKER, account_id_of(f"worker-{grid}")
@@ -133,7 +133,7 @@ class Reports:
             return By.HOTLINE, account_id_of("hotline")
         return By.RESIDENT, None
 
-    def _state_fields(self, at: datetime) -> dict[str, Any]:
+    def _draw_state_fields(self, at: datetime) -> dict[str, Any]:
         """Return the state and its fields: nearly all old cases are archived."""
         then = at + timedelta(days=2)
         fields: dict[str, Any] = {"updated_at": then, "state_since": then}
@@ -153,9 +153,9 @@ class Reports:
             "seal": self._random.randbytes(32).hex(),
         }
 
-    def _random_document(self, stage: Stage) -> Document:
+    def _draw_document(self, stage: Stage) -> Document:
         digest = self._random.randbytes(32).hex()
-        return Document(media_id=self._random_id(), sha256=digest, kind=MediaKind.PHOTO, stage=stage, cycle=1)
+        return Document(media_id=self._draw_id(), sha256=digest, kind=MediaKind.PHOTO, stage=stage, cycle=1)
 
-    def _random_id(self) -> UUID:
+    def _draw_id(self) -> UUID:
         return UUID(int=self._random.getrandbits(128), version=4)

@@ -14,7 +14,9 @@ _SPELLINGS = ("{}号楼", "{}栋", "{}幢", "{}#", "{}")
 _DAYS = 25_000
 
 
-def roster(persons: int, grids: Sequence[tuple[str, str]], *, first: int = 0, real: bool = False) -> bytes:
+def make_roster(
+    persons: int, grids: Sequence[tuple[str, str]], *, first: int = 0, real: bool = False
+) -> bytes:
     """Return a CSV file with two persons in each flat; the buildings lie in `grids` in turn.
 
     A grid is given by the names of its community and itself. Persons are numbered from `first`, a multiple of
@@ -24,11 +26,13 @@ def roster(persons: int, grids: Sequence[tuple[str, str]], *, first: int = 0, re
     stream = io.StringIO()
     table = csv.writer(stream)
     table.writerow([each.replace("身份证号", "出生日期") if real else each for each in HEADING])
-    table.writerows(_rows(range(first, first + persons), grids, real=real))
+    table.writerows(_iter_rows(range(first, first + persons), grids, real=real))
     return stream.getvalue().encode("gb18030")
 
 
-def _rows(numbers: range, grids: Sequence[tuple[str, str]], *, real: bool) -> Iterator[tuple[object, ...]]:
+def _iter_rows(
+    numbers: range, grids: Sequence[tuple[str, str]], *, real: bool
+) -> Iterator[tuple[object, ...]]:
     for number in numbers:
         building, flat = divmod(number // 2, FLATS_IN_A_BUILDING)
         doorway, door = divmod(flat, _FLATS_IN_A_DOORWAY)

@@ -37,7 +37,7 @@ _WISHES = (
 _STREETS = ("河滨", "青松", "朝阳", "新华", "柳荫", "石桥", "丰收", "育才")
 
 
-def tickets(count: int, addresses: Sequence[str], *, prefix: str, day: date) -> list[list[object]]:
+def make_tickets(count: int, addresses: Sequence[str], *, prefix: str, day: date) -> list[list[object]]:
     """Return a heading and the rows of tickets, which are at `addresses` in turn."""
     random, morning = Random(count), datetime.fromisoformat(f"{day}T08:00")
     rows: list[list[object]] = [list(TICKET_HEADINGS)]
@@ -50,7 +50,7 @@ def tickets(count: int, addresses: Sequence[str], *, prefix: str, day: date) -> 
     return rows
 
 
-def history(count: int) -> Iterator[Sequence[object]]:
+def make_history(count: int) -> Iterator[Sequence[object]]:
     """Yield a heading and the rows of closed cases from five years."""
     random = Random(count)
     yield HISTORY_HEADINGS
@@ -64,7 +64,7 @@ def history(count: int) -> Iterator[Sequence[object]]:
         yield f"LS{index + 1:07}", day, address, text, category, department, result, closed
 
 
-def workbook(rows: Iterable[Sequence[object]]) -> bytes:
+def make_workbook(rows: Iterable[Sequence[object]]) -> bytes:
     """Return rows as an .xlsx file."""
     book, file = Workbook(write_only=True), io.BytesIO()
     sheet = book.create_sheet()

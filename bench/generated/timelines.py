@@ -67,7 +67,7 @@ class CaseRecords(NamedTuple):
     seal: Seal | None
 
 
-def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) -> CaseRecords:
+def build_case_records(case: Case, calendar: Calendar, random: Random, *, now: datetime) -> CaseRecords:
     """Return the records of a generated case up to `now`.
 
     A third of the recently checked cases are closed, and a tenth of the others wait for the joint conference.
@@ -83,10 +83,10 @@ def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: date
     elif case.state is State.CHECKED and random.random() < 1 / 10:
         changes |= {"state": State.AWAITING_CONFERENCE, "escalation": 2, "conferences": 1}
     case = msgspec.structs.replace(case, **changes)
-    entries = _timeline_entries(case)
+    entries = _build_timeline(case)
     case = msgspec.structs.replace(case, version=len(entries))
     if case.archived_at is None:
-        return CaseRecords(case, entries, _time_limit(case, calendar, now), None)
+        return CaseRecords(case, entries, _build_time_limit(case, calendar, now), None)
     seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
@@ -99,10 +99,10 @@ def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: date
     return CaseRecords(msgspec.structs.replace(case, seal=seal.seal), entries, None, seal)
 
 
-def _timeline_entries(case: Case) -> tuple[Entry, ...]:
+def _build_timeline(case: Case) -> tuple[Entry, ...]:
     steps = [*_STEPS[: _TAKEN[case.state]], *([_ASIDE[case.state]] if case.state in _ASIDE else [])]
     pause = (case.updated_at - case.reported_at) / max(1, len(steps) - 1)
-    details = _details_by_step(case)
+    details = _build_details(case)
     return tuple(
         Entry(
             case_id=case.case_id,
@@ -121,7 +121,7 @@ def _timeline_entries(case: Case) -> tuple[Entry, ...]:
     )
 
 
-def _details_by_step(case: Case) -> dict[Step, dict[str, str]]:
+def _build_details(case: Case) -> dict[Step, dict[str, str]]:
     lead, at = case.lead or "", case.updated_at.isoformat()
     return {
         Step.REPORT: {"channel": case.channel.value},
@@ -134,7 +134,7 @@ def _details_by_step(case: Case) -> dict[Step, dict[str, str]]:
     }
 
 
-def _time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
+def _build_time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
     """Return the time limit of a case's state, with all reminders marked as sent."""
     wait = None if case.aside_at or case.closed_at else wait_of(case, calendar)
     if wait is None or now < wait.yellow_at:

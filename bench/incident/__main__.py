@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 import click
 import psycopg
 
-from bench.cells import running_cell
-from bench.lists.search import latency
+from bench.cells import run_cell
+from bench.lists.search import summarise_latency
 from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
 from ops.ports import LOOPBACK
@@ -50,7 +50,7 @@ class Outage:
     def __init__(self, cell: Cell, communities: tuple[str, ...]) -> None:
         self._cell, self._over = cell, Event()
         self._accepted: list[tuple[str, float]] = []
-        with self._client() as client:
+        with self._open_client() as client:
             self._hotline, self._dispatcher = (
                 client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"]
                 for login in ("hotline", "dispatcher")
@@ -76,21 +76,21 @@ class Outage:
                 self._over.set()
             seconds = time.monotonic() - began
         accepted = {case_id for case_id, _ in self._accepted}
-        members = set(_column(self._cell, "intake", _MEMBERS, self._id))
+        members = set(_query_column(self._cell, "intake", _MEMBERS, self._id))
         return Run(
             kills=killed.result(),
             seconds=seconds,
-            report_ms=latency("report", [spent for _, spent in self._accepted]).p95_ms,
-            page_ms=latency("page", page.result()).p95_ms,
+            report_ms=summarise_latency("report", [spent for _, spent in self._accepted]).p95_ms,
+            page_ms=summarise_latency("page", page.result()).p95_ms,
             lost=reports - len(accepted & members),
             doubled=len(members - accepted),
         )
 
-    def _client(self, token: str = "") -> "closing[Client]":
+    def _open_client(self, token: str = "") -> "closing[Client]":
         return closing(Client(LOOPBACK, self._cell.ports["gateway"], token, retry_for_s=_PATIENCE_S))
 
     def _send(self, numbers: range, began: float) -> None:
-        with self._client() as client:
+        with self._open_client() as client:
             for number in numbers:
                 time.sleep(max(0, began + number / _PER_SECOND - time.monotonic()))
                 body = {
@@ -118,7 +118,7 @@ class Outage:
 
     def _watch(self) -> list[float]:
         spent = []
-        with self._client(self._dispatcher) as client:
+        with self._open_client(self._dispatcher) as client:
             while not self._over.wait(1):
                 sent = time.monotonic()
                 client.get(f"/api/v1/incidents/{self._id}")
@@ -146,13 +146,13 @@ def main(reports: int, kills: int) -> None:
     delete_data(Cell(FOLDER))
     cell = Cell(FOLDER)
     try:
-        with running_cell(cell, display):
+        with run_cell(cell, display):
             with display.stage(f"Sending {reports:,} reports"):
                 calm = Outage(cell, ("c01", "c02", "c03")).run(reports, kills=0)
             with display.stage("The same, killing intake"):
                 killed = Outage(cell, ("c04", "c05", "c06")).run(reports, kills=kills)
-            (orders,) = _column(cell, "dispatch", "SELECT count(*) FROM work_order")
-            parked = sum(_column(cell, each, _PARKED)[0] for each in _SERVICES)
+            (orders,) = _query_column(cell, "dispatch", "SELECT count(*) FROM work_order")
+            parked = sum(_query_column(cell, each, _PARKED)[0] for each in _SERVICES)
     finally:
         delete_data(cell)
     runs = (calm, killed)
@@ -167,7 +167,7 @@ def main(reports: int, kills: int) -> None:
     sys.exit(0 if is_quick and is_whole and killed.kills == kills else 1)
 
 
-def _column(cell: Cell, service: str, sql: str, *values: str) -> list[Any]:
+def _query_column(cell: Cell, service: str, sql: str, *values: str) -> list[Any]:
     with psycopg.connect(Servers(cell).databases.url(service), autocommit=True) as connection:
         return [row[0] for row in connection.execute(sql.encode(), values)]
 

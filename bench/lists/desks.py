@@ -79,7 +79,7 @@ class FirstOpening(msgspec.Struct, frozen=True, kw_only=True):
     requests: tuple[ListRequest, ...]
 
 
-def requests_of(openings: Iterable[FirstOpening]) -> list[ListRequest]:
+def list_requests(openings: Iterable[FirstOpening]) -> list[ListRequest]:
     """Return each request of the opened desks once, and those that their users send afterwards."""
     first = [request for each in openings for request in each.requests]
     later = [ListRequest(login=login, path=path) for login, paths in _LATER.items() for path in paths]

@@ -57,75 +57,75 @@ class Kind(NamedTuple):
     filters: Callable[[Random], dict[str, Any]]
 
 
-def _random_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
+def _make_random_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
     """Return a function that picks a random value for each filter from the given choices."""
     return lambda random: {
         name: chosen if isinstance(chosen, str) else random.choice(chosen) for name, chosen in choices.items()
     }
 
 
-def _deep_page_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
+def _make_deep_page_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
     """Return a function that makes filters for a page starting at a random day of the last five years."""
 
     def filters(random: Random) -> dict[str, Any]:
         at = datetime.now(UTC) - timedelta(days=365 * 5) * random.random()
         cursor = Cursor(at, UUID(int=random.getrandbits(128), version=4), PageOrder.NEWEST)
-        return _random_filters(**choices)(random) | {"cursor": CURSORS.encode(cursor)}
+        return _make_random_filters(**choices)(random) | {"cursor": CURSORS.encode(cursor)}
 
     return filters
 
 
 KINDS = (
-    Kind("list: district", DISPATCHER, _random_filters()),
-    Kind("list: community", CLERK, _random_filters()),
-    Kind("list: grid", WORKER, _random_filters()),
-    Kind("list: own", RESIDENT, _random_filters()),
-    Kind("list: hotline", HOTLINE, _random_filters()),
-    Kind("list: department", OFFICER, _random_filters()),
-    Kind("list: deep page, district", DISPATCHER, _deep_page_filters()),
-    Kind("list: deep page, community", CLERK, _deep_page_filters()),
-    Kind("filters: open state, oldest first", DISPATCHER, _random_filters(state=_OPEN, order="oldest")),
-    Kind("filters: open state, community", CLERK, _random_filters(state=_OPEN, order="oldest")),
-    Kind("filters: open state, grid", WORKER, _random_filters(state=_OPEN)),
-    Kind("filters: open state, department", OFFICER, _random_filters(state=_OPEN)),
-    Kind("filters: late state", INSPECTOR, _random_filters(state=_LATE)),
-    Kind("filters: category", DISPATCHER, _random_filters(category=_CATEGORIES)),
+    Kind("list: district", DISPATCHER, _make_random_filters()),
+    Kind("list: community", CLERK, _make_random_filters()),
+    Kind("list: grid", WORKER, _make_random_filters()),
+    Kind("list: own", RESIDENT, _make_random_filters()),
+    Kind("list: hotline", HOTLINE, _make_random_filters()),
+    Kind("list: department", OFFICER, _make_random_filters()),
+    Kind("list: deep page, district", DISPATCHER, _make_deep_page_filters()),
+    Kind("list: deep page, community", CLERK, _make_deep_page_filters()),
+    Kind("filters: open state, oldest first", DISPATCHER, _make_random_filters(state=_OPEN, order="oldest")),
+    Kind("filters: open state, community", CLERK, _make_random_filters(state=_OPEN, order="oldest")),
+    Kind("filters: open state, grid", WORKER, _make_random_filters(state=_OPEN)),
+    Kind("filters: open state, department", OFFICER, _make_random_filters(state=_OPEN)),
+    Kind("filters: late state", INSPECTOR, _make_random_filters(state=_LATE)),
+    Kind("filters: category", DISPATCHER, _make_random_filters(category=_CATEGORIES)),
     Kind(
         "filters: category, community",
         DISPATCHER,
-        _random_filters(category=_CATEGORIES, community=_COMMUNITIES),
+        _make_random_filters(category=_CATEGORIES, community=_COMMUNITIES),
     ),
     Kind(
         "filters: category, state, lead",
         INSPECTOR,
-        _random_filters(category=_CATEGORIES, state=_OPEN, lead="CGJ"),
+        _make_random_filters(category=_CATEGORIES, state=_OPEN, lead="CGJ"),
     ),
-    Kind("filters: category, deep page", CLERK, _deep_page_filters(category=_CATEGORIES)),
-    Kind("word: common, district", DISPATCHER, _random_filters(q=COMMON)),
-    Kind("word: common, district, no addresses", INSPECTOR, _random_filters(q=COMMON)),
-    Kind("word: sometimes, district", DISPATCHER, _random_filters(q=SOMETIMES)),
-    Kind("word: rare, district", DISPATCHER, _random_filters(q=RARE)),
-    Kind("word: rare, district, no addresses", INSPECTOR, _random_filters(q=RARE)),
-    Kind("word: any, community", CLERK, _random_filters(q=_WORDS)),
-    Kind("word: any, grid", WORKER, _random_filters(q=_WORDS)),
-    Kind("word: any, own", RESIDENT, _random_filters(q=_WORDS)),
-    Kind("word: any, hotline", HOTLINE, _random_filters(q=_WORDS)),
-    Kind("word: any, department", OFFICER, _random_filters(q=_WORDS)),
-    Kind("word: deep page, district", DISPATCHER, _deep_page_filters(q=_WORDS)),
-    Kind("word: deep page, community", CLERK, _deep_page_filters(q=_WORDS)),
-    Kind("word: oldest first", INSPECTOR, _random_filters(q=_WORDS, order="oldest")),
-    Kind("word: open state", DISPATCHER, _random_filters(q=_WORDS, state=_OPEN)),
-    Kind("word: open state, community", CLERK, _random_filters(q=_WORDS, state=_OPEN)),
-    Kind("word: late state", INSPECTOR, _random_filters(q=_WORDS, state=_LATE)),
-    Kind("word: category", DISPATCHER, _random_filters(q=_WORDS, category=_CATEGORIES)),
+    Kind("filters: category, deep page", CLERK, _make_deep_page_filters(category=_CATEGORIES)),
+    Kind("word: common, district", DISPATCHER, _make_random_filters(q=COMMON)),
+    Kind("word: common, district, no addresses", INSPECTOR, _make_random_filters(q=COMMON)),
+    Kind("word: sometimes, district", DISPATCHER, _make_random_filters(q=SOMETIMES)),
+    Kind("word: rare, district", DISPATCHER, _make_random_filters(q=RARE)),
+    Kind("word: rare, district, no addresses", INSPECTOR, _make_random_filters(q=RARE)),
+    Kind("word: any, community", CLERK, _make_random_filters(q=_WORDS)),
+    Kind("word: any, grid", WORKER, _make_random_filters(q=_WORDS)),
+    Kind("word: any, own", RESIDENT, _make_random_filters(q=_WORDS)),
+    Kind("word: any, hotline", HOTLINE, _make_random_filters(q=_WORDS)),
+    Kind("word: any, department", OFFICER, _make_random_filters(q=_WORDS)),
+    Kind("word: deep page, district", DISPATCHER, _make_deep_page_filters(q=_WORDS)),
+    Kind("word: deep page, community", CLERK, _make_deep_page_filters(q=_WORDS)),
+    Kind("word: oldest first", INSPECTOR, _make_random_filters(q=_WORDS, order="oldest")),
+    Kind("word: open state", DISPATCHER, _make_random_filters(q=_WORDS, state=_OPEN)),
+    Kind("word: open state, community", CLERK, _make_random_filters(q=_WORDS, state=_OPEN)),
+    Kind("word: late state", INSPECTOR, _make_random_filters(q=_WORDS, state=_LATE)),
+    Kind("word: category", DISPATCHER, _make_random_filters(q=_WORDS, category=_CATEGORIES)),
     Kind(
         "word: category, community, state",
         INSPECTOR,
-        _random_filters(q=_WORDS, category=_CATEGORIES, community=_COMMUNITIES, state="archived"),
+        _make_random_filters(q=_WORDS, category=_CATEGORIES, community=_COMMUNITIES, state="archived"),
     ),
-    Kind("several words, longer words", DISPATCHER, _random_filters(q=_LONG)),
-    Kind("address, known to the caller", DISPATCHER, _random_filters(q=_ADDRESSES)),
-    Kind("address, not known to the caller", INSPECTOR, _random_filters(q=_ADDRESSES)),
-    Kind("number: its end", DISPATCHER, _random_filters(q=("000031", "000007", "00012", "031"))),
-    Kind("number: its day", CLERK, _random_filters(q=("20260302", "20250818", "202411"))),
+    Kind("several words, longer words", DISPATCHER, _make_random_filters(q=_LONG)),
+    Kind("address, known to the caller", DISPATCHER, _make_random_filters(q=_ADDRESSES)),
+    Kind("address, not known to the caller", INSPECTOR, _make_random_filters(q=_ADDRESSES)),
+    Kind("number: its end", DISPATCHER, _make_random_filters(q=("000031", "000007", "00012", "031"))),
+    Kind("number: its day", CLERK, _make_random_filters(q=("20260302", "20250818", "202411"))),
 )

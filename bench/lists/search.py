@@ -113,12 +113,14 @@ def measure(cell: Cell, display: Display, *, cases: int, connections: int, secon
     with display.stage(f"{cases} cases are written"):
         load(url, cases)
     loaded = time.monotonic() - began
-    ways = {"queries": {"database_url": url}, "http": _http_access(cell)}
+    ways = {"queries": {"database_url": url}, "http": _prepare_http_access(cell)}
     latencies, rates = {}, {}
     for way, access in ways.items():
         with display.stage(f"{connections} connections have asked for {seconds:.0f} s: {way}"):
             spent = _run_clients(access, connections=connections, seconds=seconds)
-        latencies[way] = tuple(latency(kind.name, spent[kind.name]) for kind in KINDS if kind.name in spent)
+        latencies[way] = tuple(
+            summarise_latency(kind.name, spent[kind.name]) for kind in KINDS if kind.name in spent
+        )
         rates[way] = round(sum(map(len, spent.values())) / seconds, 1)
     return SearchFigures(
         cases=cases,
@@ -179,7 +181,7 @@ def _run_clients(access: dict[str, Any], *, connections: int, seconds: float) ->
     return spent
 
 
-def _http_access(cell: Cell) -> dict[str, Any]:
+def _prepare_http_access(cell: Cell) -> dict[str, Any]:
     """Return the gateway's port and a token for each user."""
     port = cell.ports["gateway"]
     with closing(Client(LOOPBACK, port, retry_for_s=30)) as client:
@@ -190,7 +192,7 @@ def _http_access(cell: Cell) -> dict[str, Any]:
     return {"port": port, "tokens": {login: str(answer["token"]) for login, answer in answers.items()}}
 
 
-def latency(kind: str, spent: list[float]) -> Latency:
+def summarise_latency(kind: str, spent: list[float]) -> Latency:
     """Return the response times of one kind of query, measured in seconds."""
     ordered = sorted(spent)
 

@@ -11,8 +11,8 @@ import openpyxl
 from playwright.sync_api import sync_playwright
 
 from bench.browser.chromium import find_chromium
-from bench.cells import running_cell
-from bench.lists.search import Latency, latency
+from bench.cells import run_cell
+from bench.lists.search import Latency, summarise_latency
 from bench.register.seed import COMMUNITY
 from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
@@ -47,7 +47,7 @@ def main(persons: int, in_community: int, rounds: int) -> None:
     delete_data(Cell(FOLDER))
     cell = Cell(FOLDER)
     try:
-        with running_cell(cell, display):
+        with run_cell(cell, display):
             with display.stage(f"Adding {persons:,} residents"):
                 settings = build_environment(cell, Servers(cell), "registry", mode=cell.mode)
                 run_module(("bench.register.seed", str(persons), str(in_community)), settings)
@@ -71,7 +71,7 @@ def _time_filter(client: Client, name: str, rounds: int) -> Latency:
         began = time.monotonic()
         client.post("/api/v1/residents/counts", {"filter": _FILTERS[name]})
         spent.append(time.monotonic() - began)
-    return latency(name, spent)
+    return summarise_latency(name, spent)
 
 
 def _time_export(chromium: str, base: str) -> tuple[int, float]:

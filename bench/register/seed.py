@@ -38,7 +38,7 @@ def seed(connection: psycopg.Connection, *, persons: int, in_community: int) -> 
     Random(0).shuffle(homes)
     ids = [uuid4() for _ in homes]
     _copy(connection, "place", iter(places.values()))
-    _copy(connection, "person", _person_rows(ids))
+    _copy(connection, "person", _iter_person_rows(ids))
     residences = (
         {"person_id": person_id, "household": home, "relation": "other", "valid_from": _SINCE}
         for person_id, home in zip(ids, homes, strict=True)
@@ -62,7 +62,7 @@ def _add_home(number: int, grids: Sequence[str], places: dict[str, Row]) -> str:
     return code
 
 
-def _person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
+def _iter_person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
     vault = person_settings().vault
     for number, person_id in enumerate(ids):
         born = _FIRST_BIRTHDAY + timedelta(days=number * 101 % _DAYS)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import click
 
-from bench.cells import running_cell
+from bench.cells import run_cell
 from bench.texts import calls, form, letters
 from bench.texts.district import District, Row
 from chassis.data.engine import Database
@@ -35,7 +35,7 @@ def main() -> None:
 )
 def measure_calls(learn: Path, ask: Path, searches: tuple[tuple[str, str], ...]) -> None:
     """Calls have their department in `label`, and may have the codes that fit in `category`."""
-    with _new_district() as district:
+    with _open_new_district() as district:
         for line in calls.measure(district, _read(learn), _read(ask), dict(searches)):
             click.echo(line)
 
@@ -44,7 +44,7 @@ def measure_calls(learn: Path, ask: Path, searches: tuple[tuple[str, str], ...])
 @click.argument("file", type=_FILE)
 def measure_letters(file: Path) -> None:
     """Letters about the same problem have the same `cluster`."""
-    with _new_district() as district:
+    with _open_new_district() as district:
         for line in letters.measure(district, _read(file)):
             click.echo(line)
 
@@ -63,13 +63,13 @@ def _read(path: Path) -> list[Row]:
 
 
 @contextmanager
-def _new_district() -> Iterator[District]:
+def _open_new_district() -> Iterator[District]:
     """Yield an empty district, and delete it afterwards with the texts that it was given."""
     delete_data(Cell(FOLDER))
     cell = Cell(FOLDER)
     try:
         with (
-            running_cell(cell, Display(quiet=True)),
+            run_cell(cell, Display(quiet=True)),
             closing(Users(*cell.gateway, departments={}, retry_for_s=120)) as users,
             closing(Database(Servers(cell).databases.url("intake"), timeout_s=120)) as database,
         ):

@@ -9,7 +9,7 @@ from typing import Any
 from urllib.parse import urlencode
 from uuid import uuid4
 
-from bench.generated.tickets import workbook
+from bench.generated.tickets import make_workbook
 from chassis.data.engine import Database
 from demo.users import API, Users
 from gateway.schemas.bulk import MOST_ITEMS
@@ -40,7 +40,7 @@ class District:
         """Send a command."""
         return self._users.client.post(f"{API}{path}", body, token=self._users.token(login))
 
-    def items(self, path: str, **query: object) -> Iterator[Answer]:
+    def iter_items(self, path: str, **query: object) -> Iterator[Answer]:
         """Yield the items of all pages of a list."""
         while True:
             page = self.get(path, limit=100, **query)
@@ -66,25 +66,29 @@ class District:
     def triage(self, filed: dict[str, Row]) -> list[tuple[Answer, Row]]:
         """Return the filed cases that wait at the triage desk, each with its row."""
         return [
-            (each, filed[each["case_id"]]) for each in self.items("/desks/triage") if each["case_id"] in filed
+            (each, filed[each["case_id"]])
+            for each in self.iter_items("/desks/triage")
+            if each["case_id"] in filed
         ]
 
     def clear_desk(self) -> None:
         """Refuse whatever waits, so that later reports find no duplicates in it."""
         refusal = {"reason": "other_district", "channel": "hotline_12345"}
-        waiting = [refusal | {"case_id": each["case_id"]} for each in self.items("/cases", state="reported")]
+        waiting = [
+            refusal | {"case_id": each["case_id"]} for each in self.iter_items("/cases", state="reported")
+        ]
         for start in range(0, len(waiting), MOST_ITEMS):
             self.post(
                 "dispatcher", "/cases/bulk", {"step": "refuse", "items": waiting[start : start + MOST_ITEMS]}
             )
 
     def teach(self, rows: Sequence[Row], heading: str, name_of: Callable[[Row], str]) -> None:
-        """Import rows as history with one more column, and train at once instead of after intake's rest."""
+        """Import rows as history with one more column, and train without waiting for intake's timer."""
         sheet = [
             ("案件编号", "问题描述", heading),
             *((f"H{next(self._numbers):08}", row["text"], name_of(row)) for row in rows),
         ]
-        content, token = workbook(sheet), self._users.token("operator")
+        content, token = make_workbook(sheet), self._users.token("operator")
         fields, left = {"import_id": str(uuid4()), "start": "0"}, len(rows)
         while left:
             report = self._users.client.upload(

@@ -1,4 +1,4 @@
-"""What the product makes of long letters: their twins, and the problems that recur in them."""
+"""Measures how the product handles long letters: their duplicates, and the problems that recur in them."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -6,7 +6,7 @@ from itertools import count, islice
 from random import Random
 
 from bench.texts.district import District, Row
-from bench.texts.shares import share
+from bench.texts.shares import format_share
 from services.intake.recurring.grouping_program import group_all
 
 _PER_GRID, _PAGE = 31, 200
@@ -14,7 +14,7 @@ _PER_GRID, _PAGE = 31, 200
 
 def measure(district: District, letters: Sequence[Row]) -> Iterator[str]:
     """Yield one line for each figure."""
-    filed = district.file(_grids(letters))
+    filed = district.file(_group_by_grid(letters))
     marked = [(item, row["cluster"]) for item, row in district.triage(filed) if row["cluster"]]
     places = [(item["grid"], cluster) for item, cluster in marked]
     found = [
@@ -22,12 +22,12 @@ def measure(district: District, letters: Sequence[Row]) -> Iterator[str]:
         for item, cluster in marked
         if places.count((item["grid"], cluster)) > 1
     ]
-    yield f"letters offered their twin among {_PER_GRID - 1}: {share(found)}"
+    yield f"letters offered their twin among {_PER_GRID - 1}: {format_share(found)}"
     group_all(district.database)
-    yield _recurring(list(_problems(district)), filed)
+    yield _score_recurring(list(_iter_problems(district)), filed)
 
 
-def _grids(letters: Sequence[Row]) -> Iterator[list[Row]]:
+def _group_by_grid(letters: Sequence[Row]) -> Iterator[list[Row]]:
     """Yield the letters of each grid: at most two of a cluster, among unmarked ones."""
     random, clusters = Random(0), defaultdict(list)
     for row in random.sample(letters, len(letters)):
@@ -41,7 +41,7 @@ def _grids(letters: Sequence[Row]) -> Iterator[list[Row]]:
         yield random.sample(rows, len(rows))
 
 
-def _problems(district: District) -> Iterator[set[str]]:
+def _iter_problems(district: District) -> Iterator[set[str]]:
     for offset in count(0, _PAGE):
         page = district.get("/recurring-problems", limit=_PAGE, offset=offset)
         yield from (set(each["case_ids"]) for each in page["items"])
@@ -49,7 +49,7 @@ def _problems(district: District) -> Iterator[set[str]]:
             return
 
 
-def _recurring(problems: Sequence[set[str]], filed: Mapping[str, Row]) -> str:
+def _score_recurring(problems: Sequence[set[str]], filed: Mapping[str, Row]) -> str:
     """Compare each marked cluster with the one problem that has most of its letters."""
     recalled: list[bool] = []
     precise: list[bool] = []
@@ -58,4 +58,5 @@ def _recurring(problems: Sequence[set[str]], filed: Mapping[str, Row]) -> str:
         _, best = max(((len(each & own), each) for each in problems if each & own), default=(0, set[str]()))
         recalled += (each in best for each in own)
         precise += (each in own for each in best)
-    return f"{len(problems)} problems; marked ones: recall {share(recalled)}, precision {share(precise)}"
+    recall, precision = format_share(recalled), format_share(precise)
+    return f"{len(problems)} problems; marked ones: recall {recall}, precision {precision}"

@@ -3,6 +3,6 @@
 from collections.abc import Sequence
 
 
-def share(outcomes: Sequence[bool]) -> str:
+def format_share(outcomes: Sequence[bool]) -> str:
     """Return how many outcomes are true, as counts and in percent."""
     return f"{sum(outcomes)} of {len(outcomes)} ({sum(outcomes) / max(1, len(outcomes)):.1%})"

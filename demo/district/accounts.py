@@ -21,19 +21,19 @@ class DemoAccount(NamedTuple):
     account: Account
 
 
-def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) -> Iterator[DemoAccount]:
+def iter_demo_accounts(places: Iterable[Place], departments: Iterable[Department]) -> Iterator[DemoAccount]:
     """Yield the demo accounts for these places and departments."""
-    yield from _district_accounts()
+    yield from _iter_district_accounts()
     for place in places:
         if place.tier is Tier.COMMUNITY:
             for login, number in (("clerk", ""), ("clerk2", "二"), ("clerk3", "三")):
                 name = f"{place.name_zh}服务中心{number}"
-                yield demo_account(f"{login}-{place.code}", name, Role.CLERK, community=place.code)
-            yield demo_account(
+                yield make_demo_account(f"{login}-{place.code}", name, Role.CLERK, community=place.code)
+            yield make_demo_account(
                 f"committee-{place.code}", f"{place.name_zh}居委会", Role.COMMITTEE, community=place.code
             )
         elif place.tier is Tier.GRID:
-            yield demo_account(
+            yield make_demo_account(
                 f"worker-{place.code}",
                 f"{place.name_zh}网格员",
                 Role.GRID_WORKER,
@@ -41,7 +41,7 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
                 grid=place.code,
             )
     for department in departments:
-        yield demo_account(
+        yield make_demo_account(
             f"officer-{department.code.lower()}",
             f"{department.name_zh}经办人",
             Role.DEPARTMENT,
@@ -49,16 +49,16 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
         )
 
 
-def _district_accounts() -> Iterator[DemoAccount]:
-    yield demo_account(RESIDENT, "居民", Role.RESIDENT, community=SETTLED)
-    yield demo_account("hotline", "热线", Role.HOTLINE)
-    yield demo_account("dispatcher", "区指导中心调度员", Role.DISPATCHER)
-    yield demo_account("archivist", "档案员", Role.ARCHIVIST)
-    yield demo_account("inspector", "督查员", Role.INSPECTOR)
-    yield demo_account(OPERATOR, "运维", Role.OPERATOR)
+def _iter_district_accounts() -> Iterator[DemoAccount]:
+    yield make_demo_account(RESIDENT, "居民", Role.RESIDENT, community=SETTLED)
+    yield make_demo_account("hotline", "热线", Role.HOTLINE)
+    yield make_demo_account("dispatcher", "区指导中心调度员", Role.DISPATCHER)
+    yield make_demo_account("archivist", "档案员", Role.ARCHIVIST)
+    yield make_demo_account("inspector", "督查员", Role.INSPECTOR)
+    yield make_demo_account(OPERATOR, "运维", Role.OPERATOR)
 
 
-def demo_account(
+def make_demo_account(
     login: str,
     name: str,
     *roles: Role,

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from contracts.registry.events import Tier
 from contracts.vocabulary import Role
-from demo.district.accounts import DemoAccount, demo_account
+from demo.district.accounts import DemoAccount, make_demo_account
 from services.registry.places.organisation.place import Place
 
 SINCE = date(2012, 1, 1)
@@ -31,7 +31,7 @@ LEADERS = tuple(f"leader{number}-{OFFICE}" for number in range(1, 6))
 OFFICE_STAFF = tuple(f"staff{number}-{OFFICE}" for number in range(1, 24))
 
 
-def places(today: list[Place]) -> list[Place]:
+def list_old_places(today: list[Place]) -> list[Place]:
     """Return the places before the reform, derived from the current ones."""
     district = next(each.code for each in today if each.tier is Tier.DISTRICT)
     units = [(code, f"{zh}社区(虚构)", f"{en} community (fictional)") for code, (zh, en, *_) in OLD.items()]
@@ -48,7 +48,7 @@ def places(today: list[Place]) -> list[Place]:
         )
         for code, zh, en in (*units, (OFFICE, "桥头街道办事处", "Qiaotou street office"))
     ]
-    parents = _old_community_by_grid(today)
+    parents = _map_grids_to_old_communities(today)
     kept = (each for each in today if each.code not in NEW)
     return [
         *(replace(each, valid_from=SINCE, parent=parents.get(each.code, each.parent)) for each in kept),
@@ -56,9 +56,9 @@ def places(today: list[Place]) -> list[Place]:
     ]
 
 
-def accounts(usual: Iterable[DemoAccount], today: list[Place]) -> Iterator[DemoAccount]:
+def iter_old_accounts(usual: Iterable[DemoAccount], today: list[Place]) -> Iterator[DemoAccount]:
     """Yield the usual accounts at their old posts, with the chairs and the staff of the street office."""
-    parents = _old_community_by_grid(today)
+    parents = _map_grids_to_old_communities(today)
     posts = (code for code, (_, _, grids, _) in OLD.items() for _ in range(STAFF_OF_EACH - grids - 1))
     for login, account in usual:
         if account.grid is not None:
@@ -69,12 +69,12 @@ def accounts(usual: Iterable[DemoAccount], today: list[Place]) -> Iterator[DemoA
             community = account.community
         yield DemoAccount(login, replace(account, community=community))
     for code, (zh, *_) in OLD.items():
-        yield demo_account(f"chair-{code}", f"{zh}社区主任", Role.COMMITTEE, Role.CLERK, community=code)
+        yield make_demo_account(f"chair-{code}", f"{zh}社区主任", Role.COMMITTEE, Role.CLERK, community=code)
     for title, logins in (("街道领导", LEADERS), ("街道工作人员", OFFICE_STAFF)):
         for number, login in enumerate(logins, start=1):
-            yield demo_account(login, f"{title}{number}", Role.CLERK, community=OFFICE)
+            yield make_demo_account(login, f"{title}{number}", Role.CLERK, community=OFFICE)
 
 
-def _old_community_by_grid(today: list[Place]) -> dict[str, str]:
+def _map_grids_to_old_communities(today: list[Place]) -> dict[str, str]:
     grids = sorted(each.code for each in today if each.tier is Tier.GRID and each.parent in NEW)
     return dict(zip(grids, (code for code, (_, _, many, _) in OLD.items() for _ in range(many)), strict=True))

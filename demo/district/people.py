@@ -63,25 +63,25 @@ class Home(NamedTuple):
     ownerships: list[Ownership]
 
 
-def person_id_of(household: str, relation: Relation) -> UUID:
+def derive_person_id(household: str, relation: Relation) -> UUID:
     """Return the id of a demo person: the same in every demo cell."""
     return uuid5(NAMESPACE_URL, f"urn:qiaotou:demo:{household}:{relation}")
 
 
-def homes(households: Iterable[Place]) -> Iterator[Home]:
+def iter_homes(households: Iterable[Place]) -> Iterator[Home]:
     """Yield every household of a demo cell with its residents."""
     before: UUID | None = None
     number = 0
     for order, place in enumerate(households):
-        residents = list(_household_residents(place, order, first=number))
+        residents = list(_iter_residents(place, order, first=number))
         number += len(residents)
         yield Home(
-            residents, _make_dwelling(place, order), list(_ownerships(place, order, residents, before))
+            residents, _make_dwelling(place, order), list(_iter_ownerships(place, order, residents, before))
         )
         before = residents[0].person.person_id
 
 
-def visitor_of(households: Iterable[Place]) -> Resident:
+def find_visitor(households: Iterable[Place]) -> Resident:
     """Return the resident of the demo's trial account, who lives in the last household."""
     *_, place = (each for each in households if each.code.startswith(_VISITED))
     person_id = account_id_of(RESIDENT)
@@ -100,11 +100,11 @@ def visitor_of(households: Iterable[Place]) -> Resident:
     return Resident(person=person, residence=residence)
 
 
-def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:
+def _iter_residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:
     relations = [Relation.HEAD, *(relation for relation, of, having in _OTHERS if order % of < having)]
     for number, relation in enumerate(relations, start=first):
         facts = _make_facts(relation, order, number, is_alone=len(relations) == 1)
-        born_in = _ELDER_BORN if facts.lives_alone and order % 5 == 1 else _year_of_birth(relation, order)
+        born_in = _ELDER_BORN if facts.lives_alone and order % 5 == 1 else _choose_birth_year(relation, order)
         person = replace(_make_person(place, relation, number, born_in=born_in), facts=facts)
         residence = Residence(
             person_id=person.person_id,
@@ -115,7 +115,7 @@ def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Re
         yield Resident(person=person, residence=residence)
 
 
-def _year_of_birth(relation: Relation, order: int) -> int:
+def _choose_birth_year(relation: Relation, order: int) -> int:
     is_of_couple = relation in (Relation.HEAD, Relation.SPOUSE)
     return _BORN[relation] + (order * 7 % (_YOUNGER_BY + 1) if is_of_couple else 0)
 
@@ -126,11 +126,11 @@ def _make_person(place: Place, relation: Relation, number: int, *, born_in: int)
     birthday = date(born_in, 1, 1) + timedelta(days=number // 1000 + 10 * (number * 7 % 35))
     first = f"{DEMO_PREFIX}0303{birthday:%Y%m%d}{number % 1000:03d}"
     return Person(
-        person_id=person_id_of(place.code, relation),
+        person_id=derive_person_id(place.code, relation),
         name=_SURNAMES[number % len(_SURNAMES)] + _GIVEN[number % len(_GIVEN)],
         birthday=birthday,
         id_number=first + check_digit(first),
-        phone=phone_of(number),
+        phone=make_phone(number),
         address=place.name_zh,
     )
 
@@ -147,11 +147,11 @@ def _make_facts(relation: Relation, order: int, number: int, *, is_alone: bool) 
         needs_power=is_old and order % 20 == 0,
         on_allowance=order % 37 == 0,
         emergency_name=f"{_SURNAMES[number % len(_SURNAMES)]}女士" if is_old or is_alone else None,
-        emergency_phone=phone_of(70_000_000 + number) if is_old or is_alone else None,
+        emergency_phone=make_phone(70_000_000 + number) if is_old or is_alone else None,
     )
 
 
-def building_records(today: date) -> Iterator[BuildingRecord]:
+def iter_building_records(today: date) -> Iterator[BuildingRecord]:
     """Yield the records of two buildings, each with shops and a flat whose residents are away."""
     for prefix in FEW:
         blank = blank_record(prefix.removesuffix("-"))
@@ -162,7 +162,7 @@ def building_records(today: date) -> Iterator[BuildingRecord]:
         yield replace(blank, premises=premises, vacant={f"{prefix}d2-h402": today})
 
 
-def invented_names(*, of_men: bool) -> Iterator[str]:
+def invent_names(*, of_men: bool) -> Iterator[str]:
     """Yield 120 or more different names of men, or of women."""
     given = [each for each in _GIVEN if (each in _OF_MEN) == of_men]
     for shift in range(len(given)):
@@ -170,7 +170,7 @@ def invented_names(*, of_men: bool) -> Iterator[str]:
             yield surname + given[(number + shift) % len(given)]
 
 
-def phone_of(number: int) -> str:
+def make_phone(number: int) -> str:
     """Return the phone number of a demo person, by their index from 0."""
     return f"120{number:08d}"
 
@@ -186,7 +186,7 @@ def _make_dwelling(place: Place, order: int) -> Unit:
     )
 
 
-def _ownerships(
+def _iter_ownerships(
     place: Place, order: int, residents: Sequence[Resident], neighbour: UUID | None
 ) -> Iterator[Ownership]:
     """Yield the ownership records of a household's flat.

@@ -15,7 +15,7 @@ from chassis.local_time import local_day
 from contracts.registry.events import Tier
 from contracts.registry.views.people import Relation
 from demo.district import before_reform, people
-from demo.district.accounts import DemoAccount, demo_accounts
+from demo.district.accounts import DemoAccount, iter_demo_accounts
 from demo.district.company import COMPANY
 from services.registry import demo
 from services.registry.accounts.account import Account, check
@@ -60,22 +60,22 @@ def seed(
     if district not in ("", data.district):
         raise WrongCellError(f"the data files are of the district {data.district}")
     data = data._replace(departments=[*data.departments, COMPANY])
-    accounts = list(demo_accounts(data.places, data.departments))
+    accounts = list(iter_demo_accounts(data.places, data.departments))
     if amended.before_reform:
-        accounts = list(before_reform.accounts(accounts, data.places))
-        data = data._replace(places=before_reform.places(data.places))
+        accounts = list(before_reform.iter_old_accounts(accounts, data.places))
+        data = data._replace(places=before_reform.list_old_places(data.places))
     accounts = [each for each in accounts if each.account.department not in amended.removed]
     with seeding(database, amended) as uow:
         _refuse_real_district(uow.connection, mode=mode)
-        seeded = define(_under_own_code(data, uow.connection), uow)._replace(
+        seeded = define(_apply_own_code(data, uow.connection), uow)._replace(
             accounts=define_accounts(accounts, uow)
         )
         seed_demo_outlines(uow)
         return seeded._replace(persons=_add_residents(data, uow, few=mode == demo.FEW_PEOPLE))
 
 
-def _under_own_code(data: ReferenceData, connection: Connection) -> ReferenceData:
-    """Return the data under the code that an operator of the demo has given the district, if one has."""
+def _apply_own_code(data: ReferenceData, connection: Connection) -> ReferenceData:
+    """Return the data with the district's code replaced by the one that an operator has set, if any."""
     code, given = district_of(connection).code, data.district
     if code in (None, given):
         return data
@@ -124,13 +124,13 @@ def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
     places = [
         each for each in data.places if each.tier is Tier.HOUSEHOLD and each.code.startswith(beginnings)
     ]
-    visitor = people.visitor_of(places)
+    visitor = people.find_visitor(places)
     residents = [] if are_known(uow.connection, [visitor.person.person_id]) else [visitor]
-    first = [people.person_id_of(each.code, Relation.HEAD) for each in places[:1]]
-    homes = [] if are_known(uow.connection, first) else list(people.homes(places))
+    first = [people.derive_person_id(each.code, Relation.HEAD) for each in places[:1]]
+    homes = [] if are_known(uow.connection, first) else list(people.iter_homes(places))
     residents += [resident for home in homes for resident in home.residents]
     uow.store(OrganisationStore).put(organisation_id_of(people.LANDLORD), people.LANDLORD)
-    for record in people.building_records(local_day(uow.now)) if homes else ():
+    for record in people.iter_building_records(local_day(uow.now)) if homes else ():
         uow.store(BuildingRecords).put(record.record_id, record)
     for home in homes:
         uow.store(UnitStore).put(home.unit.unit_id, home.unit)

@@ -7,7 +7,7 @@ from itertools import cycle
 
 from contracts.registry.views.people import Relation
 from demo.actors import Actors
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from demo.plans.slots import Slot
 from demo.users import Users
 from ops.cell import Cell
@@ -41,8 +41,8 @@ _FACILITIES = (
 _ROOMS = (("centre", "段南沟社区服务中心", 120), ("activity", "段南沟居民活动室", 460))
 # Only the households of this community are on record in a demo.
 _CLERK, _WORKER, _HOME = "clerk-c02", "worker-c02-g01", "c02-g01-s01-d1-h101"
-_ELDER = str(person_id_of(_HOME, Relation.PARENT))
-_PAIR = [str(person_id_of(f"c02-g01-s01-d1-h{flat}", Relation.HEAD)) for flat in (102, 201)]
+_ELDER = str(derive_person_id(_HOME, Relation.PARENT))
+_PAIR = [str(derive_person_id(f"c02-g01-s01-d1-h{flat}", Relation.HEAD)) for flat in (102, 201)]
 _WORKING_DAYS = 5
 
 
@@ -106,7 +106,7 @@ class CommunityLife:
             self._record_help(day)
         self._day = day
 
-    def counted(self) -> dict[str, int]:
+    def count_activities(self) -> dict[str, int]:
         """Return the number of teams and of grids with a diary, according to the API."""
         return {
             "teams": sum(len(self._get(f"clerk-{each}", "/volunteers")["teams"]) for each in COMMUNITIES),
@@ -137,7 +137,7 @@ class CommunityLife:
 
 
 @contextmanager
-def community_life(cell: Cell) -> Iterator[CommunityLife]:
+def open_community_life(cell: Cell) -> Iterator[CommunityLife]:
     """Yield a `CommunityLife` that is connected to a cell."""
     with closing(Users(*cell.gateway, departments={}, retry_for_s=300.0)) as users:
         yield CommunityLife(Actors(users))

@@ -1,7 +1,7 @@
 """Topics, hearings, a consultation and an assembly."""
 
 from demo.actors import Actors
-from demo.life.setting import BUILDING, Days, head, home
+from demo.life.setting import BUILDING, Days, get_head_id, get_home_code
 from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER
 
 _KINDERGARTEN = {
@@ -27,7 +27,7 @@ def begin(actors: Actors, days: Days) -> None:
     """Announce both hearings."""
     _admit(actors, "committee-c01", _BINS)
     _announce_hearing(actors, days)
-    _small_hearing(actors, days)
+    _ensure_small_hearing(actors, days)
 
 
 def record_small_hearing(actors: Actors, days: Days) -> None:
@@ -37,7 +37,7 @@ def record_small_hearing(actors: Actors, days: Days) -> None:
         "heard": "低层住户说音响太吵，上夜班的睡不好；舞蹈队说附近没有别的平地，愿意把声音调小。",
         "agreement": "晚上八点半以前结束，音箱背对居民楼，中考、高考期间停跳。",
     }
-    actors.post(COMMITTEE, f"{_small_hearing(actors, days)}/record", record)
+    actors.post(COMMITTEE, f"{_ensure_small_hearing(actors, days)}/record", record)
 
 
 def consult(actors: Actors, days: Days) -> None:
@@ -51,7 +51,7 @@ def consult(actors: Actors, days: Days) -> None:
     }
     path = f"/consultations/{actors.post(COMMITTEE, '/consultations', question)['consultation_id']}"
     for flat, option in _ANSWERS:
-        actors.post(WORKER, f"{path}/door-answers", {"household": home(flat), "option": option})
+        actors.post(WORKER, f"{path}/door-answers", {"household": get_home_code(flat), "option": option})
     assembly = {
         "rule": "CN-2026.residents",
         "title": "段南沟社区居民会议",
@@ -83,11 +83,11 @@ def _announce_hearing(actors: Actors, days: Days) -> None:
     actors.post(COMMITTEE, f"{hearing}/notice", notice)
     actors.post(COMMITTEE, f"{hearing}/steps", {"step": "open_registration", "reason": ""})
     for flat, side in _REGISTERED:
-        registration = {"person_id": head(flat), "capacity": "interested", "side": side}
+        registration = {"person_id": get_head_id(flat), "capacity": "interested", "side": side}
         actors.post(CLERK, f"{hearing}/registrations", registration)
 
 
-def _small_hearing(actors: Actors, days: Days) -> str:
+def _ensure_small_hearing(actors: Actors, days: Days) -> str:
     """Return the path of the small hearing, which the first call announces."""
     notice = {
         "title": "广场舞跳到几点",

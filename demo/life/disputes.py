@@ -1,7 +1,7 @@
 """A leak that waits for a mediator, and a quarrel that the grid worker has settled at the door."""
 
 from demo.actors import Actors
-from demo.life.setting import Days, head, home
+from demo.life.setting import Days, get_head_id, get_home_code
 from services.registry.demo import WORKER
 
 _LEAK = {"text": "401卫生间漏水，泡坏了301的吊顶，两家为谁出钱维修争执不下。"}
@@ -13,8 +13,8 @@ def record(actors: Actors, days: Days) -> None:
     for words, flats in ((_LEAK, ("5-301", "5-401")), (_SHOE_RACK, ("5-402", "5-401"))):
         dispute = {
             "category": "0602",
-            "household": home(flats[0]),
-            "parties": [head(each) for each in flats],
+            "household": get_home_code(flats[0]),
+            "parties": [get_head_id(each) for each in flats],
             "occurred_at": days.at(-1, 15),
             "violence": False,
         }

@@ -8,8 +8,8 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from demo.actors import Actors
-from demo.district.people import invented_names
-from demo.life.setting import DISPATCHER, Days, head
+from demo.district.people import invent_names
+from demo.life.setting import DISPATCHER, Days, get_head_id
 from demo.pictures import TALLY_SHEET
 from services.registry.demo import COMMITTEE, PASSWORD, SETTLED
 
@@ -63,7 +63,7 @@ class Election(NamedTuple):
 
     def announce(self, actors: Actors, days: Days) -> None:
         """Freeze the roll, name the candidates, set up the ballot boxes and give notice."""
-        (election, vote), people = self._paths(actors), self.people(actors)
+        (election, vote), people = self._find_paths(actors), self.people(actors)
         chair = people[0]
         actors.post(chair, f"{vote}/roll/freeze", {})
         candidates = [
@@ -78,7 +78,7 @@ class Election(NamedTuple):
 
     def count_boxes(self, actors: Actors, _days: Days) -> None:
         """Have the chair and a clerk enter each box, and announce the result."""
-        (_, vote), chair = self._paths(actors), self.people(actors)[0]
+        (_, vote), chair = self._find_paths(actors), self.people(actors)[0]
         codes = [each["code"] for each in actors.get(chair, vote)["candidates"]]
         for (number, box), who in product(enumerate(self.boxes, 1), (chair, f"clerk-{self.community}")):
             lines = [{"option": code, "votes": votes} for code, votes in zip(codes, box.votes, strict=True)]
@@ -90,13 +90,13 @@ class Election(NamedTuple):
 
     def take_office(self, actors: Actors, _days: Days) -> None:
         """Certify the result, and put the winners in office."""
-        election, vote = self._paths(actors)
+        election, vote = self._find_paths(actors)
         actors.post(self.people(actors)[0], f"{vote}/certification", {})
         actors.post(DISPATCHER, f"{election}/office", {})
 
     def begin_work(self, actors: Actors, _days: Days) -> None:
         """Have the highest winner record any handover, and give their account the demo's password."""
-        path = f"{self._paths(actors)[0]}/term"
+        path = f"{self._find_paths(actors)[0]}/term"
         term = actors.get(DISPATCHER, path)
         winner = term["posts"][0]
         if winner["is_active"]:
@@ -107,7 +107,7 @@ class Election(NamedTuple):
         token = invitation["link"].rpartition("#")[2]
         actors.post(DISPATCHER, "/invitations/accept", {"token": token, "password": PASSWORD})
 
-    def _paths(self, actors: Actors) -> tuple[str, str]:
+    def _find_paths(self, actors: Actors) -> tuple[str, str]:
         """Return the paths of the election and of its round. A visitor may have begun a later one."""
         elections = actors.get(DISPATCHER, f"/elections?community={self.community}")["items"]
         first = min(elections, key=lambda each: each["formed_at"])
@@ -115,13 +115,13 @@ class Election(NamedTuple):
 
 
 def _import_meiyuan(actors: Actors, days: Days) -> None:
-    actors.hand_in(f"clerk-{_MEIYUAN}", "/people/imports", "\n".join(_roster(days)), kind="persons")
+    actors.import_table(f"clerk-{_MEIYUAN}", "/people/imports", "\n".join(_iter_roster(days)), kind="persons")
 
 
-def _roster(days: Days) -> Iterator[str]:
+def _iter_roster(days: Days) -> Iterator[str]:
     """Yield the lines of a file with one building of 72 adults in each grid."""
     yield "网格,住址,与户主关系,性别,姓名,出生日期,迁入日期"
-    names = {"男": invented_names(of_men=True), "女": invented_names(of_men=False)}
+    names = {"男": invent_names(of_men=True), "女": invent_names(of_men=False)}
     for number, (grid, doorway, flat, adult) in enumerate(product(_GRIDS, _DOORWAYS, _FLATS, _ADULTS)):
         relation, sex, born_in = adult
         home, name = f"梅园小区{grid[-1]}号楼{doorway}单元{flat}", next(names[sex])
@@ -129,7 +129,7 @@ def _roster(days: Days) -> Iterator[str]:
         yield f"{grid},{home},{relation},{sex},{name},{birthday},{days.on(-3000)}"
 
 
-def _people_of_meiyuan(actors: Actors) -> list[str]:
+def _list_people_of_meiyuan(actors: Actors) -> list[str]:
     """Return men and women by turns, each from another household."""
     residents = actors.get(f"clerk-{_MEIYUAN}", f"/people?place={_GRIDS[0]}&limit=100")["items"]
     homes = sorted({each["household"] for each in residents})[: _PRESIDING + len(WHOLE_COMMITTEE.posts)]
@@ -139,7 +139,7 @@ def _people_of_meiyuan(actors: Actors) -> list[str]:
 
 def _register_representatives(actors: Actors, _days: Days) -> None:
     for flat in _REPRESENTATIVES:
-        actors.post(COMMITTEE, "/representatives", {"person_id": head(flat)})
+        actors.post(COMMITTEE, "/representatives", {"person_id": get_head_id(flat)})
 
 
 WHOLE_COMMITTEE = Election(
@@ -161,7 +161,7 @@ WHOLE_COMMITTEE = Election(
         ),
     ),
     register=_import_meiyuan,
-    people=_people_of_meiyuan,
+    people=_list_people_of_meiyuan,
 )
 BY_ELECTION = Election(
     community=SETTLED,
@@ -176,5 +176,5 @@ BY_ELECTION = Election(
     posts=("member", "member"),
     boxes=(Box("社区活动室", (), {"issued": 11, "returned": 11, "invalid": 0, "blank": 0}, (8, 3)),),
     register=_register_representatives,
-    people=lambda _: [head(flat) for flat in ("1-202", "2-401", "3-501", "4-102", "5-201")],
+    people=lambda _: [get_head_id(flat) for flat in ("1-202", "2-401", "3-501", "4-102", "5-201")],
 )

@@ -35,8 +35,8 @@ def begin(actors: Actors, days: Days) -> None:
         actors.post(DISPATCHER, "/party/secretaries", {"account_id": str(account_id_of(secretary))})
     for name, places in _PARTY_UNITS:
         actors.post(COMMITTEE, "/party/units", {"name": name, "places": places})
-    actors.post(COMMITTEE, f"{_offer(actors)}/acceptance", {})
-    _leaflets(actors, days)
+    actors.post(COMMITTEE, f"{_ensure_offer(actors)}/acceptance", {})
+    _ensure_leaflet_task(actors, days)
 
 
 def carry_on(actors: Actors, days: Days) -> None:
@@ -53,11 +53,13 @@ def carry_on(actors: Actors, days: Days) -> None:
             COMMITTEE, "/funds/payments", {**payment, "day": days.on(day), "document": f"记字第{number}号"}
         )
     service = {"day": days.on(-24), "minutes": 120, "what": "教老人用手机挂号"}
-    actors.post(COMMITTEE, f"{_offer(actors)}/services", service)
-    task = _leaflets(actors, days)
+    actors.post(COMMITTEE, f"{_ensure_offer(actors)}/services", service)
+    task = _ensure_leaflet_task(actors, days)
     actors.post(COMMITTEE, f"{task}/arrivals", {"amount_fen": 1_500 * _FEN, "document": "银收第9号"})
     actors.post(COMMITTEE, f"{task}/completion", {"text": "二十栋楼都发到了，没人在家的插在门上。"})
-    _task(actors, "协助摸排各小区的卫生死角，列出位置，由我局统一清运。", yuan=2_400, due_on=days.on(16))
+    _ensure_task(
+        actors, "协助摸排各小区的卫生死角，列出位置，由我局统一清运。", yuan=2_400, due_on=days.on(16)
+    )
     grid = {"code": f"{SETTLED}-g11", "community": SETTLED}
     names = {"name_zh": "段南沟第十一网格", "name_en": "Duannangou grid 11"}
     plan = {"founded": [grid | names], "moved": [{"place": f"{HOME_GRID}-s20", "to": grid["code"]}]}
@@ -77,31 +79,33 @@ def _grant_budgets(actors: Actors, *, first_document: int) -> None:
         actors.post(DISPATCHER, "/funds/budgets", budget)
 
 
-def _offer(actors: Actors) -> str:
+def _ensure_offer(actors: Actors) -> str:
     """Return the path of the resident's offer as a Party member, which the first call makes."""
     offer = {"offer": "可以教老人用智能手机，也能辅导小学作业", "reach": "周末上午都在家", "home": "CGJ"}
     actors.post(RESIDENT, "/party/offers", offer)
     return f"/party/offers/{actors.get(RESIDENT, '/party/offers')['items'][0]['offer_id']}"
 
 
-def _leaflets(actors: Actors, days: Days) -> str:
-    return _task(actors, "协助向四矿小区住户发放垃圾分类宣传册。", yuan=1_500, due_on=days.on(-16))
+def _ensure_leaflet_task(actors: Actors, days: Days) -> str:
+    return _ensure_task(actors, "协助向四矿小区住户发放垃圾分类宣传册。", yuan=1_500, due_on=days.on(-16))
 
 
 def assign_chores(actors: Actors, days: Days) -> None:
     """Assign a chore to dispute, one that awaits its ruling, a check and a list."""
-    _task(actors, "动员200名居民下载注册“城管通”手机应用，每周报送截图。", yuan=0, due_on=days.on(9))
-    fees = _task(actors, "上门代收沿街商户的垃圾处理费。", yuan=100, due_on=days.on(12))
+    _ensure_task(actors, "动员200名居民下载注册“城管通”手机应用，每周报送截图。", yuan=0, due_on=days.on(9))
+    fees = _ensure_task(actors, "上门代收沿街商户的垃圾处理费。", yuan=100, due_on=days.on(12))
     actors.post(
         COMMITTEE, f"{fees}/dispute", {"ground": "off_list", "reason": "收费是部门的职责，清单里没有。"}
     )
     check = {"kind": "check", "subject": "premises", "questions": ["门前无堆物", "垃圾分类投放"]}
-    _task(actors, "排查沿街商铺“门前三包”情况。", yuan=800, due_on=days.on(20), request=check)
+    _ensure_task(actors, "排查沿街商铺“门前三包”情况。", yuan=800, due_on=days.on(20), request=check)
     elders = {"kind": "list", "people": {"min_age": 80}, "wants_names": True}
-    _task(actors, "提供高龄老人名单，以便上门收运大件垃圾。", yuan=200, due_on=days.on(18), request=elders)
+    _ensure_task(
+        actors, "提供高龄老人名单，以便上门收运大件垃圾。", yuan=200, due_on=days.on(18), request=elders
+    )
 
 
-def _task(actors: Actors, text: str, *, yuan: int, due_on: str, **more: object) -> str:
+def _ensure_task(actors: Actors, text: str, *, yuan: int, due_on: str, **more: object) -> str:
     """Return the path of a task, which the first call assigns."""
     task = {"community": SETTLED, "item": "environment_help", "text": text, "due_on": due_on}
     funding = {"funding_fen": yuan * _FEN, "funding_on": due_on}

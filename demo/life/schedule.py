@@ -100,7 +100,7 @@ TODAY: dict[str, Part] = {
 }
 
 
-def life_before(now: datetime, users: Users) -> dict[datetime, list[Callable[[], None]]]:
+def plan_life(now: datetime, users: Users) -> dict[datetime, list[Callable[[], None]]]:
     """Return the work for each time of the cell clock; its parts are idempotent and may run side by side."""
     actors, days = Actors(users), Days(now)
     return {

@@ -2,7 +2,7 @@
 
 from demo.actors import Actors
 from demo.life.community_life import CommunityLife
-from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days, elder, home
+from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days, get_elder_id, get_home_code
 from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED
 
 # No area has the code 0000, and no company the region 99.
@@ -40,15 +40,15 @@ def take_applications(actors: Actors, _days: Days) -> None:
     """Take two applications for the old-age allowance, one of them without the bank card."""
     papers = ["身份证", "户口簿", "本人银行卡或社保卡"]
     for flat, received in (("5-401", papers[:2]), ("1-301", papers)):
-        applicant = {"applicant": elder(flat), "household": home(flat)}
+        applicant = {"applicant": get_elder_id(flat), "household": get_home_code(flat)}
         actors.post(CLERK, "/applications", {"item": "old-age", "received": received, **applicant})
 
 
 def change_phones(actors: Actors, _days: Days) -> None:
-    """Enter one son's number for two old people; it is the inspector's to confirm, and to wonder at."""
+    """Enter one son's number for two old people, which gives the inspector a suspicious change to confirm."""
     for flat in ("3-302", "4-502"):
         change = {"phone": _SONS_PHONE, "reason": "老人的手机停机了，到窗口改留儿子的号码。"}
-        actors.post(CLERK, f"/people/{elder(flat)}/corrections", change)
+        actors.post(CLERK, f"/people/{get_elder_id(flat)}/corrections", change)
 
 
 def announce_clinic(actors: Actors, days: Days) -> None:
@@ -57,14 +57,17 @@ def announce_clinic(actors: Actors, days: Days) -> None:
         actors,
         CLERK,
         f"{HOME_GRID}-s15",
-        f"{_date(days, 5)}上午，四矿职工医院在15号楼前义诊，免费量血压、测血糖。测血糖请空腹。",
+        f"{_format_date(days, 5)}上午，四矿职工医院在15号楼前义诊，免费量血压、测血糖。测血糖请空腹。",
     )
 
 
 def announce_water_cut(actors: Actors, days: Days) -> None:
     """Announce a cut in the water supply."""
     _announce(
-        actors, DISPATCHER, BUILDING, f"因更换供水阀门，11号楼{_date(days, 2)}9:00至15:00停水，请提前存水。"
+        actors,
+        DISPATCHER,
+        BUILDING,
+        f"因更换供水阀门，11号楼{_format_date(days, 2)}9:00至15:00停水，请提前存水。",
     )
 
 
@@ -72,6 +75,6 @@ def _announce(actors: Actors, login: str, place: str, text: str) -> None:
     actors.post(login, "/announcements", {"places": [place], "text": text, "public": True})
 
 
-def _date(days: Days, day: int) -> str:
+def _format_date(days: Days, day: int) -> str:
     moment = days.moment(day, 0)
     return f"{moment.month}月{moment.day}日"

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from chassis.local_time import first_moment, local_day
 from contracts.registry.views.people import Relation
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from services.registry.demo import HOME_GRID
 
 # The demo's resident lives here, in flat 502 of stairwell 5.
@@ -31,16 +31,16 @@ class Days(NamedTuple):
         return local_day(self.moment(day, 0)).isoformat()
 
 
-def home(flat: str) -> str:
+def get_home_code(flat: str) -> str:
     """Return the code of a household in the building; `5-401` is flat 401 of stairwell 5."""
     return f"{BUILDING}-d{flat.replace('-', '-h')}"
 
 
-def head(flat: str) -> str:
+def get_head_id(flat: str) -> str:
     """Return the id of the head of a household in the building."""
-    return str(person_id_of(home(flat), Relation.HEAD))
+    return str(derive_person_id(get_home_code(flat), Relation.HEAD))
 
 
-def elder(flat: str) -> str:
+def get_elder_id(flat: str) -> str:
     """Return the id of the old parent who lives in a household of the building."""
-    return str(person_id_of(home(flat), Relation.PARENT))
+    return str(derive_person_id(get_home_code(flat), Relation.PARENT))

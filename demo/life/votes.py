@@ -29,7 +29,7 @@ def announce_finished(actors: Actors, days: Days) -> None:
 
 def collect_finished(actors: Actors, _days: Days) -> None:
     """Take in the stairwell's envelopes."""
-    vote = _path(actors, _FINISHED)
+    vote = _ensure_vote(actors, _FINISHED)
     actors.post(CLERK, f"{vote}/hand-outs", {"handed_out": len(_SLIPS) + 1})
     roll = actors.get(COMMITTEE, vote)["roll"]["roll_id"]
     for entry in actors.get(CLERK, f"/rolls/{roll}/entries?limit={len(_SLIPS)}")["items"]:
@@ -39,7 +39,7 @@ def collect_finished(actors: Actors, _days: Days) -> None:
 
 def count_finished(actors: Actors, _days: Days) -> None:
     """Have two clerks enter the stairwell's slips, and publish the result."""
-    vote = _path(actors, _FINISHED)
+    vote = _ensure_vote(actors, _FINISHED)
     actors.post(COMMITTEE, f"{vote}/count", {})
     for clerk in (CLERK, f"clerk2-{SETTLED}"):
         for number, choice in enumerate(_SLIPS, 1):
@@ -50,7 +50,7 @@ def count_finished(actors: Actors, _days: Days) -> None:
 
 def certify_finished(actors: Actors, _days: Days) -> None:
     """Make the stairwell's result final."""
-    actors.post(COMMITTEE, f"{_path(actors, _FINISHED)}/certification", {})
+    actors.post(COMMITTEE, f"{_ensure_vote(actors, _FINISHED)}/certification", {})
 
 
 def announce_running(actors: Actors, days: Days) -> None:
@@ -60,16 +60,16 @@ def announce_running(actors: Actors, days: Days) -> None:
 
 def hand_out_running(actors: Actors, _days: Days) -> None:
     """Hand out paper ballots. None comes back, so that a visitor can count without entering slips."""
-    actors.post(CLERK, f"{_path(actors, _RUNNING)}/hand-outs", {"handed_out": 60})
+    actors.post(CLERK, f"{_ensure_vote(actors, _RUNNING)}/hand-outs", {"handed_out": 60})
 
 
-def _path(actors: Actors, draft: Mapping[str, Any]) -> str:
+def _ensure_vote(actors: Actors, draft: Mapping[str, Any]) -> str:
     """Return the path of a vote, which the first call drafts."""
     return f"/votes/{actors.post(COMMITTEE, '/votes', draft)['vote_id']}"
 
 
 def _announce(actors: Actors, draft: Mapping[str, Any], days: Days, *, opens: int, closes: int) -> None:
-    vote = _path(actors, draft)
+    vote = _ensure_vote(actors, draft)
     actors.post(COMMITTEE, f"{vote}/rule", {"rule": "CN-2026.residents"})
     actors.post(COMMITTEE, f"{vote}/roll", {"as_of": days.on(opens)})
     actors.wait_until_past(COMMITTEE, vote, "roll_requested")

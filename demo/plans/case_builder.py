@@ -48,15 +48,15 @@ class ReportDetails(NamedTuple):
     @property
     def verifier(self) -> str:
         """The login of whoever checks the result."""
-        return self._login(self.matter.rules.verifier)
+        return self._get_login(self.matter.rules.verifier)
 
     @property
     def caller(self) -> str:
         """The login of whoever makes the return visit; no clerk does for her own report."""
-        usual = self._login(self.matter.rules.caller)
+        usual = self._get_login(self.matter.rules.caller)
         return DISPATCHER if usual == self.reporter else usual
 
-    def _login(self, role: str) -> str:
+    def _get_login(self, role: str) -> str:
         return {"grid_worker": self.worker, "clerk": self.clerk}.get(role, str(role))
 
     @property
@@ -142,13 +142,13 @@ class CaseBuilder:
             )
         )
 
-    def wait(self, fewest: int = 1, most: int = 1) -> None:
+    def wait(self, minimum: int = 1, maximum: int = 1) -> None:
         """Advance by a random number of slots."""
-        self.slot = self.slots.after(self.slot, self.rng.randint(fewest, most))
+        self.slot = self.slots.after(self.slot, self.rng.randint(minimum, maximum))
 
-    def wait_for_working_slots(self, fewest: int = 1, most: int = 1) -> None:
+    def wait_for_working_slots(self, minimum: int = 1, maximum: int = 1) -> None:
         """Advance by a random number of slots in working hours."""
-        self.slot = self.slots.working_after(self.slot, self.rng.randint(fewest, most))
+        self.slot = self.slots.working_after(self.slot, self.rng.randint(minimum, maximum))
 
     def wait_until(self, day: date) -> None:
         """Advance to the first slot of a day."""

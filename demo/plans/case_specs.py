@@ -42,65 +42,65 @@ class CaseSpec(NamedTuple):
     period: tuple[date, date] | None = None
 
 
-def case_specs(
+def specify_cases(
     volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng_of: RngOf
 ) -> Iterator[CaseSpec]:
     """Yield all cases except duplicates, which are derived from planned ones."""
-    yield from _headline_specs(volumes, matters, scale=scale, rng=rng_of("the five"))
+    yield from _specify_headline_cases(volumes, matters, scale=scale, rng=rng_of("the five"))
     for community, volume in volumes.items():
         rng = rng_of(community)
         if community not in REFORMED:
-            yield from _other_community_specs(community, volume, matters, rng)
-        yield from _other_reporter_specs(community, volume, matters, rng)
-        yield from _dispute_specs(community, volume, matters, rng)
-        yield from _backlog_specs(community, volume, matters)
-        yield from _on_spot_specs(community, volume, matters)
-        yield from _cancelled_specs(community, volume, matters)
+            yield from _specify_other_communities(community, volume, matters, rng)
+        yield from _specify_other_reporters(community, volume, matters, rng)
+        yield from _specify_disputes(community, volume, matters, rng)
+        yield from _specify_backlog(community, volume, matters)
+        yield from _specify_on_spot_cases(community, volume, matters)
+        yield from _specify_cancelled_cases(community, volume, matters)
 
 
-def _headline_specs(
+def _specify_headline_cases(
     volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng: Random
 ) -> Iterator[CaseSpec]:
     """Specify the five reformed communities' cases together, so that each scenario's share is exact."""
     closed = [each for each in REFORMED for _ in range(volumes[each].reported - volumes[each].open)]
-    for place, scenario in enumerate(scenario_mix.headline_closed(len(closed), scale, rng)):
+    for place, scenario in enumerate(scenario_mix.draw_headline_closed(len(closed), scale, rng)):
         yield CaseSpec(f"h{place:04d}", closed[place], CountedAs.HEADLINE, scenario, matters.usual())
     left = [each for each in REFORMED for _ in range(volumes[each].open)]
-    for place, still in enumerate(scenario_mix.headline_open(len(left), rng)):
+    for place, still in enumerate(scenario_mix.draw_headline_open(len(left), rng)):
         choice = matters.usual() if still.category is None else (matters[still.category],)
         yield CaseSpec(f"o{place:04d}", left[place], CountedAs.HEADLINE, still.scenario, choice)
 
 
-def _other_community_specs(
+def _specify_other_communities(
     community: str, volume: Volume, matters: Matters, rng: Random
 ) -> Iterator[CaseSpec]:
     scenarios = [
-        *scenario_mix.elsewhere_closed(volume.reported - volume.open, rng),
-        *(still.scenario for still in scenario_mix.elsewhere_open(volume.open, rng)),
+        *scenario_mix.draw_elsewhere_closed(volume.reported - volume.open, rng),
+        *(still.scenario for still in scenario_mix.draw_elsewhere_open(volume.open, rng)),
     ]
     for place, scenario in enumerate(scenarios):
         yield CaseSpec(f"e-{community}-{place:04d}", community, CountedAs.HEADLINE, scenario, matters.usual())
 
 
-def _other_reporter_specs(
+def _specify_other_reporters(
     community: str, volume: Volume, matters: Matters, rng: Random
 ) -> Iterator[CaseSpec]:
-    for place, scenario in enumerate(scenario_mix.others_closed(volume.found, rng)):
+    for place, scenario in enumerate(scenario_mix.draw_others_closed(volume.found, rng)):
         key = f"f-{community}-{place:04d}"
         yield CaseSpec(key, community, CountedAs.OTHERS, scenario, matters.usual(), _OTHERS)
 
 
-def _dispute_specs(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+def _specify_disputes(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
     in_progress = procedure_scenarios.SCENARIOS["in mediation"]
     left = min(volume.disputes_open, volume.disputes)
-    scenarios = [*scenario_mix.disputes_closed(volume.disputes - left, rng), *[in_progress] * left]
+    scenarios = [*scenario_mix.draw_disputes_closed(volume.disputes - left, rng), *[in_progress] * left]
     for place, scenario in enumerate(scenarios):
         key = f"d-{community}-{place:04d}"
         reporters = _WORKERS if scenario.name == "mediated at the door" else _OF_DISPUTES
         yield CaseSpec(key, community, CountedAs.DISPUTE, scenario, matters.of(DISPUTES), reporters)
 
 
-def _backlog_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _specify_backlog(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     left = min(volume.backlog_open, volume.backlog)
     names = [*["petition answered"] * (volume.backlog - left), *["petition extended"] * left]
     for place, scenario in enumerate(procedure_scenarios.SCENARIOS[name] for name in names):
@@ -108,14 +108,14 @@ def _backlog_specs(community: str, volume: Volume, matters: Matters) -> Iterator
         yield CaseSpec(key, community, CountedAs.PETITION, scenario, choice, _CLERKS, _FIRST_WEEK)
 
 
-def _on_spot_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _specify_on_spot_cases(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     small = [each for each in matters.usual() if each.small]
     for place in range(volume.spot):
         key = f"s-{community}-{place:04d}"
         yield CaseSpec(key, community, CountedAs.SPOT, open_scenarios.SCENARIOS["settled on the spot"], small)
 
 
-def _cancelled_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _specify_cancelled_cases(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     scenarios = [
         *[open_scenarios.SCENARIOS["withdrawn"]] * volume.withdrawn,
         *[open_scenarios.SCENARIOS["given up"]] * volume.given_up,

@@ -9,18 +9,18 @@ from demo.plans.case_builder import INSPECTOR, CaseBuilder
 from demo.plans.scenarios import (
     CENTRE,
     Scenario,
+    add_dissatisfied_rounds,
+    add_failed_calls,
     archive_sometimes,
     check_and_close,
     complete,
-    dissatisfied_rounds,
     extend,
-    failed_calls,
     limit_at_least,
     limit_at_most,
-    other_department,
     report_and_classify,
     return_and_redirect,
     sign_and_complete,
+    suggest_other_department,
     suspend,
 )
 from demo.plans.slots import BEGIN, DAY, END
@@ -31,27 +31,27 @@ _LONG = (BEGIN, END - timedelta(days=30))
 _FEW_DAYS = 5
 
 
-def _standard_flow(case: CaseBuilder) -> None:
+def _plan_standard_flow(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _anonymous_report(case: CaseBuilder) -> None:
+def _plan_anonymous_report(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
     archive_sometimes(case)
 
 
-def _order_returned(case: CaseBuilder) -> None:
+def _plan_return(case: CaseBuilder) -> None:
     report_and_classify(case)
     return_and_redirect(case)
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _order_returned_twice(case: CaseBuilder) -> None:
+def _plan_two_returns(case: CaseBuilder) -> None:
     report_and_classify(case)
     return_and_redirect(case)
     steps.return_(case, CENTRE)
@@ -60,16 +60,16 @@ def _order_returned_twice(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _order_recalled(case: CaseBuilder) -> None:
+def _plan_recall(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.recall(case)
-    steps.redirect(case, other_department(case.lead))
+    steps.redirect(case, suggest_other_department(case.lead))
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _extension_granted(case: CaseBuilder) -> None:
+def _plan_granted_extension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     extend(case)
@@ -77,7 +77,7 @@ def _extension_granted(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _extension_denied(case: CaseBuilder) -> None:
+def _plan_denied_extension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.ask_extension(case, 1)
@@ -86,7 +86,7 @@ def _extension_denied(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _suspension_ended_early(case: CaseBuilder) -> None:
+def _plan_short_suspension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     until = suspend(case, _SUSPENDED_DAYS, case.rng.choice(_REASONS))
@@ -95,7 +95,7 @@ def _suspension_ended_early(case: CaseBuilder) -> None:
     _complete_soon_and_close(case)
 
 
-def _suspension_until_review(case: CaseBuilder) -> None:
+def _plan_full_suspension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     # The order resumes by itself on the day of the review.
@@ -109,7 +109,7 @@ def _complete_soon_and_close(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _suspension_denied(case: CaseBuilder) -> None:
+def _plan_denied_suspension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.ask_suspension(case, SuspensionReason.THIRD_PARTY, case.today + case.rng.randint(5, 20) * DAY)
@@ -118,7 +118,7 @@ def _suspension_denied(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _rework_after_failed_check(case: CaseBuilder) -> None:
+def _plan_failed_check(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.fail_check(case)
@@ -126,43 +126,43 @@ def _rework_after_failed_check(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _reporter_dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
+def _plan_dissatisfaction(times: int) -> Callable[[CaseBuilder], None]:
     """Return a scenario in which the reporter is dissatisfied `times` times."""
 
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
-        dissatisfied_rounds(case, times)
+        add_dissatisfied_rounds(case, times)
         sign_and_complete(case)
         check_and_close(case)
 
     return build
 
 
-def _conference_adopts(case: CaseBuilder) -> None:
+def _plan_conference_adoption(case: CaseBuilder) -> None:
     """After three rounds of dissatisfaction, the joint conference sets a new due date."""
     report_and_classify(case)
-    dissatisfied_rounds(case, 3)
+    add_dissatisfied_rounds(case, 3)
     steps.adopt(case, case.today + 21 * DAY)
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _conference_declines(case: CaseBuilder) -> None:
+def _plan_conference_refusal(case: CaseBuilder) -> None:
     """The joint conference decides to take no further action."""
     report_and_classify(case)
-    dissatisfied_rounds(case, 3)
+    add_dissatisfied_rounds(case, 3)
     steps.decline(case)
 
 
-def _reporter_unreachable(case: CaseBuilder) -> None:
+def _plan_unreachable_reporter(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
-    failed_calls(case, 3)
-    steps.unreachable(case)
+    add_failed_calls(case, 3)
+    steps.record_unreachable(case)
 
 
-def _details_requested(case: CaseBuilder) -> None:
+def _plan_request_for_details(case: CaseBuilder) -> None:
     steps.report(case)
     steps.ask(case)
     steps.answer(case)
@@ -171,8 +171,8 @@ def _details_requested(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _co_handler_completes(case: CaseBuilder) -> None:
-    other = other_department(case.lead)
+def _plan_completed_part(case: CaseBuilder) -> None:
+    other = suggest_other_department(case.lead)
     steps.report(case)
     steps.classify(case, other)
     steps.sign(case)
@@ -181,8 +181,8 @@ def _co_handler_completes(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _co_handler_excused(case: CaseBuilder) -> None:
-    other = other_department(case.lead)
+def _plan_excused_part(case: CaseBuilder) -> None:
+    other = suggest_other_department(case.lead)
     steps.report(case)
     steps.classify(case, other)
     steps.sign(case)
@@ -191,14 +191,14 @@ def _co_handler_excused(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _case_reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
+def _plan_reopening(by: str | None = None) -> Callable[[CaseBuilder], None]:
     """Return a scenario in which the closed case is reopened."""
 
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         sign_and_complete(case)
         steps.pass_check(case)
-        steps.satisfied(case)
+        steps.record_satisfied(case)
         steps.reopen(case, by or case.details.reporter)
         sign_and_complete(case)
         check_and_close(case)
@@ -209,31 +209,31 @@ def _case_reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
 SCENARIOS: dict[str, Scenario] = {
     each.name: each
     for each in (
-        Scenario("straight", _standard_flow),
-        Scenario("anonymous", _anonymous_report, anonymous=True),
-        Scenario("returned", _order_returned),
+        Scenario("straight", _plan_standard_flow),
+        Scenario("anonymous", _plan_anonymous_report, anonymous=True),
+        Scenario("returned", _plan_return),
         Scenario(
             "returned twice",
-            _order_returned_twice,
-            lambda matter: other_department(matter.department) != CENTRE,
+            _plan_two_returns,
+            lambda matter: suggest_other_department(matter.department) != CENTRE,
         ),
-        Scenario("recalled", _order_recalled, limit_at_least(1)),
-        Scenario("extended", _extension_granted, limit_at_least(3)),
-        Scenario("not extended", _extension_denied, limit_at_least(3)),
-        Scenario("suspended", _suspension_ended_early, limit_at_least(5)),
-        Scenario("suspended until", _suspension_until_review, limit_at_least(5)),
-        Scenario("not suspended", _suspension_denied, limit_at_least(5)),
-        Scenario("reworked", _rework_after_failed_check),
-        Scenario("dissatisfied", _reporter_dissatisfied(1)),
-        Scenario("dissatisfied twice", _reporter_dissatisfied(2), period=_LONG),
-        Scenario("adopted", _conference_adopts, limit_at_most(_FEW_DAYS), period=_LONG),
-        Scenario("declined", _conference_declines, limit_at_most(_FEW_DAYS), period=_LONG),
-        Scenario("unreachable", _reporter_unreachable),
-        Scenario("asked", _details_requested, categorised=False),
-        Scenario("together", _co_handler_completes, limit_at_least(1), categorised=False),
-        Scenario("alone after all", _co_handler_excused, limit_at_least(1), categorised=False),
-        Scenario("reopened", _case_reopened()),
-        Scenario("reopened by the inspector", _case_reopened(INSPECTOR)),
+        Scenario("recalled", _plan_recall, limit_at_least(1)),
+        Scenario("extended", _plan_granted_extension, limit_at_least(3)),
+        Scenario("not extended", _plan_denied_extension, limit_at_least(3)),
+        Scenario("suspended", _plan_short_suspension, limit_at_least(5)),
+        Scenario("suspended until", _plan_full_suspension, limit_at_least(5)),
+        Scenario("not suspended", _plan_denied_suspension, limit_at_least(5)),
+        Scenario("reworked", _plan_failed_check),
+        Scenario("dissatisfied", _plan_dissatisfaction(1)),
+        Scenario("dissatisfied twice", _plan_dissatisfaction(2), period=_LONG),
+        Scenario("adopted", _plan_conference_adoption, limit_at_most(_FEW_DAYS), period=_LONG),
+        Scenario("declined", _plan_conference_refusal, limit_at_most(_FEW_DAYS), period=_LONG),
+        Scenario("unreachable", _plan_unreachable_reporter),
+        Scenario("asked", _plan_request_for_details, categorised=False),
+        Scenario("together", _plan_completed_part, limit_at_least(1), categorised=False),
+        Scenario("alone after all", _plan_excused_part, limit_at_least(1), categorised=False),
+        Scenario("reopened", _plan_reopening()),
+        Scenario("reopened by the inspector", _plan_reopening(INSPECTOR)),
     )
 }
 STRAIGHT = SCENARIOS["straight"]

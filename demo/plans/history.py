@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from chassis import working_time
 from chassis.working_calendar import Calendar
 from contracts.procedures import APPLICATIONS
-from demo.plans.locations import grids_of, location_in
+from demo.plans.locations import draw_location, list_grids
 from demo.plans.matters import Matter, Matters, draw
 from demo.plans.moments import Moments
 from demo.plans.sample_case import SampleCase, Turn
@@ -39,30 +39,30 @@ _TAKEN = (0.7, 1.0)
 # The clock runs on during a moment, so nothing is done just before its deadline.
 _MARGIN = timedelta(minutes=30)
 # Longer than any holiday. A result is not given before a longer gap, since nobody would check it.
-_LONGEST_GAP = timedelta(days=11)
+_MAX_GAP = timedelta(days=11)
 
 Steps = list[tuple[datetime, str]]
 
 
-def history(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
+def plan_history(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
     """Yield the turns of these cases; the same moments give the same cases."""
     rng = Random(0)
     cases, courses = _Cases(data, rng), _Courses(moments, Calendar.of(data.years), rng)
-    for at in _report_times(moments):
+    for at in _iter_report_times(moments):
         if rng.random() < _ON_THE_SPOT:
-            yield Turn(at, cases.small(), ("spot",))
+            yield Turn(at, cases.draw_small(), ("spot",))
             continue
-        case = cases.usual(at, is_recent=at in moments.recent)
-        for moment, steps in groupby(courses.of(case.matter, at), key=lambda step: step[0]):
-            yield Turn(moment, case, tuple(_step_of(case.matter, name) for _, name in steps))
+        case = cases.draw_usual(at, is_recent=at in moments.recent)
+        for moment, steps in groupby(courses.draw(case.matter, at), key=lambda step: step[0]):
+            yield Turn(moment, case, tuple(_choose_step(case.matter, name) for _, name in steps))
 
 
-def _step_of(matter: Matter, name: str) -> str:
+def _choose_step(matter: Matter, name: str) -> str:
     """Return the step for a matter: an application ends with a decision."""
     return "approve" if name == "complete" and matter.code in APPLICATIONS else name
 
 
-def _report_times(moments: Moments) -> Iterator[datetime]:
+def _iter_report_times(moments: Moments) -> Iterator[datetime]:
     yield from [moments.year[0]] * _IN_YEAR
     for day, number in zip(moments.months, _IN_MONTHS, strict=True):
         yield from [day[0]] * number
@@ -81,7 +81,7 @@ class _Cases:
         usual = [each for each in self._matters.usual() if not each.urgent]
         # Photos take longest to load, so matters that need them are drawn half as often.
         self._usual = [replace(each, weight=each.weight // 2) if each.visible else each for each in usual]
-        grids = [each for each in grids_of(data.places) if each.community != SETTLED]
+        grids = [each for each in list_grids(data.places) if each.community != SETTLED]
         rng.shuffle(grids)
         communities = list(dict.fromkeys(each.community for each in grids))
         self._grids = {
@@ -91,24 +91,24 @@ class _Cases:
         # No building has two cases, which might look like one that was reported twice.
         self._used: set[str] = set()
 
-    def small(self) -> SampleCase:
+    def draw_small(self) -> SampleCase:
         """Return a matter that a grid worker settles on the spot."""
-        return self._case(self._matters[self._rng.choice(_SMALL)], next(self._anywhere), "worker")
+        return self._make_case(self._matters[self._rng.choice(_SMALL)], next(self._anywhere), "worker")
 
-    def usual(self, at: datetime, *, is_recent: bool) -> SampleCase:
+    def draw_usual(self, at: datetime, *, is_recent: bool) -> SampleCase:
         """Return a case that is in season."""
         matter = draw(self._usual, at.date(), self._rng)
         assert matter is not None, "most matters occur all year"
         reporter = "hotline" if self._rng.random() < _BY_HOTLINE else "worker"
         is_busy = not is_recent and reporter == "worker" and self._rng.random() < _IN_BUSY
-        return self._case(matter, next(self._busy if is_busy else self._anywhere), reporter)
+        return self._make_case(matter, next(self._busy if is_busy else self._anywhere), reporter)
 
-    def _case(self, matter: Matter, community: str, reporter: str) -> SampleCase:
+    def _make_case(self, matter: Matter, community: str, reporter: str) -> SampleCase:
         grid = next(self._grids[community])
-        location = location_in(grid, self._rng)
+        location = draw_location(grid, self._rng)
         while location.building in self._used:
             grid = next(self._grids[community])
-            location = location_in(grid, self._rng)
+            location = draw_location(grid, self._rng)
         self._used.add(location.building)
         return SampleCase(
             number=next(self._numbers),
@@ -129,26 +129,26 @@ class _Courses:
     def __init__(self, moments: Moments, calendar: Calendar, rng: Random) -> None:
         self._moments, self._calendar, self._rng = moments, calendar, rng
         self._all = moments.all()
-        self._before_gaps = {at for at, later in pairwise(self._all) if later - at > _LONGEST_GAP}
+        self._before_gaps = {at for at, later in pairwise(self._all) if later - at > _MAX_GAP}
         self._charted_since = min(moments.daily + moments.recent)
 
-    def of(self, matter: Matter, reported_at: datetime) -> Steps:
+    def draw(self, matter: Matter, reported_at: datetime) -> Steps:
         """Return the steps of a case in the order of time."""
-        steps, later = [(reported_at, "report")], self._after(reported_at)
+        steps, later = [(reported_at, "report")], self._list_moments_after(reported_at)
         if not later:
             return steps
         # The next moment would be too late for the signature if a day has only one.
         is_alone = reported_at not in self._moments.recent and later[0].date() > reported_at.date()
         steps.append((reported_at if is_alone else later[0], "sign"))
-        completed_at = self._completion(matter, reported_at)
+        completed_at = self._draw_completion(matter, reported_at)
         if completed_at is None:
             return steps
-        return [*steps, (completed_at, "complete"), *self._follow_up(completed_at)]
+        return [*steps, (completed_at, "complete"), *self._draw_follow_up(completed_at)]
 
-    def _completion(self, matter: Matter, reported_at: datetime) -> datetime | None:
+    def _draw_completion(self, matter: Matter, reported_at: datetime) -> datetime | None:
         """Return when the department completes its order; None if it has not yet."""
         due = working_time.compute_due(reported_at, matter.limit, self._calendar).at
-        possible = [each for each in self._after(reported_at) if each not in self._before_gaps]
+        possible = [each for each in self._list_moments_after(reported_at) if each not in self._before_gaps]
         if reported_at >= self._charted_since and self._rng.random() < _LEFT_LYING:
             return None
         if self._rng.random() < _LATE_BY_DEPARTMENT.get(matter.department, _LATE):
@@ -158,13 +158,13 @@ class _Courses:
             return None
         return max((each for each in possible if each <= aim), default=possible[0])
 
-    def _follow_up(self, completed_at: datetime) -> Steps:
+    def _draw_follow_up(self, completed_at: datetime) -> Steps:
         """Return the check, the return visit and any rework, as far as they have happened."""
         rounds = ["check", "satisfied"] if completed_at in self._moments.recent else ["check satisfied"]
         if completed_at >= self._charted_since and self._rng.random() < _DISSATISFIED:
             rounds = ["check dissatisfied", "sign complete", *rounds]
-        taken = zip(self._after(completed_at), rounds, strict=False)
+        taken = zip(self._list_moments_after(completed_at), rounds, strict=False)
         return [(at, step) for at, steps in taken for step in steps.split()]
 
-    def _after(self, at: datetime) -> list[datetime]:
+    def _list_moments_after(self, at: datetime) -> list[datetime]:
         return [each for each in self._all if each > at]

@@ -26,7 +26,7 @@ _USUAL = {
 _SCORES = (5, 4, 5, 5, 3, 5, 4)
 
 
-def last_days(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
+def plan_last_days(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
     """Yield the turns of these cases."""
     matters, places = Matters(data.categories), {each.code: each for each in data.places}
     for number, row in enumerate(csv.DictReader(_FILE.read_text(encoding="utf-8").splitlines())):
@@ -35,31 +35,31 @@ def last_days(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
             matter=matters[row["category"]],
             grid=row["building"].rpartition("-")[0],
             building=row["building"],
-            location=_location_of(places[row["building"]]),
+            location=_get_location(places[row["building"]]),
             reporter=row["reporter"],
             text=row["text"],
             result=row["result"],
             score=_SCORES[len(row["text"]) % len(_SCORES)],
         )
-        course = _course(row["steps"], is_public=case.matter.code in BUILT_IN.categories)
-        for at, steps in zip(_times(row["when"], len(course), moments), course, strict=True):
+        course = _parse_steps(row["steps"], is_public=case.matter.code in BUILT_IN.categories)
+        for at, steps in zip(_choose_times(row["when"], len(course), moments), course, strict=True):
             if steps != ".":
                 yield Turn(at, case, tuple(steps.split("+")))
 
 
-def _location_of(building: Place) -> Location:
+def _get_location(building: Place) -> Location:
     if building.longitude_deg is None or building.latitude_deg is None:
         raise ValueError(f"{building.code} has no position")
     return Location(building.name_zh, building.name_zh, building.longitude_deg, building.latitude_deg)
 
 
-def _course(steps: str, *, is_public: bool) -> list[str]:
+def _parse_steps(steps: str, *, is_public: bool) -> list[str]:
     for name, usual in _USUAL.items():
         steps = steps.replace(name, usual if is_public else usual.replace("+release", ""))
     return steps.split()
 
 
-def _times(when: str, number: int, moments: Moments) -> list[datetime]:
+def _choose_times(when: str, number: int, moments: Moments) -> list[datetime]:
     if when.isdigit():
         return sorted(moments.recent[::-1][int(when) : int(when) + number])
     return {"year": moments.year, "month": moments.months[0], "weeks": moments.weeks}[when]

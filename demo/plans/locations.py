@@ -37,7 +37,7 @@ class Location(NamedTuple):
         """The coordinates as the API takes them."""
         return {"longitude_deg": self.longitude_deg, "latitude_deg": self.latitude_deg}
 
-    def nearby(self, rng: Random) -> dict[str, float]:
+    def draw_nearby_point(self, rng: Random) -> dict[str, float]:
         """Return random coordinates near this location: the position of the person who inspects it."""
         return {
             "longitude_deg": _jitter(self.longitude_deg, _NEAR_DEG, rng),
@@ -45,7 +45,7 @@ class Location(NamedTuple):
         }
 
 
-def grids_of(places: Iterable[Place]) -> list[Grid]:
+def list_grids(places: Iterable[Place]) -> list[Grid]:
     """Return every grid of the district whose position is known, ordered by code."""
     known = list(places)
     names = {each.code: each.name_zh for each in known}
@@ -69,7 +69,7 @@ def grids_of(places: Iterable[Place]) -> list[Grid]:
     ]
 
 
-def location_in(grid: Grid, rng: Random) -> Location:
+def draw_location(grid: Grid, rng: Random) -> Location:
     """Return a random address in a grid, down to the doorway 门院."""
     building = rng.choice(grid.buildings)
     return Location(

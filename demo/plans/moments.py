@@ -38,17 +38,19 @@ class Moments(NamedTuple):
     def before(cls, now: datetime, calendar: Calendar) -> Self:
         """Return the moments of a demo that begins at `now`; `months` are newest first."""
         today = local_day(now)
-        past = (at for day in _working_days(today, calendar, -1) for at in _of(day)[::-1])
+        past = (at for day in _iter_working_days(today, calendar, -1) for at in _list_moments(day)[::-1])
         recent = sorted(islice((at for at in past if at < now - _MARGIN), _RECENT))
-        earlier = _working_days(recent[0].date() - DAY, calendar, -1)
-        daily = sorted(_of(day)[0] for day in takewhile(lambda day: day > today - _CHARTED, earlier))
+        earlier = _iter_working_days(recent[0].date() - DAY, calendar, -1)
+        daily = sorted(
+            _list_moments(day)[0] for day in takewhile(lambda day: day > today - _CHARTED, earlier)
+        )
         # The review opens with yesterday's week, and so with the month of that week's Monday.
         monday = today - DAY - (today - DAY).weekday() * DAY
         # Early in a month, because a month that has just begun is compared with the same days of another.
-        firsts = [_first_of_month(monday, ago) for ago in range(1, _EARLIER_MONTHS + 1)]
+        firsts = [_get_first_of_month(monday, ago) for ago in range(1, _EARLIER_MONTHS + 1)]
         year, weeks, *months = (
-            _of(next(_working_days(begin, calendar, 1)))
-            for begin in (_first_of_month(today, 12), today - 22 * DAY, *firsts)
+            _list_moments(next(_iter_working_days(begin, calendar, 1)))
+            for begin in (_get_first_of_month(today, 12), today - 22 * DAY, *firsts)
         )
         return cls(year, months, weeks, daily, recent)
 
@@ -57,16 +59,16 @@ class Moments(NamedTuple):
         return sorted(set(self.year).union(*self.months, self.weeks, self.daily, self.recent))
 
 
-def _first_of_month(day: date, months_ago: int) -> date:
+def _get_first_of_month(day: date, months_ago: int) -> date:
     year, month = divmod(12 * day.year + day.month - 1 - months_ago, 12)
     return date(year, month + 1, 1)
 
 
-def _working_days(begin: date, calendar: Calendar, direction: int) -> Iterator[date]:
+def _iter_working_days(begin: date, calendar: Calendar, direction: int) -> Iterator[date]:
     return filter(calendar.is_working_day, (begin + days * DAY for days in count(0, direction)))
 
 
-def _of(day: date) -> list[datetime]:
+def _list_moments(day: date) -> list[datetime]:
     rng = Random(day.toordinal())
     return [
         datetime.combine(day, hour, SHANGHAI) + timedelta(seconds=rng.randrange(_JITTER_S)) for hour in _HOURS

@@ -35,7 +35,7 @@ _COURSES = {
 ON_THE_SPOT = 5
 
 
-def one_day(seed: int, data: ReferenceData) -> Plan:
+def plan_one_day(seed: int, data: ReferenceData) -> Plan:
     """Return the plan of one day; cases that are not closed by its end stay open."""
     district = District.of(data, Slots.of_day(Calendar.of(data.years), DAY))
     cases = [_plan_case(number, seed, district) for number in range(CASES + ON_THE_SPOT)]
@@ -47,7 +47,7 @@ def one_day(seed: int, data: ReferenceData) -> Plan:
 def _plan_case(number: int, seed: int, district: District) -> PlannedCase:
     """Plan one case; the last ones are settled on the spot."""
     rng = Random(f"{seed} one day {number}")
-    spec = _random_spec(number, district, rng)
+    spec = _draw_spec(number, district, rng)
     start = rng.randrange(int(len(district.slots) * _REPORTED_WITHIN))
     case = sample_case(spec, start, district, rng)
     assert case is not None, "something is reported in every season"
@@ -55,7 +55,7 @@ def _plan_case(number: int, seed: int, district: District) -> PlannedCase:
     return case.build(spec.scenario.name, spec.scenario.final_state)
 
 
-def _random_spec(number: int, district: District, rng: Random) -> CaseSpec:
+def _draw_spec(number: int, district: District, rng: Random) -> CaseSpec:
     usual = district.matters.usual()
     key, community = f"day-{number:03d}", rng.choice(REFORMED)
     if number >= CASES:

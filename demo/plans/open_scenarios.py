@@ -9,14 +9,14 @@ from demo.plans.case_builder import CaseBuilder
 from demo.plans.planned_case import FinalState
 from demo.plans.scenarios import (
     Scenario,
+    add_dissatisfied_rounds,
+    add_failed_calls,
     archive_sometimes,
-    dissatisfied_rounds,
     extend,
-    failed_calls,
     limit_at_least,
-    other_department,
     report_and_classify,
     sign_and_complete,
+    suggest_other_department,
     suspend,
 )
 from demo.plans.slots import BEGIN, END
@@ -32,29 +32,29 @@ _LONG_AGO = (BEGIN, date(2012, 10, 20))
 _LONG_ENOUGH = (BEGIN, date(2012, 11, 20))
 
 
-def _in_progress(case: CaseBuilder) -> None:
+def _plan_work_in_progress(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
 
 
-def _extension_granted(case: CaseBuilder) -> None:
+def _plan_granted_extension(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     extend(case)
 
 
-def _order_returned(case: CaseBuilder) -> None:
+def _plan_return(case: CaseBuilder) -> None:
     report_and_classify(case)
-    steps.return_(case, other_department(case.lead))
+    steps.return_(case, suggest_other_department(case.lead))
 
 
-def _order_recalled(case: CaseBuilder) -> None:
+def _plan_recall(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.recall(case)
 
 
-def _order_suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
+def _plan_suspension(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         steps.sign(case)
@@ -63,56 +63,56 @@ def _order_suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
     return build
 
 
-def _awaiting_check(case: CaseBuilder) -> None:
+def _plan_until_check(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
 
 
-def _awaiting_return_visit(case: CaseBuilder) -> None:
+def _plan_until_return_visit(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
 
 
-def _two_failed_calls(case: CaseBuilder) -> None:
-    _awaiting_return_visit(case)
-    failed_calls(case, 2)
+def _plan_two_failed_calls(case: CaseBuilder) -> None:
+    _plan_until_return_visit(case)
+    add_failed_calls(case, 2)
 
 
-def _rework_in_progress(case: CaseBuilder) -> None:
+def _plan_rework(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.fail_check(case)
     steps.sign(case)
 
 
-def _reporter_dissatisfied(case: CaseBuilder) -> None:
+def _plan_dissatisfaction(case: CaseBuilder) -> None:
     report_and_classify(case)
-    dissatisfied_rounds(case, 1)
+    add_dissatisfied_rounds(case, 1)
     steps.sign(case)
 
 
-def _awaiting_conference(case: CaseBuilder) -> None:
+def _plan_until_conference(case: CaseBuilder) -> None:
     report_and_classify(case)
-    dissatisfied_rounds(case, 3)
+    add_dissatisfied_rounds(case, 3)
 
 
-def _awaiting_details(case: CaseBuilder) -> None:
+def _plan_request_for_details(case: CaseBuilder) -> None:
     steps.report(case)
     steps.ask(case)
 
 
-def _settled_on_spot(case: CaseBuilder) -> None:
+def _plan_settlement_on_spot(case: CaseBuilder) -> None:
     steps.settle_on_spot(case)
     archive_sometimes(case)
 
 
-def _report_withdrawn(case: CaseBuilder) -> None:
+def _plan_withdrawal(case: CaseBuilder) -> None:
     steps.report(case)
     steps.withdraw(case)
 
 
-def _report_refused(case: CaseBuilder) -> None:
+def _plan_refusal(case: CaseBuilder) -> None:
     steps.report(case)
     steps.refuse(case)
 
@@ -125,62 +125,62 @@ SCENARIOS: dict[str, Scenario] = {
         ),
         Scenario(
             "unanswered",
-            _awaiting_details,
+            _plan_request_for_details,
             categorised=False,
             final_state=FinalState.OPEN,
             period=_THE_LAST_DAYS,
         ),
         Scenario("unsigned", report_and_classify, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("in progress", _in_progress, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("in progress", _plan_work_in_progress, final_state=FinalState.OPEN, period=_AUTUMN),
         Scenario(
             "given more time",
-            _extension_granted,
+            _plan_granted_extension,
             limit_at_least(3),
             final_state=FinalState.OPEN,
             period=_AUTUMN,
         ),
-        Scenario("returned still", _order_returned, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("returned still", _plan_return, final_state=FinalState.OPEN, period=_LATELY),
         Scenario(
-            "recalled still", _order_recalled, limit_at_least(1), final_state=FinalState.OPEN, period=_LATELY
+            "recalled still", _plan_recall, limit_at_least(1), final_state=FinalState.OPEN, period=_LATELY
         ),
         Scenario(
             "suspended for the season",
-            _order_suspended(SuspensionReason.SEASON),
+            _plan_suspension(SuspensionReason.SEASON),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
         Scenario(
             "suspended by a court",
-            _order_suspended(SuspensionReason.COURT),
+            _plan_suspension(SuspensionReason.COURT),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
         Scenario(
             "suspended for money",
-            _order_suspended(SuspensionReason.BUDGET),
+            _plan_suspension(SuspensionReason.BUDGET),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
-        Scenario("unchecked", _awaiting_check, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("unvisited", _awaiting_return_visit, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("not reached", _two_failed_calls, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("worked at again", _rework_in_progress, final_state=FinalState.OPEN, period=_AUTUMN),
-        Scenario("dissatisfied still", _reporter_dissatisfied, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("unchecked", _plan_until_check, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("unvisited", _plan_until_return_visit, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("not reached", _plan_two_failed_calls, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("worked at again", _plan_rework, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("dissatisfied still", _plan_dissatisfaction, final_state=FinalState.OPEN, period=_AUTUMN),
         Scenario(
-            "before the conference", _awaiting_conference, final_state=FinalState.OPEN, period=_LONG_AGO
+            "before the conference", _plan_until_conference, final_state=FinalState.OPEN, period=_LONG_AGO
         ),
-        Scenario("settled on the spot", _settled_on_spot),
-        Scenario("withdrawn", _report_withdrawn, categorised=False, final_state=FinalState.ASIDE),
+        Scenario("settled on the spot", _plan_settlement_on_spot),
+        Scenario("withdrawn", _plan_withdrawal, categorised=False, final_state=FinalState.ASIDE),
         Scenario(
             "given up",
-            _awaiting_details,
+            _plan_request_for_details,
             categorised=False,
             final_state=FinalState.ASIDE,
             period=_LONG_ENOUGH,
         ),
-        Scenario("refused", _report_refused, categorised=False, final_state=FinalState.ASIDE),
+        Scenario("refused", _plan_refusal, categorised=False, final_state=FinalState.ASIDE),
     )
 }

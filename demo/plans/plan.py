@@ -10,12 +10,12 @@ import msgspec
 from chassis.working_calendar import Calendar
 from demo.plans import steps
 from demo.plans.case_builder import RESIDENT, CaseBuilder, ReportDetails
-from demo.plans.case_specs import CaseSpec, case_specs
-from demo.plans.locations import location_in
+from demo.plans.case_specs import CaseSpec, specify_cases
+from demo.plans.locations import draw_location
 from demo.plans.planned_case import ActionKind, CountedAs, FinalState, PlannedCase
 from demo.plans.sampling import District, sample_case
 from demo.plans.slots import Slots
-from demo.plans.volumes import REFORMED, Volume, volumes
+from demo.plans.volumes import REFORMED, Volume, draw_volumes
 from services.registry.places.reference_data import ReferenceData
 
 _TRIES = 1000
@@ -68,7 +68,7 @@ class Plan(NamedTuple):
         )
 
 
-def half_year(seed: int, scale: float, data: ReferenceData) -> Plan:
+def plan_half_year(seed: int, scale: float, data: ReferenceData) -> Plan:
     """Return the plan of the half-year; at scale 1.0 it has the volumes of the source article."""
     return _Planner(seed, scale, data).plan()
 
@@ -81,11 +81,11 @@ class _Planner:
         self._scale = scale
         self._district = District.of(data, Slots.of(Calendar.of(data.years)))
         others = sorted(self._district.grids.keys() - set(REFORMED))
-        self._volumes = volumes(others, scale, self._rng("volumes"))
+        self._volumes = draw_volumes(others, scale, self._make_rng("volumes"))
 
     def plan(self) -> Plan:
         """Plan all cases and their duplicate reports."""
-        specs = case_specs(self._volumes, self._district.matters, scale=self._scale, rng_of=self._rng)
+        specs = specify_cases(self._volumes, self._district.matters, scale=self._scale, rng_of=self._make_rng)
         made = [self._plan_case(each) for each in specs]
         merged = [
             each
@@ -95,14 +95,14 @@ class _Planner:
         cases = sorted((*made, *merged), key=lambda each: (each.report_slot, each.key))
         return Plan(self._seed, self._scale, self._district.slots, tuple(cases))
 
-    def _rng(self, name: str) -> Random:
+    def _make_rng(self, name: str) -> Random:
         # Each case has its own generator: a case more or less changes no other.
         """Return a random generator that depends only on the seed, the scale and this name."""
         return Random(f"{self._seed} {self._scale} {name}")
 
     def _plan_case(self, spec: CaseSpec) -> PlannedCase:
         """Try start days, each earlier than the last, until the whole scenario fits into the half-year."""
-        rng = self._rng(spec.key)
+        rng = self._make_rng(spec.key)
         days = self._district.slots.between(*(spec.period or spec.scenario.period))
         start = days.stop
         for _ in range(_TRIES):
@@ -119,21 +119,21 @@ class _Planner:
         self, community: str, volume: Volume, made: Sequence[PlannedCase]
     ) -> Iterator[PlannedCase]:
         """并案: yield duplicate reports of cases that are already being handled."""
-        rng = self._rng(f"duplicates of {community}")
+        rng = self._make_rng(f"duplicates of {community}")
         masters = [each for each in made if each.community == community and _may_have_duplicate(each)]
         for place, master in enumerate(rng.sample(masters, min(volume.merged, len(masters)))):
             yield self._plan_duplicate(f"m-{community}-{place:04d}", master)
 
     def _plan_duplicate(self, key: str, master: PlannedCase) -> PlannedCase:
         """Plan a second report of the problem in `master`."""
-        rng, district = self._rng(key), self._district
+        rng, district = self._make_rng(key), self._district
         grid = next(each for each in district.grids[master.community] if each.grid == master.grid)
         details = ReportDetails(
             key=key,
             matter=district.matters[master.category],
             community=master.community,
             grid=master.grid,
-            spot=location_in(grid, rng),
+            spot=draw_location(grid, rng),
             reporter=RESIDENT,
             counted_as=CountedAs.NONE,
             categorised=False,

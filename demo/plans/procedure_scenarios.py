@@ -15,11 +15,11 @@ _ORAL_TERMS = "双方当面说开，约定一周内把事情办妥。"
 _BROKEN = "到了约定的日子，一方没有照协议办。"
 
 
-def _is_the_communitys(matter: Matter) -> bool:
+def _is_community_work(matter: Matter) -> bool:
     return matter.department == COMMUNITY_WORK
 
 
-def _handler(case: CaseBuilder) -> str:
+def _choose_handler(case: CaseBuilder) -> str:
     """Return who acts for the lead: the committee mediates, so that a clerk can follow up."""
     is_local = case.lead == COMMUNITY_WORK
     return f"committee-{case.details.community}" if is_local else f"officer-{case.lead.lower()}"
@@ -31,9 +31,9 @@ def _take_up(case: CaseBuilder) -> None:
         steps.sign(case)
         return
     case.wait_for_working_slots()
-    case.add(ActionKind.OPEN_MEDIATION, _handler(case), body={"violence": False})
+    case.add(ActionKind.OPEN_MEDIATION, _choose_handler(case), body={"violence": False})
     case.wait_for_working_slots(1, 4)
-    case.add(ActionKind.MEET, _handler(case), body={"on": case.today.isoformat(), "text": _MET})
+    case.add(ActionKind.MEET, _choose_handler(case), body={"on": case.today.isoformat(), "text": _MET})
 
 
 def _conclude(case: CaseBuilder, finding: Finding = Finding.AGREED_IN_WRITING) -> None:
@@ -41,7 +41,7 @@ def _conclude(case: CaseBuilder, finding: Finding = Finding.AGREED_IN_WRITING) -
     case.wait_until_done(late=False)
     case.add(
         ActionKind.CONCLUDE,
-        _handler(case),
+        _choose_handler(case),
         body={"finding": finding.value, "text": f"{case.matter.result}。"},
     )
 
@@ -49,7 +49,7 @@ def _conclude(case: CaseBuilder, finding: Finding = Finding.AGREED_IN_WRITING) -
 def _follow_up_and_close(case: CaseBuilder) -> None:
     case.wait_for_working_slots(1, 4)
     case.add(ActionKind.KEPT, case.details.verifier, body={"holds": True})
-    steps.satisfied(case)
+    steps.record_satisfied(case)
     archive_sometimes(case)
 
 
@@ -59,23 +59,23 @@ def _settle(case: CaseBuilder) -> None:
     _follow_up_and_close(case)
 
 
-def _in_mediation(case: CaseBuilder) -> None:
+def _plan_running_mediation(case: CaseBuilder) -> None:
     report_and_classify(case)
     _take_up(case)
 
 
-def _mediated(case: CaseBuilder) -> None:
+def _plan_mediation(case: CaseBuilder) -> None:
     report_and_classify(case)
     _settle(case)
 
 
-def _mediated_at_door(case: CaseBuilder) -> None:
+def _plan_mediation_at_door(case: CaseBuilder) -> None:
     steps.mediate_at_door(case, _ORAL_TERMS)
     _follow_up_and_close(case)
 
 
-def _agreement_broken(case: CaseBuilder) -> None:
-    _in_mediation(case)
+def _plan_broken_agreement(case: CaseBuilder) -> None:
+    _plan_running_mediation(case)
     _conclude(case)
     case.wait_for_working_slots(4, 8)
     case.add(ActionKind.BROKEN, case.details.verifier, body={"holds": False, "text": _BROKEN})
@@ -83,8 +83,8 @@ def _agreement_broken(case: CaseBuilder) -> None:
     _settle(case)
 
 
-def _referred(case: CaseBuilder) -> None:
-    _in_mediation(case)
+def _plan_referral(case: CaseBuilder) -> None:
+    _plan_running_mediation(case)
     steps.return_(case, _JUSTICE_BUREAU)
     steps.redirect(case, _JUSTICE_BUREAU)
     _settle(case)
@@ -94,16 +94,16 @@ def _accept(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     case.wait_for_working_slots(1, 6)
-    case.add(ActionKind.ACCEPT_PETITION, _handler(case), body={"leader_post": case.choose(_LEADERS)})
+    case.add(ActionKind.ACCEPT_PETITION, _choose_handler(case), body={"leader_post": case.choose(_LEADERS)})
 
 
-def _petition_answered(case: CaseBuilder) -> None:
+def _plan_answered_petition(case: CaseBuilder) -> None:
     _accept(case)
     _conclude(case, case.rng.choice((Finding.UPHELD, Finding.PARTLY_UPHELD)))
     _follow_up_and_close(case)
 
 
-def _petition_extended(case: CaseBuilder) -> None:
+def _plan_extended_petition(case: CaseBuilder) -> None:
     _accept(case)
     extend(case)
 
@@ -111,12 +111,12 @@ def _petition_extended(case: CaseBuilder) -> None:
 SCENARIOS = {
     each.name: each
     for each in (
-        Scenario("mediated", _mediated),
-        Scenario("mediated at the door", _mediated_at_door, _is_the_communitys),
-        Scenario("agreement broken", _agreement_broken),
-        Scenario("referred", _referred, _is_the_communitys),
-        open_scenarios.SCENARIOS["in progress"]._replace(name="in mediation", build=_in_mediation),
-        Scenario("petition answered", _petition_answered),
-        Scenario("petition extended", _petition_extended, final_state=FinalState.OPEN),
+        Scenario("mediated", _plan_mediation),
+        Scenario("mediated at the door", _plan_mediation_at_door, _is_community_work),
+        Scenario("agreement broken", _plan_broken_agreement),
+        Scenario("referred", _plan_referral, _is_community_work),
+        open_scenarios.SCENARIOS["in progress"]._replace(name="in mediation", build=_plan_running_mediation),
+        Scenario("petition answered", _plan_answered_petition),
+        Scenario("petition extended", _plan_extended_petition, final_state=FinalState.OPEN),
     )
 }

@@ -6,7 +6,7 @@ from typing import NamedTuple, Self
 
 from demo.plans.case_builder import CaseBuilder, ReportDetails
 from demo.plans.case_specs import CLERK, WORKER, CaseSpec
-from demo.plans.locations import Grid, grids_of, location_in
+from demo.plans.locations import Grid, draw_location, list_grids
 from demo.plans.matters import Matters, draw
 from demo.plans.slots import Slots
 from services.registry.places.reference_data import ReferenceData
@@ -25,7 +25,7 @@ class District(NamedTuple):
     def of(cls, data: ReferenceData, slots: Slots) -> Self:
         """Return the district of the reference data."""
         grids: dict[str, list[Grid]] = {}
-        for grid in grids_of(data.places):
+        for grid in list_grids(data.places):
             grids.setdefault(grid.community, []).append(grid)
         return cls(slots, Matters(data.categories), grids)
 
@@ -46,7 +46,7 @@ def sample_case(spec: CaseSpec, start: int, district: District, rng: Random) -> 
         matter=matter,
         community=spec.community,
         grid=grid.grid,
-        spot=location_in(grid, rng),
+        spot=draw_location(grid, rng),
         reporter=logins.get(who, who),
         counted_as=spec.counted_as,
         categorised=spec.scenario.categorised and knows,

@@ -6,7 +6,7 @@ from typing import NamedTuple, TypeVar
 
 from demo.plans import closed_scenarios, open_scenarios, procedure_scenarios
 from demo.plans.scenarios import Scenario
-from demo.plans.volumes import REPORTED, STILL_OPEN, scaled
+from demo.plans.volumes import REPORTED, STILL_OPEN, apply_scale
 
 T = TypeVar("T")
 
@@ -84,24 +84,24 @@ _ELSEWHERE_OPEN = {
 }
 
 
-def headline_closed(number: int, scale: float, rng: Random) -> list[Scenario]:
+def draw_headline_closed(number: int, scale: float, rng: Random) -> list[Scenario]:
     """Return the scenarios of the closed cases of the five reformed communities."""
     dealt = [
         closed_scenarios.SCENARIOS[name]
         for name, whole in _CLOSED.items()
-        for _ in range(scaled(whole, scale))
+        for _ in range(apply_scale(whole, scale))
     ]
     straight = [closed_scenarios.STRAIGHT] * max(0, number - len(dealt))
-    return shuffled([*dealt[:number], *straight], rng)
+    return shuffle([*dealt[:number], *straight], rng)
 
 
-def elsewhere_closed(number: int, rng: Random) -> list[Scenario]:
+def draw_elsewhere_closed(number: int, rng: Random) -> list[Scenario]:
     """Return the scenarios of the closed cases of other communities, in the same proportions."""
     weights = _CLOSED | {"straight": _WHOLE - sum(_CLOSED.values())}
     return _choose_scenarios(closed_scenarios.SCENARIOS, weights, number, rng)
 
 
-def others_closed(number: int, rng: Random) -> list[Scenario]:
+def draw_others_closed(number: int, rng: Random) -> list[Scenario]:
     """Return the scenarios of cases that no grid worker reported; a few of these reports are refused."""
     return [
         open_scenarios.SCENARIOS["refused"] if rng.random() < _REFUSED_OF_OTHERS else each
@@ -109,23 +109,23 @@ def others_closed(number: int, rng: Random) -> list[Scenario]:
     ]
 
 
-def disputes_closed(number: int, rng: Random) -> list[Scenario]:
+def draw_disputes_closed(number: int, rng: Random) -> list[Scenario]:
     """Return the scenarios of settled disputes."""
     return _choose_scenarios(procedure_scenarios.SCENARIOS, _DISPUTES, number, rng)
 
 
-def headline_open(number: int, rng: Random) -> list[OpenScenario]:
+def draw_headline_open(number: int, rng: Random) -> list[OpenScenario]:
     """Return the scenarios of the open cases of the five reformed communities."""
     whole = [
         OpenScenario(open_scenarios.SCENARIOS[name], category)
         for times, name, category in _HEADLINE_OPEN
         for _ in range(times)
     ]
-    shuffled_ = shuffled(whole, rng)
+    shuffled_ = shuffle(whole, rng)
     return [shuffled_[place % len(whole)] for place in range(number)]
 
 
-def elsewhere_open(number: int, rng: Random) -> list[OpenScenario]:
+def draw_elsewhere_open(number: int, rng: Random) -> list[OpenScenario]:
     """Return the scenarios of the open cases of other communities."""
     return [
         OpenScenario(each)
@@ -133,7 +133,7 @@ def elsewhere_open(number: int, rng: Random) -> list[OpenScenario]:
     ]
 
 
-def shuffled(items: Sequence[T], rng: Random) -> list[T]:
+def shuffle(items: Sequence[T], rng: Random) -> list[T]:
     """Return the items in random order."""
     return rng.sample(items, len(items))
 

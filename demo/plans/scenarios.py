@@ -48,17 +48,17 @@ class Scenario(NamedTuple):
     period: tuple[date, date] = (BEGIN, END)
 
 
-def limit_at_least(fewest: int) -> Callable[[Matter], bool]:
-    """Return a filter for non-urgent matters with a time limit of at least `fewest` days."""
-    return lambda matter: not matter.urgent and matter.limit.days >= fewest
+def limit_at_least(min_days: int) -> Callable[[Matter], bool]:
+    """Return a filter for non-urgent matters with a time limit of at least `min_days` days."""
+    return lambda matter: not matter.urgent and matter.limit.days >= min_days
 
 
-def limit_at_most(most: int) -> Callable[[Matter], bool]:
-    """Return a filter for matters with a time limit of at most `most` days."""
-    return lambda matter: matter.limit.days <= most
+def limit_at_most(max_days: int) -> Callable[[Matter], bool]:
+    """Return a filter for matters with a time limit of at most `max_days` days."""
+    return lambda matter: matter.limit.days <= max_days
 
 
-def other_department(department: str) -> str:
+def suggest_other_department(department: str) -> str:
     """Return the department that `department` suggests instead of itself when it returns an order."""
     return _OTHER_DEPARTMENT.get(department, CENTRE)
 
@@ -85,7 +85,7 @@ def complete(case: CaseBuilder) -> None:
 def check_and_close(case: CaseBuilder) -> None:
     """The grid worker confirms the result, and the reporter is satisfied."""
     steps.pass_check(case)
-    steps.satisfied(case)
+    steps.record_satisfied(case)
     archive_sometimes(case)
 
 
@@ -99,7 +99,7 @@ def archive_sometimes(case: CaseBuilder) -> None:
 
 def return_and_redirect(case: CaseBuilder) -> None:
     """退回, 改派: the department returns the order, and the dispatcher redirects it."""
-    other = other_department(case.lead)
+    other = suggest_other_department(case.lead)
     steps.return_(case, other)
     steps.redirect(case, other)
 
@@ -119,16 +119,16 @@ def suspend(case: CaseBuilder, days: tuple[int, int], reason: SuspensionReason) 
     return until
 
 
-def dissatisfied_rounds(case: CaseBuilder, times: int) -> None:
+def add_dissatisfied_rounds(case: CaseBuilder, times: int) -> None:
     """Add `times` rounds in which the reporter is dissatisfied with the result."""
     for _ in range(times):
         sign_and_complete(case)
         steps.pass_check(case)
-        steps.dissatisfied(case)
+        steps.record_dissatisfied(case)
 
 
-def failed_calls(case: CaseBuilder, times: int) -> None:
+def add_failed_calls(case: CaseBuilder, times: int) -> None:
     """Add `times` unanswered calls; three calls are spread over two working days."""
     for _ in range(times):
         case.wait_for_working_slots()
-        steps.attempt(case)
+        steps.record_failed_call(case)

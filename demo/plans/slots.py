@@ -43,14 +43,14 @@ class Slots(Sequence[Slot]):
         self._days = [slot.day for slot in self._slots]
         self._moments = [slot.at.astimezone(UTC) for slot in self._slots]
         # For each slot number, the next slot in working hours.
-        self._next_working_slot = list(_next_working_numbers(self._slots))
+        self._next_working_slot = list(_iter_next_working_numbers(self._slots))
 
     @classmethod
     def of(cls, calendar: Calendar, begin: date = BEGIN, end: date = END) -> Self:
         """Return the slots from `begin` up to, not including, `end`."""
         times = [
             (datetime.combine(day, clock, SHANGHAI), calendar.is_working_day(day))
-            for day in _days_between(begin, end)
+            for day in _iter_days(begin, end)
             for clock in ((MORNING, AFTERNOON) if calendar.is_working_day(day) else (HOLIDAY,))
         ]
         return cls([Slot(number, at, works) for number, (at, works) in enumerate(times)], calendar)
@@ -86,7 +86,7 @@ class Slots(Sequence[Slot]):
         return bisect_left(self._moments, moment)
 
 
-def _next_working_numbers(slots: Sequence[Slot]) -> Iterator[int]:
+def _iter_next_working_numbers(slots: Sequence[Slot]) -> Iterator[int]:
     """Return, for each slot, the number of the first working slot at or after it."""
     found = len(slots)
     back = [found]
@@ -96,7 +96,7 @@ def _next_working_numbers(slots: Sequence[Slot]) -> Iterator[int]:
     return reversed(back)
 
 
-def _days_between(begin: date, end: date) -> Iterator[date]:
+def _iter_days(begin: date, end: date) -> Iterator[date]:
     day = begin
     while day < end:
         yield day

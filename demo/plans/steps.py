@@ -26,7 +26,7 @@ def report(case: CaseBuilder) -> None:
     details, matter = case.details, case.matter
     categorised = {"category": matter.code} if details.categorised else {}
     body = (
-        _report_body(case)
+        _build_report_body(case)
         | categorised
         | {"channel": details.channel, "anonymous": details.anonymous, "separate": True}
     )
@@ -38,14 +38,14 @@ def report(case: CaseBuilder) -> None:
 def settle_on_spot(case: CaseBuilder) -> None:
     """当场解决: the grid worker reports and settles a small matter at once."""
     picture = case.matter.picture
-    body = _report_body(case) | {"category": case.matter.code, "confirmed": True}
+    body = _build_report_body(case) | {"category": case.matter.code, "confirmed": True}
     evidence_before, after = (f"{picture}-before",), (f"{picture}-after1",)
     case.add(ActionKind.SPOT, case.details.worker, body=body, evidence_before=evidence_before, evidence=after)
 
 
 def mediate_at_door(case: CaseBuilder, terms: str) -> None:
     """当场调解: the grid worker records a quarrel with its oral agreement."""
-    body = _report_body(case) | {"category": case.matter.code, "violence": False, "terms": terms}
+    body = _build_report_body(case) | {"category": case.matter.code, "violence": False, "terms": terms}
     case.add(ActionKind.MEDIATE_AT_DOOR, case.details.worker, body=body)
 
 
@@ -170,8 +170,8 @@ def complete_part(case: CaseBuilder, department: str) -> None:
     case.add(
         ActionKind.COMPLETE_PART,
         department,
-        body=_result_body(case, texts.PART_DONE),
-        evidence=_result_evidence_names(case),
+        body=_build_result_body(case, texts.PART_DONE),
+        evidence=_list_result_evidence(case),
     )
 
 
@@ -187,8 +187,8 @@ def complete(case: CaseBuilder) -> None:
     case.add(
         ActionKind.COMPLETE,
         case.lead,
-        body=_result_body(case, f"{case.matter.result}，已向上报人说明。"),
-        evidence=_result_evidence_names(case),
+        body=_build_result_body(case, f"{case.matter.result}，已向上报人说明。"),
+        evidence=_list_result_evidence(case),
     )
 
 
@@ -199,29 +199,29 @@ def pass_check(case: CaseBuilder) -> None:
     """核查通过 by the procedure's verifier, also on holidays."""
     case.wait(1, 2)
     evidence = (f"{case.matter.picture}-after{case.cycle}",) if case.matter.visible else ()
-    case.add(ActionKind.PASS_CHECK, case.details.verifier, body=_nearby_point_field(case), evidence=evidence)
+    case.add(ActionKind.PASS_CHECK, case.details.verifier, body=_build_nearby_point(case), evidence=evidence)
 
 
 def fail_check(case: CaseBuilder) -> None:
     """核查不通过: the check fails, and the department gets half of the time limit for the rework."""
     case.wait(1, 2)
-    body = _nearby_point_field(case) | {"reason": case.choose(texts.CHECK_FAILED)}
+    body = _build_nearby_point(case) | {"reason": case.choose(texts.CHECK_FAILED)}
     evidence = (f"{case.matter.picture}-still{case.cycle}",)
     case.add(ActionKind.FAIL_CHECK, case.details.verifier, body=body, evidence=evidence)
     case.start_next_cycle(case.matter.limit.halve())
 
 
-def attempt(case: CaseBuilder) -> None:
+def record_failed_call(case: CaseBuilder) -> None:
     """未接通: the reporter does not answer a call."""
     case.add(ActionKind.ATTEMPT, case.details.caller, body={"channel": "phone", "at": case.now})
 
 
-def unreachable(case: CaseBuilder) -> None:
+def record_unreachable(case: CaseBuilder) -> None:
     """三次未联系上: the reporter is recorded as unreachable after three calls."""
     case.add(ActionKind.UNREACHABLE, case.details.caller)
 
 
-def satisfied(case: CaseBuilder) -> None:
+def record_satisfied(case: CaseBuilder) -> None:
     """回访满意: the reporter is satisfied at the return visit."""
     case.wait_for_working_slots(1, 4)
     score = case.rng.choices(_SCORES, _SCORE_WEIGHTS)[0]
@@ -229,7 +229,7 @@ def satisfied(case: CaseBuilder) -> None:
     case.add(ActionKind.SATISFIED, case.details.caller, body=body)
 
 
-def dissatisfied(case: CaseBuilder) -> None:
+def record_dissatisfied(case: CaseBuilder) -> None:
     """回访不满意: another cycle begins, or, after the third time, the joint conference decides."""
     case.wait_for_working_slots(1, 4)
     body = {"reason": case.choose(texts.DISSATISFIED), "channel": "phone"}
@@ -267,7 +267,7 @@ def archive(case: CaseBuilder) -> None:
     case.add(ActionKind.ARCHIVE, ARCHIVIST)
 
 
-def _report_body(case: CaseBuilder) -> dict[str, Any]:
+def _build_report_body(case: CaseBuilder) -> dict[str, Any]:
     details = case.details
     at = case.slots[case.slot].at - timedelta(minutes=case.rng.randint(*_SEEN_MINUTES_BEFORE))
     said = case.choose(case.matter.reports)
@@ -283,14 +283,14 @@ def _report_body(case: CaseBuilder) -> dict[str, Any]:
     return body | ({"point": details.spot.point} if case.matter.visible and details.by_worker else {})
 
 
-def _nearby_point_field(case: CaseBuilder) -> dict[str, Any]:
-    return {"point": case.details.spot.nearby(case.rng)} if case.matter.visible else {}
+def _build_nearby_point(case: CaseBuilder) -> dict[str, Any]:
+    return {"point": case.details.spot.draw_nearby_point(case.rng)} if case.matter.visible else {}
 
 
-def _result_body(case: CaseBuilder, text: str) -> dict[str, Any]:
+def _build_result_body(case: CaseBuilder, text: str) -> dict[str, Any]:
     contact = {"at": case.now, "channel": "phone", "note": texts.TALKED}
     return {"text": text, "contact": contact}
 
 
-def _result_evidence_names(case: CaseBuilder) -> tuple[str, ...]:
+def _list_result_evidence(case: CaseBuilder) -> tuple[str, ...]:
     return (f"{case.matter.picture}-done",) if case.matter.visible else ("signed-paper",)

@@ -44,14 +44,12 @@ class Volume(NamedTuple):
     given_up: int = 0
 
 
-def volumes(others: Sequence[str], scale: float, rng: Random) -> dict[str, Volume]:
+def draw_volumes(others: Sequence[str], scale: float, rng: Random) -> dict[str, Volume]:
     """Return the case counts by community: for the five reformed communities and for those in `others`."""
-    return _volumes_of_reformed_communities(scale, rng) | _volumes_of_other_communities(
-        list(others), scale, rng
-    )
+    return _draw_reformed_volumes(scale, rng) | _draw_other_volumes(list(others), scale, rng)
 
 
-def scaled(number: int, scale: float) -> int:
+def apply_scale(number: int, scale: float) -> int:
     """Multiply a number by the scale, rounding half up."""
     return int(number * scale + 0.5)
 
@@ -66,14 +64,14 @@ def apportion(total: int, weights: Sequence[float]) -> list[int]:
     return given
 
 
-def _volumes_of_reformed_communities(scale: float, rng: Random) -> dict[str, Volume]:
+def _draw_reformed_volumes(scale: float, rng: Random) -> dict[str, Volume]:
     def spread(number: int) -> list[int]:
-        return apportion(scaled(number, scale), [rng.uniform(*_EVENLY) for _ in REFORMED])
+        return apportion(apply_scale(number, scale), [rng.uniform(*_EVENLY) for _ in REFORMED])
 
     rows = zip(
         spread(REPORTED),
         # Evenly, since one case changes a community's completion rate by half a per cent.
-        apportion(scaled(STILL_OPEN, scale), [1.0] * len(REFORMED)),
+        apportion(apply_scale(STILL_OPEN, scale), [1.0] * len(REFORMED)),
         spread(FOUND_BY_OTHERS),
         spread(DISPUTES),
         spread(DISPUTES_OPEN),
@@ -88,31 +86,29 @@ def _volumes_of_reformed_communities(scale: float, rng: Random) -> dict[str, Vol
     return {community: Volume(*row) for community, row in zip(REFORMED, rows, strict=True)}
 
 
-def _volumes_of_other_communities(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
+def _draw_other_volumes(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
     weights = [rng.uniform(*_UNEVENLY) for _ in others]
-    reported = apportion(scaled(ELSEWHERE, scale), weights)
+    reported = apportion(apply_scale(ELSEWHERE, scale), weights)
     closers = set(rng.sample(others, _BETTER_AT_CLOSING))
     finders = set(rng.sample(others, _BETTER_AT_FINDING))
-    spot = apportion(scaled(ELSEWHERE_ON_SPOT, scale), weights)
-    disputes = apportion(scaled(ELSEWHERE_DISPUTES, scale), weights)
+    spot = apportion(apply_scale(ELSEWHERE_ON_SPOT, scale), weights)
+    disputes = apportion(apply_scale(ELSEWHERE_DISPUTES, scale), weights)
     found = {}
     for place, community in enumerate(others):
         number = reported[place]
         found[community] = Volume(
             reported=number,
-            open=rng.randint(0, 1) if community in closers else _random_open_count(number, rng),
-            found=rng.randint(1, 2)
-            if community in finders
-            else _random_count_reported_by_others(number, rng),
+            open=rng.randint(0, 1) if community in closers else _draw_open_count(number, rng),
+            found=rng.randint(1, 2) if community in finders else _draw_count_reported_by_others(number, rng),
             disputes=disputes[place],
             spot=spot[place],
         )
     return found
 
 
-def _random_open_count(number: int, rng: Random) -> int:
+def _draw_open_count(number: int, rng: Random) -> int:
     return int(number * (1 - rng.uniform(*_CLOSED_ELSEWHERE)) + 0.5)
 
 
-def _random_count_reported_by_others(number: int, rng: Random) -> int:
+def _draw_count_reported_by_others(number: int, rng: Random) -> int:
     return int(number * (1 / rng.uniform(*_FOUND_ELSEWHERE) - 1) + 0.5)

@@ -25,7 +25,7 @@ _LIFETIME = timedelta(hours=12)
 
 
 @contextmanager
-def demo_users(cell: Cell, picture_size: tuple[int, int] = LARGE) -> Iterator[Users]:
+def open_demo_users(cell: Cell, picture_size: tuple[int, int] = LARGE) -> Iterator[Users]:
     """Yield users who need no password, and end their sessions afterwards. Raises: OperatorError."""
     if cell.mode not in MODES:
         raise OperatorError("Only demo and test cells take sample data.")
@@ -39,7 +39,7 @@ def demo_users(cell: Cell, picture_size: tuple[int, int] = LARGE) -> Iterator[Us
 
         def open_session(login: str) -> str:
             with registry.reading() as connection:
-                account = _account(connection, login)
+                account = _load_account(connection, login)
                 signed_out = last_sign_out(connection, UUID(account.account_id))
             token, session = sessions.open(account=account, kind=STAFF, last_sign_out=signed_out)
             opened.append(session)
@@ -58,7 +58,7 @@ def demo_users(cell: Cell, picture_size: tuple[int, int] = LARGE) -> Iterator[Us
             sessions.revoke(each)
 
 
-def _account_id(login: str) -> UUID:
+def _derive_account_id(login: str) -> UUID:
     """Return the id of a demo account. An account that the sample data has made is named by its id."""
     try:
         return UUID(login)
@@ -66,8 +66,8 @@ def _account_id(login: str) -> UUID:
         return account_id_of(login)
 
 
-def _account(connection: Connection, login: str) -> Account:
-    found = find_by_id(connection, _account_id(login))
+def _load_account(connection: Connection, login: str) -> Account:
+    found = find_by_id(connection, _derive_account_id(login))
     if found is None:
         raise LookupError(f"the demo has no account {login}")
     account = found.account

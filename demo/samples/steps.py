@@ -10,7 +10,7 @@ from demo.plans import texts
 from demo.plans.sample_case import Turn
 from demo.samples.journal import Journal
 from demo.samples.sessions import PATIENCE_S
-from demo.users import API, Users, waits_for_reading
+from demo.users import API, Users, needs_confirmation
 
 JSON = dict[str, Any]
 REPORTS = ("report", "describe", "confide", "spot")
@@ -82,9 +82,9 @@ class TurnTaker:
         token = self._users.token(self._case.login(self._case.reporter if role == "reporter" else role))
         post = partial(self._users.client.post, token=token, key=f"first:{key}")
         if step in REPORTS:
-            report = fixed | self._report(step)
+            report = fixed | self._build_report(step)
             receipt = post(f"{API}{path}", report)
-            if waits_for_reading(report, receipt):
+            if needs_confirmation(report, receipt):
                 path, chosen = (
                     f"{API}/cases/{receipt['case_id']}/classification",
                     {"category": report["category"]},
@@ -95,14 +95,16 @@ class TurnTaker:
             return str(receipt["case_id"])
         ids = {"case": self._journal[self._case.key]}
         if path.startswith(_ORDER):
-            ids["order"] = self._order_id(ids["case"], token, is_new=step == "sign")
+            ids["order"] = self._find_order_id(ids["case"], token, is_new=step == "sign")
         if step == "release":
             is_checked = "check" in self._turn.steps
-            (ids["picture"],) = self._photos("worker", "after") if is_checked else self._report_photos()
-        post(API + path.format_map(ids), fixed | self._fields(step))
+            (ids["picture"],) = (
+                self._upload_photos("worker", "after") if is_checked else self._upload_report_photos()
+            )
+        post(API + path.format_map(ids), fixed | self._build_fields(step))
         return None
 
-    def _order_id(self, case_id: str, token: str, *, is_new: bool) -> str:
+    def _find_order_id(self, case_id: str, token: str, *, is_new: bool) -> str:
         """Return the id of the case's latest order; that of a report just made takes a moment to appear."""
         known, until = self._orders, time.monotonic() + PATIENCE_S
         if is_new or case_id not in known:
@@ -114,9 +116,9 @@ class TurnTaker:
             known[case_id] = max(orders, key=lambda each: each["cycle"])["order_id"]
         return known[case_id]
 
-    def _report(self, step: str) -> JSON:
+    def _build_report(self, step: str) -> JSON:
         case = self._case
-        body = self._point() | {
+        body = self._build_point() | {
             "grid": case.grid,
             "building": case.building,
             "address": case.location.address,
@@ -126,10 +128,13 @@ class TurnTaker:
         if step in {"report", "spot"}:
             body["category"] = case.matter.code
         if step == "spot":
-            return body | {"before": self._report_photos(), "after": self._photos("worker", "after")}
+            return body | {
+                "before": self._upload_report_photos(),
+                "after": self._upload_photos("worker", "after"),
+            }
         if step == "report" and case.reporter in {"hotline", "clerk"}:
             body["caller"] = self._note_caller()
-        return body | {"channel": _CHANNELS[case.reporter], "evidence": self._report_photos()}
+        return body | {"channel": _CHANNELS[case.reporter], "evidence": self._upload_report_photos()}
 
     def _note_caller(self) -> str:
         """Note a caller for departments to ring; no real number begins with 120."""
@@ -140,17 +145,17 @@ class TurnTaker:
             self._users.client.post(f"{API}/people/callers/notes", body, token=token, key=key)["caller"]
         )
 
-    def _fields(self, step: str) -> JSON:
+    def _build_fields(self, step: str) -> JSON:
         case, at = self._case, self._turn.at
         if step == "complete":
-            evidence = self._photos("officer", "done") or [
+            evidence = self._upload_photos("officer", "done") or [
                 self._users.upload_id(case.login("officer"), PAPER)
             ]
             contact = {"at": at.isoformat(), "channel": "phone", "note": texts.TALKED}
             return {"text": case.result, "contact": contact, "evidence": evidence}
         if step in {"check", "fail"}:
-            return self._point() | {
-                "evidence": self._photos("worker", "after" if step == "check" else "still")
+            return self._build_point() | {
+                "evidence": self._upload_photos("worker", "after" if step == "check" else "still")
             }
         later = (at + timedelta(days=14)).date().isoformat()
         fields: dict[str, JSON] = {
@@ -162,17 +167,17 @@ class TurnTaker:
         }
         return fields.get(step, {})
 
-    def _point(self) -> JSON:
+    def _build_point(self) -> JSON:
         return {"point": self._case.location.point}
 
-    def _report_photos(self) -> list[str]:
+    def _upload_report_photos(self) -> list[str]:
         case = self._case
         # A grid worker has to add a photo, even of these.
         is_hard_to_show = case.matter.picture in {"noise", "rent"}
         has_camera = case.reporter == "worker" or (case.reporter == "resident" and not is_hard_to_show)
-        return self._photos(case.reporter, "before") if has_camera else []
+        return self._upload_photos(case.reporter, "before") if has_camera else []
 
-    def _photos(self, role: str, stage: str) -> list[str]:
+    def _upload_photos(self, role: str, stage: str) -> list[str]:
         case = self._case
         name = f"{case.matter.picture}-{stage}{self._turn.at:%m%d%H}-{case.building or case.key}"
         return [self._users.upload_id(case.login(role), name)] if case.matter.visible else []

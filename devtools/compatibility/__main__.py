@@ -12,10 +12,10 @@ from pathlib import Path
 from chassis.version import read_version
 from contracts import asyncapi
 from devtools.compatibility import cells
-from devtools.compatibility.answers import answers
+from devtools.compatibility.answers import iter_answers
 from devtools.compatibility.baselines import Baseline
 from devtools.compatibility.people import People, add_small_records, announce_vote
-from devtools.compatibility.surface import surface
+from devtools.compatibility.surface import describe_surface
 from gateway import openapi
 from ops.admin import clock
 from ops.cell import REPOSITORY, Cell
@@ -32,7 +32,7 @@ def record_interfaces(baseline: Baseline) -> None:
     baseline.write("asyncapi", json.loads(asyncapi.PATH.read_bytes()))
     messages = {path.stem: json.loads(path.read_bytes()) for path in _MESSAGES.glob("*.json")}
     baseline.write("messages", messages)
-    baseline.write("surface", surface())
+    baseline.write("surface", describe_surface())
     pip = (sys.executable, "-m", "pip", "wheel", "--quiet", "--disable-pip-version-check")
     options = ("--no-deps", "--no-build-isolation", f"--wheel-dir={baseline.folder}")
     subprocess.run([*pip, *options, *_PACKAGES], check=True, env=os.environ | _SAME_TIME)
@@ -44,7 +44,7 @@ def record_cell(baseline: Baseline, cell: Cell) -> None:
         now = clock.open_clock(cell).read().now
         add_small_records(people, now)
         announce_vote(people, now)
-        baseline.write("answers", list(answers(people)))
+        baseline.write("answers", list(iter_answers(people)))
     cells.save_snapshot(cell, baseline.cell)
 
 

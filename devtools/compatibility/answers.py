@@ -37,7 +37,7 @@ QUESTIONS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
 )
 
 
-def answers(people: People) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
+def iter_answers(people: People) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
     """Yield the login, path and response of every query."""
     for login, path, each in QUESTIONS:
         answer = people.get(login, path)

@@ -27,34 +27,34 @@ class Baseline(NamedTuple):
 
     def read(self, part: str) -> Any:
         """Load one part of the baseline."""
-        return json.loads(lzma.decompress(self._path(part).read_bytes()))
+        return json.loads(lzma.decompress(self._get_path(part).read_bytes()))
 
     def write(self, part: str, content: Any) -> None:
         """Save one part of the baseline."""
         text = json.dumps(content, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
-        self._path(part).write_bytes(lzma.compress(text.encode(), preset=9))
+        self._get_path(part).write_bytes(lzma.compress(text.encode(), preset=9))
 
     def wheel(self, package: str) -> Path:
         """Return the path of a released client wheel, which Python can import without installing it."""
         (found,) = self.folder.glob(f"{package}-*.whl")
         return found
 
-    def _path(self, part: str) -> Path:
+    def _get_path(self, part: str) -> Path:
         return self.folder / f"{part}.json.xz"
 
 
-def corrections() -> dict[str, str]:
+def read_corrections() -> dict[str, str]:
     """Return the breaking changes accepted as bug fixes, as a map from `where: what` to the reason."""
     found: dict[str, str] = json.loads((FOLDER / "corrections.json").read_bytes())
     return found
 
 
-def frozen_names() -> dict[str, list[str]]:
+def read_frozen_names() -> dict[str, list[str]]:
     """Return the operationIds and schema names that may not change, by their place in the document."""
     found: dict[str, list[str]] = json.loads((FOLDER / "names.json").read_bytes())
     return found
 
 
-def baselines() -> list[Baseline]:
+def list_baselines() -> list[Baseline]:
     """Return the baseline of every released version."""
     return [Baseline(folder.name) for folder in sorted(FOLDER.iterdir()) if folder.is_dir()]

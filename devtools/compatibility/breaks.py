@@ -15,7 +15,7 @@ class Break(NamedTuple):
         return f"{self.where}: {self.what}. {self.instead}."
 
 
-def removed_names(
+def find_removed_names(
     kind: str, released: Iterable[str], today: Iterable[str], instead: str, *, where: str = ""
 ) -> Iterator[Break]:
     """Yield a breaking change for each released name that no longer exists."""
@@ -25,7 +25,7 @@ def removed_names(
             yield Break(f"{where} {name}".strip(), f"the {kind} is gone", instead)
 
 
-def report(version: str, breaks: Iterable[Break], *, corrected: Container[str] = ()) -> str:
+def format_report(version: str, breaks: Iterable[Break], *, corrected: Container[str] = ()) -> str:
     """Return one line for each breaking change; empty if there are none.
 
     `corrected` lists the changes that are accepted as bug fixes.

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from devtools.compatibility.breaks import Break, removed_names
+from devtools.compatibility.breaks import Break, find_removed_names
 from devtools.compatibility.inputs import Inputs
 from devtools.compatibility.outputs import Outputs
 from devtools.compatibility.schemas import Reader, Schema
@@ -14,30 +14,32 @@ Document = Mapping[str, Any]
 _READ_BY_SERVICES = (".inbox.", ".replies.")
 
 
-def breaks(released: Document, today: Document, *, sent: Collection[str]) -> Iterator[Break]:
+def find_breaks(released: Document, today: Document, *, sent: Collection[str]) -> Iterator[Break]:
     """Yield every breaking change; `sent` lists the message types that departments send."""
     readers = Reader(released), Reader(today)
-    places = _types_by_channel(today, readers[1])
-    for place, messages in _types_by_channel(released, readers[0]).items():
-        yield from removed_names("message", messages, places.get(place, ()), "Send it as before", where=place)
+    places = _group_types_by_channel(today, readers[1])
+    for place, messages in _group_types_by_channel(released, readers[0]).items():
+        yield from find_removed_names(
+            "message", messages, places.get(place, ()), "Send it as before", where=place
+        )
     inputs, outputs = Inputs(*readers), Outputs(*readers)
     there = today["components"]["messages"]
     for name, message in released["components"]["messages"].items():
         if name in there:
             compared = inputs if name in sent else outputs
-            yield from compared.breaks(message["payload"], there[name]["payload"], name)
+            yield from compared.find_breaks(message["payload"], there[name]["payload"], name)
 
 
-def _types_by_channel(document: Document, reader: Reader) -> dict[str, set[str]]:
+def _group_types_by_channel(document: Document, reader: Reader) -> dict[str, set[str]]:
     """Return the message types for each exchange or queue and routing key."""
     return {
-        _channel_name(channel): {reader.resolved(each)["name"] for each in channel["messages"].values()}
+        _describe_channel(channel): {reader.resolve(each)["name"] for each in channel["messages"].values()}
         for channel in document["channels"].values()
         if not any(part in channel["address"] for part in _READ_BY_SERVICES)
     }
 
 
-def _channel_name(channel: Schema) -> str:
+def _describe_channel(channel: Schema) -> str:
     bound = channel["bindings"]["amqp"]
     kind = "queue" if bound["is"] == "queue" else "exchange"
     return f"{kind} {bound[kind]['name']}, key {channel['address']}"

@@ -52,7 +52,7 @@ def save_snapshot(cell: Cell, path: Path) -> None:
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
         for service in DATABASES:
-            options = ("--no-owner", "--no-privileges", f"--file={_dump_path(folder, service)}")
+            options = ("--no-owner", "--no-privileges", f"--file={_get_dump_path(folder, service)}")
             _run_postgres_tool(cell, "pg_dump", service, *options)
         archive.pack(cell.media, folder / _MEDIA)
         keys.write(keys.collect_from_cell(cell), folder / _KEYS)
@@ -90,7 +90,7 @@ def _load_snapshot(cell: Cell, folder: Path, state: _State) -> None:
     databases = Servers(cell).databases
     databases.create()
     for service in DATABASES:
-        dump = _dump_path(folder, service)
+        dump = _get_dump_path(folder, service)
         dump.write_bytes(dump.read_bytes().replace(_SINCE_17, b"", 1))
         options = ("--quiet", "--no-psqlrc", "--output=/dev/null", "--set=ON_ERROR_STOP=1")
         _run_postgres_tool(cell, "psql", service, *options, f"--file={dump}")
@@ -102,7 +102,7 @@ def _load_snapshot(cell: Cell, folder: Path, state: _State) -> None:
             connection.execute("UPDATE cell_clock SET ahead = %s", [ahead])
 
 
-def _dump_path(folder: Path, service: str) -> Path:
+def _get_dump_path(folder: Path, service: str) -> Path:
     return folder / f"{service}.sql"
 
 

@@ -25,16 +25,16 @@ PROGRAMS: dict[str, click.Command] = {
 _NUMBERS = {"Int": "integer", "IntRange": "integer", "Float": "number", "FloatRange": "number"}
 
 
-def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Schema]:
+def describe_commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Schema]:
     """Return the schema of every command, keyed by its full name."""
     found: dict[str, Schema] = {}
     for name, program in programs.items():
         context = click.Context(program, **program.context_settings)
-        found.update(_command_schemas(name, program.to_info_dict(context), context.help_option_names))
+        found.update(_iter_command_schemas(name, program.to_info_dict(context), context.help_option_names))
     return found
 
 
-def _command_schemas(
+def _iter_command_schemas(
     name: str, info: Mapping[str, Any], help_words: list[str]
 ) -> Iterator[tuple[str, Schema]]:
     arguments = [each for each in info["params"] if each["param_type_name"] == "argument"]
@@ -49,15 +49,15 @@ def _command_schemas(
         name,
         {
             "type": "object",
-            "properties": {word: _parameter_schema(each) for word, each in parameters.items()},
+            "properties": {word: _describe_parameter(each) for word, each in parameters.items()},
             "required": [word for word, each in parameters.items() if each["required"]],
         },
     )
     for word, command in info.get("commands", {}).items():
-        yield from _command_schemas(f"{name} {word}", command, help_words)
+        yield from _iter_command_schemas(f"{name} {word}", command, help_words)
 
 
-def _parameter_schema(info: Mapping[str, Any]) -> Schema:
+def _describe_parameter(info: Mapping[str, Any]) -> Schema:
     """Return a parameter's schema: an array, with at most one item unless the parameter is repeatable."""
     if info.get("is_flag"):
         return {"type": "boolean"}

@@ -26,7 +26,7 @@ MODULES: tuple[ModuleType, ...] = (
 )
 
 
-def metrics() -> dict[str, list[str]]:
+def describe_metrics() -> dict[str, list[str]]:
     """Return the labels of every metric, by its type and name."""
     declared = [each for module in MODULES for each in vars(module).values()]
     found = {

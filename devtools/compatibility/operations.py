@@ -29,7 +29,7 @@ class Operation(NamedTuple):
     sessions: set[str]
 
 
-def operations(document: Document) -> dict[str, Operation]:
+def parse_operations(document: Document) -> dict[str, Operation]:
     """Return every operation by method and path, ignoring the names of path parameters."""
     reader = Reader(document)
     return {
@@ -40,25 +40,25 @@ def operations(document: Document) -> dict[str, Operation]:
 
 
 def _parse_operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Operation:
-    answers = {status: reader.resolved(each) for status, each in operation["responses"].items()}
+    answers = {status: reader.resolve(each) for status, each in operation["responses"].items()}
     refusals = {status for status in answers if int(status) >= HTTPStatus.BAD_REQUEST}
-    parameters = [reader.resolved(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
+    parameters = [reader.resolve(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
     return Operation(
         id=operation.get("operationId", ""),
-        parameters={_parameter_key(each, _NAME.findall(path)): each for each in parameters},
-        body=reader.resolved(operation.get("requestBody", {})),
+        parameters={_make_parameter_key(each, _NAME.findall(path)): each for each in parameters},
+        body=reader.resolve(operation.get("requestBody", {})),
         answers={status: each for status, each in answers.items() if status not in refusals},
-        refusals={f"{status} {code}" for status in refusals for code in _refusal_codes(answers[status])},
+        refusals={f"{status} {code}" for status in refusals for code in _list_refusal_codes(answers[status])},
         sessions={way for each in operation.get("security", ()) for way in each},
     )
 
 
-def _parameter_key(parameter: Schema, path: list[str]) -> str:
+def _make_parameter_key(parameter: Schema, path: list[str]) -> str:
     name = parameter["name"]
     return (
         f"path {path.index(name) + 1}" if parameter["in"] == "path" else f"{parameter['in']} {name.lower()}"
     )
 
 
-def _refusal_codes(refusal: Schema) -> set[str]:
+def _list_refusal_codes(refusal: Schema) -> set[str]:
     return {code for content in refusal.get("content", {}).values() for code in content.get("examples", ())}

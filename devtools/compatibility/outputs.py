@@ -13,12 +13,12 @@ class Outputs:
         self._released = released
         self._today = today
 
-    def breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+    def find_breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
         """Yield a breaking change for each output that was removed or changed."""
         if where.count(".") > DEEPEST:
             return
-        kinds, strange = self._released.kinds(released), []
-        for kind in self._today.kinds(today):
+        kinds, strange = self._released.list_kinds(released), []
+        for kind in self._today.list_kinds(today):
             changed = [list(self._compare_constraints(each, kind, where)) for each in kind.among(kinds)]
             if changed:
                 yield from min(changed, key=len)
@@ -35,7 +35,7 @@ class Outputs:
         if released.listed and today.listed and (lost := sorted(map(str, released.listed - today.listed))):
             yield Break(where, f"{', '.join(lost)} is not answered any more", "Leave every value its name")
         for place, schema in released.elements.items():
-            yield from self.breaks(schema, today.elements.get(place, {}), f"{where}{place}")
+            yield from self.find_breaks(schema, today.elements.get(place, {}), f"{where}{place}")
         yield from self._compare_fields(released.schema, today.schema, where)
 
     def _compare_fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
@@ -46,4 +46,4 @@ class Outputs:
                 continue
             if name in released.get("required", ()) and name not in today.get("required", ()):
                 yield Break(f"{where}.{name}", "it may be absent now", "Answer it always")
-            yield from self.breaks(schema, answered[name], f"{where}.{name}")
+            yield from self.find_breaks(schema, answered[name], f"{where}.{name}")

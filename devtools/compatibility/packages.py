@@ -22,51 +22,51 @@ _GIVEN = re.compile(r"\bself\.([a-z]\w*)(?:: [^=\n]+)? = ")
 _EXPORTED = re.compile(r"^export (?:async )?function (\w+)\((.*)\) {$", re.MULTILINE)
 
 
-def packages() -> dict[str, Schema]:
+def describe_packages() -> dict[str, Schema]:
     """Return the schema of every public name; the names of callables end in `()`."""
-    found = dict(javascript_names((_RECEIPTS / "receipts.mjs").read_text(encoding="utf-8")))
+    found = dict(iter_javascript_names((_RECEIPTS / "receipts.mjs").read_text(encoding="utf-8")))
     for module in (qiaotou_department, qiaotou_verifier):
         for name in module.__all__:
-            found.update(python_names(f"{module.__name__}.{name}", getattr(module, name)))
+            found.update(iter_python_names(f"{module.__name__}.{name}", getattr(module, name)))
     receipts = _import_receipt_module("receipts")
     for name, thing in vars(receipts).items():
         if getattr(thing, "__module__", "") == receipts.__name__ and not name.startswith("_"):
-            found.update(python_names(f"{receipts.__name__}.{name}", thing))
+            found.update(iter_python_names(f"{receipts.__name__}.{name}", thing))
     return found
 
 
-def python_names(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
+def iter_python_names(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
     """Yield the name of a function, or of a class with its bases and members."""
-    yield f"{name}()", _signature_schema(thing)
+    yield f"{name}()", _describe_signature(thing)
     if isinstance(thing, type):
         ours = [each for each in thing.__mro__ if each.__module__ != "builtins"]
         yield from ((f"{name} is a {each.__name__}", {}) for each in ours[1:])
-        for member in sorted({member for each in ours for member in _public_member_names(each)}):
+        for member in sorted({member for each in ours for member in _iter_public_members(each)}):
             value = getattr(thing, member, None)
             yield (
-                (f"{name}.{member}()", _signature_schema(value))
+                (f"{name}.{member}()", _describe_signature(value))
                 if callable(value)
                 else (f"{name}.{member}", {})
             )
 
 
-def javascript_names(source: str) -> Iterator[tuple[str, Schema]]:
+def iter_javascript_names(source: str) -> Iterator[tuple[str, Schema]]:
     """Yield the functions that a module exports; their parameters are identified by position."""
     for name, parameters in _EXPORTED.findall(source):
         places = {f"argument {at}": each for at, each in enumerate(parameters.split(","), start=1)}
         yield (
             f"receipts.mjs {name}()",
-            _parameters_schema(places, [at for at, each in places.items() if "=" not in each]),
+            _describe_parameters(places, [at for at, each in places.items() if "=" not in each]),
         )
 
 
-def _public_member_names(class_: type) -> Iterator[str]:
+def _iter_public_members(class_: type) -> Iterator[str]:
     """Yield the public names of a class, including instance attributes."""
     given = _GIVEN.findall(inspect.getsource(class_))
     yield from (name for name in (*vars(class_), *inspect.get_annotations(class_), *given) if name[0] != "_")
 
 
-def _signature_schema(called: Any) -> Schema:
+def _describe_signature(called: Any) -> Schema:
     if isinstance(called, type) and issubclass(called, Exception):
         return {}  # it is caught, and raised by the package alone
     parameters = inspect.signature(called).parameters
@@ -76,10 +76,10 @@ def _signature_schema(called: Any) -> Schema:
         for name, each in parameters.items()
         if each.default is Parameter.empty and each.kind not in _ANY_NUMBER
     ]
-    return {**_parameters_schema(parameters, needed), "by_place": by_place}
+    return {**_describe_parameters(parameters, needed), "by_place": by_place}
 
 
-def _parameters_schema(parameters: Iterable[str], needed: list[str]) -> Mapping[str, Any]:
+def _describe_parameters(parameters: Iterable[str], needed: list[str]) -> Mapping[str, Any]:
     return {"type": "object", "properties": {name: {} for name in parameters}, "required": needed}
 
 

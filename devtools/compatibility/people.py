@@ -27,15 +27,15 @@ class People(AbstractContextManager["People"]):
 
     def get(self, login: str, path: str) -> dict[str, Any]:
         """Send a GET request as a user; return the response without the time of the request."""
-        answer = self._client.get(f"/api/v1{path}", token=self._token(login))
+        answer = self._client.get(f"/api/v1{path}", token=self._get_token(login))
         answer.pop("at", None)
         return answer
 
     def post(self, login: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
         """Send a POST request as a user, and return the response. Raises: RefusedError."""
-        return self._client.post(f"/api/v1{path}", body, token=self._token(login))
+        return self._client.post(f"/api/v1{path}", body, token=self._get_token(login))
 
-    def _token(self, login: str) -> str:
+    def _get_token(self, login: str) -> str:
         """Return a user's token, signing the user in on the first call."""
         if login not in self._tokens:
             credentials = {"login": login, "password": PASSWORD}

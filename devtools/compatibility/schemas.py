@@ -31,7 +31,7 @@ class Kind(NamedTuple):
     @property
     def listed(self) -> set[Any] | None:
         """The allowed values, or None if the schema has no `enum` or `const`."""
-        found = _enum_values(self.schema)
+        found = _read_enum_values(self.schema)
         return found and {value for value in found if _TYPE_OF[type(value)] == self.type}
 
     @property
@@ -61,24 +61,24 @@ class Reader:
     def __init__(self, document: Schema) -> None:
         self._document = document
 
-    def resolved(self, node: Schema) -> Schema:
+    def resolve(self, node: Schema) -> Schema:
         """Return a node with its `$ref` and `allOf` merged in."""
         while "$ref" in node or "allOf" in node:
             parts = [self._follow_reference(node["$ref"])] if "$ref" in node else []
-            rest: Schema = _without_keywords(node, "$ref", "allOf")
+            rest: Schema = _remove_keywords(node, "$ref", "allOf")
             for part in (*parts, *node.get("allOf", ())):
-                rest = _merge(self.resolved(part), rest)
+                rest = _merge(self.resolve(part), rest)
             node = rest
         return node
 
-    def kinds(self, schema: Schema) -> list[Kind]:
+    def list_kinds(self, schema: Schema) -> list[Kind]:
         """Return every JSON type that a schema allows."""
-        schema = self.resolved(schema)
+        schema = self.resolve(schema)
         for word in ("anyOf", "oneOf"):
             if word in schema:
-                rest = _without_keywords(schema, word)
-                return [kind for each in schema[word] for kind in self.kinds({"allOf": [rest, each]})]
-        return [Kind(type_, schema) for type_ in _allowed_types(schema)]
+                rest = _remove_keywords(schema, word)
+                return [kind for each in schema[word] for kind in self.list_kinds({"allOf": [rest, each]})]
+        return [Kind(type_, schema) for type_ in _list_allowed_types(schema)]
 
     def _follow_reference(self, reference: str) -> Schema:
         node: Any = self._document
@@ -87,23 +87,23 @@ class Reader:
         return dict(node)
 
 
-def _allowed_types(schema: Schema) -> list[str]:
+def _list_allowed_types(schema: Schema) -> list[str]:
     declared = schema.get("type")
     if declared is None:
-        listed = _enum_values(schema)
+        listed = _read_enum_values(schema)
         types = list(_TYPES) if listed is None else sorted({_TYPE_OF[type(value)] for value in listed})
     else:
         types = [declared] if isinstance(declared, str) else list(declared)
     return [*types, "null"] if schema.get("nullable") and "null" not in types else types
 
 
-def _enum_values(schema: Schema) -> set[Any] | None:
+def _read_enum_values(schema: Schema) -> set[Any] | None:
     if "const" in schema:
         return {schema["const"]}
     return set(schema["enum"]) if "enum" in schema else None
 
 
-def _without_keywords(schema: Schema, *words: str) -> dict[str, Any]:
+def _remove_keywords(schema: Schema, *words: str) -> dict[str, Any]:
     return {word: value for word, value in schema.items() if word not in words}
 
 

@@ -11,7 +11,7 @@ _FILES = ("Dockerfile", "docker-compose.yml")
 _READ = (".py", ".mjs", ".yml")
 
 
-def variables() -> list[str]:
+def list_variables() -> list[str]:
     """Return the names of the environment variables in the settings and in the source code."""
     texts = [REPOSITORY / name for name in _FILES]
     texts += [

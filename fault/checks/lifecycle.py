@@ -139,10 +139,10 @@ def _check_positions(case: FinalCase) -> Iterator[Violation]:
     positions = [line.position for line in case.life]
     if positions != list(range(1, len(positions) + 1)) or case.version != len(positions):
         found = ", ".join(map(str, positions))
-        yield _ordering_violation(case, f"is at version {case.version}, and its timeline has {found}")
+        yield _make_ordering_violation(case, f"is at version {case.version}, and its timeline has {found}")
     for before, after in pairwise(case.life):
         if after.at < before.at:
-            yield _ordering_violation(case, f"goes back in time at position {after.position}")
+            yield _make_ordering_violation(case, f"goes back in time at position {after.position}")
 
 
 def _check_steps(case: FinalCase) -> Iterator[Violation]:
@@ -150,20 +150,22 @@ def _check_steps(case: FinalCase) -> Iterator[Violation]:
     for line in case.life:
         key = (line.step, line.detail.get("order_id") or line.cycle)
         step = f"from {state or 'nothing'} by {line.step} to {line.state} at position {line.position}"
-        allowed = line.state in _allowed_states(state, line)
+        allowed = line.state in _list_allowed_states(state, line)
         if key in seen and (not allowed or line.step in _ONCE_PER_ORDER):
             yield Violation(Kind.DOUBLED, f"case {case.case_id} went a second time {step}")
         elif not allowed:
-            yield _ordering_violation(case, f"went {step}")
+            yield _make_ordering_violation(case, f"went {step}")
         elif line.cycle != cycle + _begins_cycle(line):
-            yield _ordering_violation(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
+            yield _make_ordering_violation(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
         state, cycle = line.state, line.cycle
         seen.add(key)
     if case.state != state:
-        yield _ordering_violation(case, f"is {case.state}, and its timeline ends with {state or 'nothing'}")
+        yield _make_ordering_violation(
+            case, f"is {case.state}, and its timeline ends with {state or 'nothing'}"
+        )
 
 
-def _allowed_states(state: str, line: Line) -> list[str]:
+def _list_allowed_states(state: str, line: Line) -> list[str]:
     """Return the states allowed after a timeline line; a late fact or a reminder keeps the current state."""
     if line.late or (line.step in (*_REMINDERS, *_RECORDS) and state):
         return [state]
@@ -186,5 +188,5 @@ def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
         yield Violation(Kind.DOUBLED, f"case {case.case_id} has {len(ends)} outcomes: {' and '.join(ends)}")
 
 
-def _ordering_violation(case: FinalCase, what: str) -> Violation:
+def _make_ordering_violation(case: FinalCase, what: str) -> Violation:
     return Violation(Kind.DISORDERED, f"case {case.case_id} {what}")

@@ -32,7 +32,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     owners: dict[str, ReceivedMessage] = {}
     for each in run.received:
         first = owners.setdefault(each.event_id, each)
-        if _comparable_fields(first) != _comparable_fields(each):
+        if _get_comparable_fields(first) != _get_comparable_fields(each):
             yield Violation(Kind.DOUBLED, f"event {each.event_id} was received with two contents")
         elif first.department != each.department and each.type.startswith(_TO_ONE):
             both = f"{first.department} and {each.department}"
@@ -42,7 +42,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
         streams[stream].setdefault(each.event_id, each)
         if not run.may_be_lost(each):
             lasting[stream].setdefault(each.event_id, each)
-    yield from _unknown_orders(run)
+    yield from _find_unknown_orders(run)
     yield from _check_epochs(run)
     for stream, events in streams.items():
         yield from _check_gaps(stream, list(events.values()))
@@ -53,7 +53,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
         yield from _check_forks(stream, list(events.values()), reconciled=reconciled)
 
 
-def _unknown_orders(run: RecordedRun) -> Iterator[Violation]:
+def _find_unknown_orders(run: RecordedRun) -> Iterator[Violation]:
     """Yield a violation for each order that a department received but the final state lacks.
 
     Orders that appear in a timeline are checked in `steps`.
@@ -84,7 +84,7 @@ def _check_epochs(run: RecordedRun) -> Iterator[Violation]:
         latest[each.department, each.source] = max(known, each.epoch)
 
 
-def _comparable_fields(message: ReceivedMessage) -> tuple[object, ...]:
+def _get_comparable_fields(message: ReceivedMessage) -> tuple[object, ...]:
     return (
         message.source,
         message.subject,
@@ -99,7 +99,7 @@ def _check_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Vio
     highest = 0
     for event in events:
         if event.sequence < highest:
-            yield _ordering_violation(stream, f"received {event.sequence} after {highest}")
+            yield _make_ordering_violation(stream, f"received {event.sequence} after {highest}")
         highest = max(highest, event.sequence)
 
 
@@ -107,7 +107,7 @@ def _check_gaps(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Viol
     to_all = {event.sequence for event in events if not event.type.startswith(_TO_ONE)}
     missing = sorted(set(range(1, max(to_all, default=0))) - to_all)
     if missing:
-        yield _ordering_violation(stream, f"never received {', '.join(map(str, missing))}")
+        yield _make_ordering_violation(stream, f"never received {', '.join(map(str, missing))}")
 
 
 def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) -> Iterator[Violation]:
@@ -130,7 +130,7 @@ def _is_repeat(before: ReceivedMessage, event: ReceivedMessage, *, reconciled: b
     return reconciled and same and any(each.type.startswith(_OFFERED) for each in (before, event))
 
 
-def _ordering_violation(stream: _Stream, what: str) -> Violation:
+def _make_ordering_violation(stream: _Stream, what: str) -> Violation:
     return Violation(Kind.DISORDERED, f"{_describe_stream(stream)} {what}")
 
 

@@ -73,10 +73,10 @@ class RecordedRun:
         """Every operation, in the order of its first attempt."""
         attempts: defaultdict[tuple[str, str], list[Entry]] = defaultdict(list)
         for entry in self.entries:
-            attempts[entry.action, entry.op].append(self._with_restore_applied(entry))
+            attempts[entry.action, entry.op].append(self._apply_restore(entry))
         return tuple(Op(action, name, tuple(found)) for (action, name), found in attempts.items())
 
-    def _with_restore_applied(self, entry: Entry) -> Entry:
+    def _apply_restore(self, entry: Entry) -> Entry:
         """Return the entry, with its outcome set to unknown if a restore may have undone it."""
         if not self.may_be_lost(entry):
             return entry
@@ -98,7 +98,7 @@ class RecordedRun:
 
         The name is read from the end of the case's text. Cases that other clients reported are left out.
         """
-        return _ops_by_case(self.state.cases, self.reports)
+        return _map_cases_to_ops(self.state.cases, self.reports)
 
     @cached_property
     def cases_of(self) -> dict[str, list[FinalCase]]:
@@ -117,7 +117,7 @@ class RecordedRun:
         return dict(orders)
 
 
-def _ops_by_case(cases: Iterable[FinalCase], ops: Iterable[str]) -> dict[str, str]:
+def _map_cases_to_ops(cases: Iterable[FinalCase], ops: Iterable[str]) -> dict[str, str]:
     """Return, by case id, the operation name with which the case's text ends."""
     known = frozenset(op for op in ops if op)
     # If one op is the end of another, the longer one is meant.

@@ -26,7 +26,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     yield from _check_unique_numbers(run)
 
 
-def missing_numbers(run: RecordedRun) -> int:
+def count_missing_numbers(run: RecordedRun) -> int:
     """Return how many case numbers are missing between 1 and the last one of each day."""
     days: defaultdict[str, set[int]] = defaultdict(set)
     for case in run.state.cases:

@@ -75,7 +75,7 @@ def _check_orders_against_timelines(run: RecordedRun) -> Iterator[Violation]:
         for order in orders:
             yield from _compare_order_with_timeline(case, order, recorded)
         existing = {order.order_id for order in orders}
-        for line in _offer_lines(case):
+        for line in _iter_offer_lines(case):
             if line.detail.get("order_id") not in existing:
                 yield Violation(Kind.LOST, f"case {case.case_id} was offered as an order that is not there")
     yield from _check_order_references(run)
@@ -93,7 +93,7 @@ def _check_order_references(run: RecordedRun) -> Iterator[Violation]:
             yield Violation(Kind.DOUBLED, f"result {result_id} belongs to {times} orders")
 
 
-def _offer_lines(case: FinalCase) -> Iterator[Line]:
+def _iter_offer_lines(case: FinalCase) -> Iterator[Line]:
     return (line for line in case.life if line.step == "work_order.offered")
 
 

@@ -36,7 +36,7 @@ class LostNode(ABC):
         self._facts = {"node": self.cluster.nodes.index(node) + 1, "clients": clients[node]}
         self._take_away(node)
         self.deliveries.count_from_now()
-        first_s = self.deliveries.first_s(within_s=_FAILOVER_S)
+        first_s = self.deliveries.wait_for_first_s(within_s=_FAILOVER_S)
         self._facts["failover_s"] = NEVER if first_s is None else round(first_s, 3)
         target.wait(lambda: not node.is_serving(), "the lost node has stopped serving")
 
@@ -88,7 +88,7 @@ class UnreachableNode(PartitionedNode):
         return [*super()._links(node), self.cluster.link_to_clients(node)]
 
 
-def node_faults(cluster: Cluster, deliveries: Deliveries, random: Random) -> list[Fault]:
+def list_node_faults(cluster: Cluster, deliveries: Deliveries, random: Random) -> list[Fault]:
     """Return each fault of a node once, in random order."""
     faults: list[Fault] = [
         KilledNode("kill -9 of a node", cluster, deliveries),

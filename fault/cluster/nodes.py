@@ -34,7 +34,7 @@ class Cluster:
         self._password, cookie = secrets.token_urlsafe(24), secrets.token_hex(24)
         self.nodes = [
             ClusterNode(
-                _empty_folder(folder / f"node-{number}", cookie), password=self._password, address=address
+                _make_node_folder(folder / f"node-{number}", cookie), password=self._password, address=address
             )
             for number in range(1, NODES + 1)
         ]
@@ -43,7 +43,7 @@ class Cluster:
     def environment(self) -> dict[str, str]:
         """Return the variables that name every node to a cell."""
         ports = [
-            self._proxies.port(_client_link(node)) if self._address == LOOPBACK else node.ports["amqp"]
+            self._proxies.port(_name_client_link(node)) if self._address == LOOPBACK else node.ports["amqp"]
             for node in self.nodes
         ]
         return {
@@ -63,7 +63,7 @@ class Cluster:
                 stack.callback(node.close)
                 node.configure([each.name for each in self.nodes])
             for node, peer in permutations(self.nodes, 2):
-                port = self._proxies.port(_peer_link(node, peer))
+                port = self._proxies.port(_name_peer_link(node, peer))
                 stack.enter_context(epmd.register(node.ports["epmd"], node=peer.name, port=port))
             # Nodes that start together for the first time may each form a cluster of their own.
             for group in (self.nodes[:1], self.nodes[1:]):
@@ -77,11 +77,11 @@ class Cluster:
     def links_to_peers(self, node: ClusterNode) -> list[Link]:
         """Return the links between a node and the others, whichever of them has connected."""
         pairs = (pair for pair in permutations(self.nodes, 2) if node in pair)
-        return [self._proxies.link(_peer_link(*pair)) for pair in pairs]
+        return [self._proxies.link(_name_peer_link(*pair)) for pair in pairs]
 
     def link_to_clients(self, node: ClusterNode) -> Link:
         """Return the link over which the cell and the departments reach a node."""
-        return self._proxies.link(_client_link(node))
+        return self._proxies.link(_name_client_link(node))
 
     def wait_until_whole(self) -> None:
         """Wait until every node sees all others, and every queue has all replicas. Raises: OperatorError."""
@@ -99,8 +99,8 @@ class Cluster:
             return False
 
     def _start_proxies(self) -> None:
-        targets = {_client_link(node): node.ports["amqp"] for node in self.nodes} | {
-            _peer_link(node, peer): peer.ports["amqp-dist"] for node, peer in permutations(self.nodes, 2)
+        targets = {_name_client_link(node): node.ports["amqp"] for node in self.nodes} | {
+            _name_peer_link(node, peer): peer.ports["amqp-dist"] for node, peer in permutations(self.nodes, 2)
         }
         self._proxies.start(targets, taken=[port for node in self.nodes for port in node.ports.values()])
 
@@ -111,7 +111,7 @@ def _sees_all(node: ClusterNode) -> bool:
     )
 
 
-def _empty_folder(path: Path, cookie: str) -> Cell:
+def _make_node_folder(path: Path, cookie: str) -> Cell:
     """Return a node's folder with new ports, and with the secret that all nodes share."""
     folder = Cell(path)
     delete_data(folder)
@@ -120,9 +120,9 @@ def _empty_folder(path: Path, cookie: str) -> Cell:
     return Cell(path)
 
 
-def _client_link(node: ClusterNode) -> str:
+def _name_client_link(node: ClusterNode) -> str:
     return f"clients to {node.name}"
 
 
-def _peer_link(node: ClusterNode, peer: ClusterNode) -> str:
+def _name_peer_link(node: ClusterNode, peer: ClusterNode) -> str:
     return f"{node.name} to {peer.name}"

@@ -1,5 +1,5 @@
 """The faults that can be injected into a running cell."""
 
-from fault.faults.planning import LEAST, plan
+from fault.faults.planning import MIN_FAULTS, plan
 
-__all__ = ["LEAST", "plan"]
+__all__ = ["MIN_FAULTS", "plan"]

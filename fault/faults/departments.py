@@ -76,7 +76,7 @@ class DepartmentClient:
         while to - answered and time.monotonic() < until:
             self._link.drain(0.2)
             self._link.send_heartbeat()
-            answered |= {_in_reply_to(each) for each in self._received}
+            answered |= {_read_in_reply_to(each) for each in self._received}
             if acking and self._received:
                 self._link.ack(self._received[-1].delivery_tag, multiple=True)
             self._received.clear()
@@ -91,7 +91,7 @@ class DepartmentClient:
         self._link.drop()
 
 
-def _in_reply_to(message: Inbound) -> UUID:
+def _read_in_reply_to(message: Inbound) -> UUID:
     message_id = json.loads(message.body)["data"].get("in_reply_to")
     return UUID(message_id) if message_id else UUID(int=0)
 
@@ -143,7 +143,7 @@ class PurgesItsQueue:
         self._code = pick_idle(target)
         with closing(DepartmentClient(target, self._code)) as client:
             client.publish(Reconcile())
-            target.wait(lambda: _queue_depth(target, self._code) > 0, "an answer waits")
+            target.wait(lambda: _measure_queue_depth(target, self._code) > 0, "an answer waits")
             self._purged = client.purge()
 
     def heal(self, target: Target) -> Measurements:
@@ -191,14 +191,14 @@ class SpeaksForAnother:
         """Try each operation on a connection of its own, because a refusal closes the channel."""
         code = pick_idle(target)
         url = target.servers.broker.url(department_user(code))
-        self._refused = sum(_is_refused(url, operation) for operation in _forbidden_operations(code))
+        self._refused = sum(_is_refused(url, operation) for operation in _list_forbidden_operations(code))
 
     def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature
         """Return how many operations were tried and refused."""
-        return {"tried": len(_forbidden_operations("")), "refused": self._refused}
+        return {"tried": len(_list_forbidden_operations("")), "refused": self._refused}
 
 
-def department_kinds() -> list[Fault]:
+def list_department_faults() -> list[Fault]:
     """Return each fault of a department once."""
     return [NeverAcks(), PurgesItsQueue(), Floods(), SpeaksForAnother()]
 
@@ -206,7 +206,7 @@ def department_kinds() -> list[Fault]:
 Operation = Callable[[amqp.Channel], object]
 
 
-def _forbidden_operations(code: str) -> tuple[Operation, ...]:
+def _list_forbidden_operations(code: str) -> tuple[Operation, ...]:
     """Return the broker operations that a department must not be allowed.
 
     They use another department's routing key, user name or queue, or the events exchange.
@@ -241,7 +241,7 @@ def _is_refused(url: str, operation: Operation) -> bool:
     return False
 
 
-def _queue_depth(target: Target, code: str) -> int:
+def _measure_queue_depth(target: Target, code: str) -> int:
     connection = connect(target.servers.broker.url("operator"))
     try:
         declared = open_channel(connection).queue_declare(department_queue(code), passive=True)

@@ -63,7 +63,7 @@ class BrokenLink:
         return {"reconnected_s": round(target.wait_until_healthy([self.process]), 3)}
 
 
-def link_kinds(random: Random) -> list[Fault]:
+def list_link_faults(random: Random) -> list[Fault]:
     """Return a fault for each kind of link failure and each server.
 
     The processes are assigned at random, so that each process is affected at least once.

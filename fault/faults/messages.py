@@ -14,7 +14,7 @@ from chassis.processing.parking import compute_key
 from contracts.naming import PARTITIONS, inbox_queue
 from contracts.streams import STREAMS
 from fault.faults.fault import Fault, Measurements
-from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, as_message, event
+from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, make_event, to_message
 from fault.target import Target
 from ops.parked.repository import ParkedMessages
 
@@ -22,7 +22,7 @@ MESSAGE = "message"
 PARKED_WITHIN_S = 60.0
 _BYSTANDERS = 4
 # A message that kills its process is parked by the third process that receives it.
-_MOST_EXITS = 2
+_MAX_EXITS = 2
 _CONFIRM_S, _POLL_S = 10.0, 0.05
 
 
@@ -50,10 +50,10 @@ class Poisoned:
         queue = inbox_queue(self._service, target.random.randrange(PARTITIONS))
         poison = KINDS[self.kind](self._service)
         self._key = compute_key(Inbound(poison.body, queue, queue, poison.headers))
-        events = [event(Reaction.GO_ON) for _ in range(_BYSTANDERS)]
+        events = [make_event(Reaction.GO_ON) for _ in range(_BYSTANDERS)]
         self._bystanders = [each.subject for each in events]
-        self._pids = [target.running_pid(self._service)]
-        messages = [as_message(each) for each in events]
+        self._pids = [target.wait_for_pid(self._service)]
+        messages = [to_message(each) for each in events]
         messages.insert(_BYSTANDERS // 2, poison)
         self._put_at = datetime.now(UTC)
         _publish(target, queue, messages)
@@ -71,7 +71,7 @@ class Poisoned:
             "poison": 1,
             "parked": int(parked_at is not None),
             "exits": len(self._pids) - 1,
-            "allowed_exits": _MOST_EXITS if self.kind in KILLING else 0,
+            "allowed_exits": _MAX_EXITS if self.kind in KILLING else 0,
             "slowest_park_s": round(((parked_at or datetime.now(UTC)) - self._put_at).total_seconds(), 3),
             "bystanders": _BYSTANDERS,
             "applied": applied,
@@ -110,7 +110,7 @@ class Poisoned:
             self._pids.append(pid)
 
 
-def message_kinds() -> list[Fault]:
+def list_message_faults() -> list[Fault]:
     """Return each kind of poison message once."""
     return [Poisoned(kind) for kind in KINDS]
 

@@ -2,14 +2,14 @@
 
 from random import Random
 
-from fault.faults.departments import department_kinds
+from fault.faults.departments import list_department_faults
 from fault.faults.fault import Fault
-from fault.faults.links import link_kinds
-from fault.faults.messages import message_kinds
-from fault.faults.processes import gateway_kinds, relay_kinds, service_kinds
-from fault.faults.servers import BROKER, StoppedServer, broker_kinds, postgres_kinds
+from fault.faults.links import list_link_faults
+from fault.faults.messages import list_message_faults
+from fault.faults.processes import list_gateway_faults, list_relay_faults, list_service_faults
+from fault.faults.servers import BROKER, StoppedServer, list_broker_faults, list_postgres_faults
 
-LEAST = 60
+MIN_FAULTS = 60
 _LONG_OUTAGE_S = 60.0
 
 
@@ -19,27 +19,27 @@ def plan(random: Random, *, short: bool) -> list[Fault]:
     A `short` plan has one fault per component. The long plan has every kind of fault, also stops the broker
     for a minute, and repeats random kinds until there are 60 faults.
     """
-    components = _faults_by_component(random)
+    components = _group_faults_by_component(random)
     if short:
         drawn = [random.choice(kinds) for kinds in components]
     else:
         drawn = [kind for kinds in components for kind in kinds]
         drawn.append(StoppedServer("broker stopped for a minute", BROKER, lasts_s=_LONG_OUTAGE_S))
-        while len(drawn) < LEAST:
+        while len(drawn) < MIN_FAULTS:
             # The component is chosen first: there are many kinds for links and few for the relay.
-            drawn.append(random.choice(random.choice(_faults_by_component(random))))
+            drawn.append(random.choice(random.choice(_group_faults_by_component(random))))
     random.shuffle(drawn)
     return drawn
 
 
-def _faults_by_component(random: Random) -> list[list[Fault]]:
+def _group_faults_by_component(random: Random) -> list[list[Fault]]:
     return [
-        gateway_kinds(),
-        service_kinds(),
-        relay_kinds(),
-        broker_kinds(),
-        link_kinds(random),
-        postgres_kinds(),
-        message_kinds(),
-        department_kinds(),
+        list_gateway_faults(),
+        list_service_faults(),
+        list_relay_faults(),
+        list_broker_faults(),
+        list_link_faults(random),
+        list_postgres_faults(),
+        list_message_faults(),
+        list_department_faults(),
     ]

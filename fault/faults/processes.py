@@ -21,7 +21,7 @@ _WORKER_S, _LEADS_S = 30.0, 15.0
 _FROZEN_S = 15.0
 
 
-def component_of(process: str) -> str:
+def get_component(process: str) -> str:
     """Return the component of the fault matrix that a process belongs to."""
     return process if process in (RELAY, GATEWAY) else "service"
 
@@ -43,11 +43,11 @@ class EndedProcess:
     @property
     def component(self) -> str:
         """The component that the process belongs to."""
-        return component_of(self.process)
+        return get_component(self.process)
 
     def inject(self, target: Target) -> None:
         """End the process."""
-        self._took_s = target.end(target.running_pid(self.process), self.by)
+        self._took_s = target.end(target.wait_for_pid(self.process), self.by)
 
     def heal(self, target: Target) -> Measurements:
         """Wait until the new process is healthy; `stopped_s` is how long the old process took to exit."""
@@ -66,14 +66,14 @@ class KilledWorker:
 
     def inject(self, target: Target) -> None:
         """Kill a random worker."""
-        workers = _gateway_worker_pids(target)
+        workers = _find_gateway_workers(target)
         self._before = len(workers)
         target.end(target.random.choice(workers), signal.SIGKILL)
 
     def heal(self, target: Target) -> Measurements:
         """Wait until the gateway has as many workers as before."""
         target.wait(
-            lambda: len(_gateway_worker_pids(target)) >= self._before,
+            lambda: len(_find_gateway_workers(target)) >= self._before,
             "the gateway has its workers",
             within_s=_WORKER_S,
         )
@@ -96,11 +96,11 @@ class SuspendedProcess:
     @property
     def component(self) -> str:
         """The component that the process belongs to."""
-        return component_of(self.process)
+        return get_component(self.process)
 
     def inject(self, target: Target) -> None:
         """Suspend the process, and tell the watchdog to ignore that it does not respond."""
-        self._pid = target.running_pid(self.process)
+        self._pid = target.wait_for_pid(self.process)
         target.frozen_until[self.process] = math.inf
         os.kill(self._pid, signal.SIGSTOP)
 
@@ -132,7 +132,7 @@ class TwoRelays:
         self._second = RunningProgram(program, target.cell.logs / "relay-second.log")
         time.sleep(2.0)
         self._second.check()
-        target.end(target.running_pid(RELAY), signal.SIGKILL)
+        target.end(target.wait_for_pid(RELAY), signal.SIGKILL)
         target.wait(self._is_second_relay_leader, "one of two relays leads", within_s=_LEADS_S)
 
     def heal(self, target: Target) -> Measurements:
@@ -151,22 +151,22 @@ class TwoRelays:
             return False
 
 
-def gateway_kinds() -> list[Fault]:
+def list_gateway_faults() -> list[Fault]:
     """Return each fault of the gateway once."""
     return [EndedProcess(GATEWAY, signal.SIGKILL), KilledWorker()]
 
 
-def relay_kinds() -> list[Fault]:
+def list_relay_faults() -> list[Fault]:
     """Return each fault of the relay once."""
     return [EndedProcess(RELAY, signal.SIGKILL), TwoRelays()]
 
 
-def service_kinds() -> list[Fault]:
+def list_service_faults() -> list[Fault]:
     """Return each fault of each service once."""
     ended = [EndedProcess(service, by) for service in SERVICES for by in (signal.SIGKILL, signal.SIGTERM)]
     return [*ended, *(SuspendedProcess(service, _FROZEN_S) for service in SERVICES)]
 
 
-def _gateway_worker_pids(target: Target) -> list[int]:
-    master = target.running_pid(GATEWAY)
+def _find_gateway_workers(target: Target) -> list[int]:
+    master = target.wait_for_pid(GATEWAY)
     return sorted(pid for pid, parent in find_processes(target.cell.folder).items() if parent == master)

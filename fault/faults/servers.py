@@ -56,9 +56,9 @@ class EndedServer:
 
     def inject(self, target: Target) -> None:
         """Send the signal, and wait until the server has exited."""
-        pid = target.running_pid(_PROGRAMS[self.component])
+        pid = target.wait_for_pid(_PROGRAMS[self.component])
         # RabbitMQ's node is a child of its start script: killing only the script would leave it running.
-        members = _process_group_pids(target, pid) if self.whole_group else [pid]
+        members = _list_process_group(target, pid) if self.whole_group else [pid]
         for each in members:
             with suppress(ProcessLookupError):
                 os.kill(each, self.by)
@@ -98,7 +98,7 @@ class SuspendedBroker:
 
     def inject(self, target: Target) -> None:
         """Suspend all processes of the broker."""
-        self._members = _process_group_pids(target, target.running_pid(_PROGRAMS[BROKER]))
+        self._members = _list_process_group(target, target.wait_for_pid(_PROGRAMS[BROKER]))
         _signal_all(self._members, signal.SIGSTOP)
 
     def heal(self, target: Target) -> Measurements:
@@ -117,13 +117,13 @@ class MemoryAlarm:
 
     def inject(self, target: Target) -> None:
         """Set the broker's memory limit below its current usage."""
-        _rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
+        _get_rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
         port = target.cell.ports["rabbitmq-metrics"]
         target.wait(lambda: not check_alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
 
     def heal(self, target: Target) -> Measurements:
         """Restore the memory limit."""
-        _rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", str(MEMORY_BYTES))
+        _get_rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", str(MEMORY_BYTES))
         return {"back_s": round(wait_until_back(target, BROKER), 3)}
 
 
@@ -143,7 +143,7 @@ class EndedBackend:
     def inject(self, target: Target) -> None:
         """End a random backend."""
         with _connect_as_superuser(target) as connection:
-            pid = target.random.choice(_backend_pids(connection, target, SERVICES))
+            pid = target.random.choice(_find_backends(connection, target, SERVICES))
             if self.is_killed:
                 os.kill(pid, signal.SIGKILL)
             else:
@@ -167,7 +167,7 @@ class ConnectionsExhausted:
         """Occupy all free connections; then terminate one service's connections and occupy those too."""
         self._occupy_free_connections(target)
         service = target.random.choice(SERVICES)
-        for pid in _backend_pids(self._taken[0], target, [service]):
+        for pid in _find_backends(self._taken[0], target, [service]):
             self._taken[0].execute("SELECT pg_terminate_backend(%s)", (pid,))
         self._occupy_free_connections(target)
 
@@ -196,23 +196,23 @@ def _connect_as_superuser(target: Target) -> psycopg.Connection:
     return psycopg.connect(target.servers.postgres.url, autocommit=True, connect_timeout=5)
 
 
-def _backend_pids(connection: psycopg.Connection, target: Target, services: Sequence[str]) -> list[int]:
+def _find_backends(connection: psycopg.Connection, target: Target, services: Sequence[str]) -> list[int]:
     names = [target.servers.databases.name(service) for service in services]
     query = "SELECT pid FROM pg_stat_activity WHERE usename = ANY(%s) AND datname = ANY(%s)"
     return [row[0] for row in connection.execute(query, (names, names))]
 
 
-def _rabbit_node(target: Target) -> RabbitNode:
+def _get_rabbit_node(target: Target) -> RabbitNode:
     assert target.servers.rabbitmq is not None
     return target.servers.rabbitmq
 
 
-def _process_group_pids(target: Target, pid: int) -> list[int]:
+def _list_process_group(target: Target, pid: int) -> list[int]:
     """Return every process in the process group of a program."""
-    return [each for each in find_processes(target.cell.folder) if _process_group_id(each) == pid]
+    return [each for each in find_processes(target.cell.folder) if _get_process_group_id(each) == pid]
 
 
-def _process_group_id(pid: int) -> int:
+def _get_process_group_id(pid: int) -> int:
     try:
         return os.getpgid(pid)
     except ProcessLookupError:
@@ -225,7 +225,7 @@ def _signal_all(pids: list[int], number: signal.Signals) -> None:
             os.kill(pid, number)
 
 
-def broker_kinds() -> list[Fault]:
+def list_broker_faults() -> list[Fault]:
     """Return each fault of the broker once, except the stop for a minute."""
     return [
         EndedServer("kill -9 broker", BROKER, signal.SIGKILL, whole_group=True),
@@ -235,7 +235,7 @@ def broker_kinds() -> list[Fault]:
     ]
 
 
-def postgres_kinds() -> list[Fault]:
+def list_postgres_faults() -> list[Fault]:
     """Return each fault of the database once."""
     return [
         EndedServer("postgres stopped at once", POSTGRES, signal.SIGQUIT, whole_group=False),

@@ -122,7 +122,7 @@ class Department:
         """Publish a message, and track it until it is answered."""
         sent = _PendingMessage(kind, order["order_id"], order["case_id"], data, time.monotonic())
         with self._lock:
-            self._unanswered[self._subscriber.message_id_of(kind, sent.order_id, data)] = sent
+            self._unanswered[self._subscriber.derive_message_id(kind, sent.order_id, data)] = sent
         self._publish(sent)
 
     def _publish(self, sent: _PendingMessage) -> None:

@@ -163,7 +163,7 @@ class Loops:
         ]
         return [threading.Thread(target=target, args=args, daemon=True) for target, args in targets]
 
-    def _new_client(self) -> closing[RecordingClient]:
+    def _open_client(self) -> closing[RecordingClient]:
         return closing(
             RecordingClient(
                 self._port,
@@ -189,7 +189,7 @@ class Loops:
             self._tasks.put(lambda client, number=number: self._report_case(client, number))  # type: ignore[misc]
 
     def _run_worker(self) -> None:
-        with self._new_client() as client:
+        with self._open_client() as client:
             while not self._stopped.is_set():
                 self._active.wait()
                 with suppress(Empty):
@@ -207,7 +207,7 @@ class Loops:
 
     def _poll_checks(self, grid: str) -> None:
         """Poll the list of cases that wait for a grid worker's check."""
-        with self._new_client() as client:
+        with self._open_client() as client:
             while not self._stopped.wait(LIST_EVERY_S):
                 self._active.wait()
                 with suppress(*_FAILED):
@@ -279,23 +279,23 @@ class Loops:
         grid = case["grid"]
         who = (f"worker-{grid}", self._participants.workers[grid])
         body = {"evidence": [self._participants.photos_after[grid]]}
-        client.post(_step_request(case, "check", "checks", who, body))
+        client.post(_build_step_request(case, "check", "checks", who, body))
         self._tasks.put(lambda again: self._record_return_visit(again, case))
 
     def _record_return_visit(self, client: RecordingClient, case: Case) -> None:
         community = case["community"]
         who = (f"clerk-{community}", self._participants.clerks[community])
-        client.post(_step_request(case, "visit", "visits/satisfied", who, _SATISFIED))
+        client.post(_build_step_request(case, "visit", "visits/satisfied", who, _SATISFIED))
         self._tasks.put(lambda again: self._archive_case(again, case))
 
     def _archive_case(self, client: RecordingClient, case: Case) -> None:
         client.post(
-            _step_request(case, "archive", "archive", ("archivist", self._participants.archivist), {})
+            _build_step_request(case, "archive", "archive", ("archivist", self._participants.archivist), {})
         )
         self.tally.archived[case["case_id"]] = time.monotonic()
 
 
-def _step_request(case: Case, action: str, path: str, who: tuple[str, str], body: Case) -> Request:
+def _build_step_request(case: Case, action: str, path: str, who: tuple[str, str], body: Case) -> Request:
     """Return the request for one step of a case; `who` is the user's name and token."""
     case_id = case["case_id"]
     whole = f"/api/v1/cases/{case_id}/{path}"

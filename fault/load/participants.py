@@ -56,11 +56,11 @@ def sign_in_participants(cell: Cell) -> Participants:
             clerks={code: _sign_in(client, f"clerk-{code}") for code in sorted(communities)},
             archivist=_sign_in(client, "archivist"),
             dispatcher=_sign_in(client, DISPATCHER),
-            departments={code: _department_access(client, cell, code) for code in CATEGORIES.values()},
+            departments={code: _prepare_department(client, cell, code) for code in CATEGORIES.values()},
         )
 
 
-def with_every_node(participants: Participants, broker: Broker) -> Participants:
+def use_every_node(participants: Participants, broker: Broker) -> Participants:
     """Let the departments fail over between all nodes, as a proxy in front of a cluster would."""
     departments = {
         code: replace(access, amqp_uri=broker.url(department_user(code)))
@@ -69,7 +69,7 @@ def with_every_node(participants: Participants, broker: Broker) -> Participants:
     return replace(participants, departments=departments)
 
 
-def _department_access(client: Client, cell: Cell, code: str) -> DepartmentAccess:
+def _prepare_department(client: Client, cell: Cell, code: str) -> DepartmentAccess:
     found = read_settings(cell, code)
     token = found["QIAOTOU_TOKEN"]
     return DepartmentAccess(code, found["QIAOTOU_AMQP_URI"], token, _upload_photo(client, token))

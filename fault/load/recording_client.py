@@ -10,7 +10,7 @@ from fault.history import Entry, Log, Outcome
 from ops.ports import LOOPBACK
 
 Answer = dict[str, Any]
-_FIRST_PAUSE_S, _LONGEST_PAUSE_S = 0.25, 1.0
+_FIRST_PAUSE_S, _MAX_PAUSE_S = 0.25, 1.0
 _RETRIED = frozenset({429, 500, 503, 504})
 # The command may have been carried out.
 _UNKNOWN = frozenset({500, 504})
@@ -93,7 +93,7 @@ class RecordingClient:
             if self._is_stopped():
                 raise GivenUpError
             time.sleep(pause_s)
-            attempt, pause_s = attempt + 1, min(pause_s * 1.5, _LONGEST_PAUSE_S)
+            attempt, pause_s = attempt + 1, min(pause_s * 1.5, _MAX_PAUSE_S)
 
     def close(self) -> None:
         """Close the connection."""

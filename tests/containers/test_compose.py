@@ -120,7 +120,7 @@ def _close_a_case(compose: Compose) -> str:
     try:
         with closing(_client(compose)) as client:
             case = str(steps.report(client, people, grid)["case_id"])
-            order = department.order(DEPARTMENT, case, 1, within_s=WITHIN_S)
+            order = department.wait_for_order(DEPARTMENT, case, 1, within_s=WITHIN_S)
             department.send(DEPARTMENT, SignOrder.type, order, {"order_id": order})
             department.wait_for_answers(within_s=WITHIN_S)
             result = steps.hand_in(client, people, order)

@@ -13,7 +13,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from demo.plans.plan import half_year
+from demo.plans.plan import plan_half_year
 from demo.plans.slots import BEGIN, END
 from demo.plans.volumes import REFORMED
 from ops.cell import Cell
@@ -89,7 +89,7 @@ def test_a_half_year_in_which_every_process_was_killed_is_as_planned_and_confirm
     killer.start()
     found = _demo(cell)
     assert tuple(killer.killed) == KILLED
-    planned = half_year(SEED, SCALE, reference_data.read()).totals(REFORMED)
+    planned = plan_half_year(SEED, SCALE, reference_data.read()).totals(REFORMED)
     assert (found["reported"], found["closed"], found["open"]) == (58, 56, 2)
     assert (found["reported"], found["closed"]) == (planned.reported, planned.closed)
     assert found["disputes"] == [planned.disputes_closed, planned.disputes]

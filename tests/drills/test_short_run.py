@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from fault.figures import Figures, goals
+from fault.figures import Figures, list_goals
 from ops.cell import REPOSITORY
 
 SEED = "20121130"
@@ -35,7 +35,7 @@ def test_the_last_line_has_every_figure() -> None:
     assert set(figures) == set(Figures.__struct_fields__), printed
 
 
-@pytest.mark.parametrize("goal", goals(short=True), ids=lambda goal: goal.name)
+@pytest.mark.parametrize("goal", list_goals(short=True), ids=lambda goal: goal.name)
 def test_a_short_run_meets_its_goal(goal: Any) -> None:
     _, figures, _ = ran()
     assert goal.is_met(figures[goal.name]), figures

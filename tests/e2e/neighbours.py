@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Any
 
 from contracts.registry.events import Tier
-from demo.district.people import FEW, Home, homes
+from demo.district.people import FEW, Home, iter_homes
 from services.registry.places import reference_data
 from tests.e2e import http_client
 from tests.e2e.district import Person, eventually
@@ -21,7 +21,7 @@ def seeded() -> Iterator[Home]:
         for each in reference_data.read().places
         if each.tier is Tier.HOUSEHOLD and each.code.startswith(FEW)
     ]
-    return homes(places)
+    return iter_homes(places)
 
 
 def owners_of_a_flat(grid: str) -> tuple[str, str]:

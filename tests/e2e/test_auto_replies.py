@@ -50,7 +50,7 @@ class Visit:
         """Let the delay pass several times, and return the order's state after each."""
         found = []
         for _ in range(rounds):
-            for each in self._replies.open_orders():
+            for each in self._replies.list_open_orders():
                 if each.order_id == self.order["order_id"]:
                     self._replies.advance(each, next(self._times_s))
             found.append(self._orders()[0]["state"])
@@ -70,7 +70,7 @@ def test_an_order_is_signed_and_completed_with_a_delay_before_each_step(visit: V
 def test_the_orders_of_the_sample_cases_stay_open(district: District, visit: Visit) -> None:
     later = datetime.fromisoformat(visit.order["offered_at"]) + timedelta(seconds=1)
     with closing(AutoReplies(district.cell, later)) as replies:
-        assert visit.order["order_id"] not in [each.order_id for each in replies.open_orders()]
+        assert visit.order["order_id"] not in [each.order_id for each in replies.list_open_orders()]
 
 
 def test_an_order_waits_while_an_officer_or_the_tour_attends_to_it(district: District, visit: Visit) -> None:

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from playwright.sync_api import Browser, Page, expect
 
-from bench.generated.tickets import history, tickets, workbook
+from bench.generated.tickets import make_history, make_tickets, make_workbook
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import CLERK, a_word
@@ -66,9 +66,9 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     district: District, browser: Browser
 ) -> None:
     prefix, hotline, trail = f"DH{uuid4().hex[:8].upper()}", district.person("hotline"), Trail(district)
-    rows = tickets(60, ["桥头一区2栋"], prefix=prefix, day=date(2026, 3, 2))
+    rows = make_tickets(60, ["桥头一区2栋"], prefix=prefix, day=date(2026, 3, 2))
     rows[0][1], rows[0][4], rows[2][5], rows[3][4] = "市级单据", "联系\n电话", "河边", "120****0003"
-    content = workbook([["12345热线转办工单"], *rows])
+    content = make_workbook([["12345热线转办工单"], *rows])
     with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
         hand_in(desk, content)
         desk.get_by_text("请在下面选出哪一列是“编号”").wait_for()
@@ -138,7 +138,7 @@ def test_the_page_shows_dangers_first_and_the_dispatcher_sees_the_urgency(
         [f"{prefix}2", "楼道里煤气味很大，有人晕倒了", "粮站后面", "2小时", "特急"],
     ]
     with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
-        hand_in(desk, workbook(rows))
+        hand_in(desk, make_workbook(rows))
         expect(desk.get_by_role("alert").first).to_contain_text("1行可能有生命危险")
         check(desk)
         desk.get_by_role("button", name="立即导入").click()
@@ -154,7 +154,9 @@ def test_a_corrected_file_renumbers_the_ticket_that_took_anothers_number(distric
     prefix, hotline = f"DH{uuid4().hex[:8].upper()}", district.person("hotline")
     for first, new in (("2", 1), ("1", 1), ("1", 0)):
         rows = [[prefix + first, "桥头一区2栋下水道堵塞"], [f"{prefix}2", "桥头一区2栋有人占道摆摊"]]
-        report = hotline.hand_in("/city-tickets/imports", workbook([["工单编号", "诉求内容"], *rows])).json()
+        report = hotline.hand_in(
+            "/city-tickets/imports", make_workbook([["工单编号", "诉求内容"], *rows])
+        ).json()
         assert report["new"] == new
     made = open_tickets(district, prefix)
     assert {number: each["excerpt"] for number, each in made.items()} == dict(rows)
@@ -170,7 +172,7 @@ def test_words_that_the_city_added_to_an_imported_ticket_are_pointed_out(distric
     text = "桥头一区2栋下水道堵塞，" + "污水流到了路面上， \r\n" * 10 + "请处理"
 
     def reworded(words, remarks=""):
-        file = workbook([["工单编号", "诉求内容", "备注"], [number, words, remarks]])
+        file = make_workbook([["工单编号", "诉求内容", "备注"], [number, words, remarks]])
         return hotline.hand_in("/city-tickets/imports", file).json()["reworded"]
 
     assert reworded(text) == reworded(text.replace("，", ", ")) == []
@@ -240,11 +242,11 @@ def test_the_hotline_rings_back_about_a_wrong_answer(district: District, browser
 
 def test_an_operator_imports_history_which_the_hotline_finds(district: District, browser: Browser) -> None:
     word = a_word()
-    heading, *cases = (list(each) for each in history(450))
+    heading, *cases = (list(each) for each in make_history(450))
     cases[-1][3] = f"{word}巷的路灯不亮，电话13900000001"
     with open_desk(browser, district.base, "operator", "/desk/imports") as desk:
         desk.get_by_role("link", name="历史案件").click()
-        hand_in(desk, workbook([heading, *cases]))
+        hand_in(desk, make_workbook([heading, *cases]))
         desk.get_by_role("button", name="导入450行").click()
         desk.get_by_text("共450行：已导入450行。").wait_for(timeout=60_000)
         check(desk)

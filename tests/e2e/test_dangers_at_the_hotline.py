@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from bench.generated.tickets import workbook
+from bench.generated.tickets import make_workbook
 from contracts.intake.guessed_place import GUESSED
 from tests.e2e.conftest import District
 from tests.e2e.district import CLERK
@@ -36,7 +36,7 @@ class Desks:
         rows = [
             {"工单编号": self.number, "诉求内容": LAMP, "事发地址": self.address} | each for each in changes
         ]
-        file = workbook([list(rows[0]), *(list(each.values()) for each in rows)])
+        file = make_workbook([list(rows[0]), *(list(each.values()) for each in rows)])
         answer = self.hotline.hand_in("/city-tickets/imports", file, **form)
         assert answer.ok, answer.text
         return answer.json()

@@ -48,7 +48,7 @@ class Matter(NamedTuple):
     result: str
 
     def shown(self, trail: Trail, login: str, stage: str) -> list[str]:
-        content = pictures.content_of(f"{self.picture}-{stage}-{uuid4()}")
+        content = pictures.render_picture(f"{self.picture}-{stage}-{uuid4()}")
         return [trail.person(login).upload(content).json()["media_id"]]
 
 

@@ -30,7 +30,7 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
     with (Path(matters.__file__).with_name("matters.csv")).open(encoding="utf-8") as file:
         rows = [row for row in csv.DictReader(file) if row["picture"]][:REPORTS]
     for at, row in enumerate(rows, start=1):
-        photo = worker.upload(pictures.content_of(f"{row['picture']}-before-{at}")).json()["media_id"]
+        photo = worker.upload(pictures.render_picture(f"{row['picture']}-before-{at}")).json()["media_id"]
         text = f"{row['reports'].split('|')[0]}。"
         made = a_report(grid=GRID, category=None, text=text, address=f"{at}号楼东侧", evidence=[photo])
         answer = worker.post("/cases", made)

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from demo.actors import Actors
 from demo.life import incident
 from demo.life.setting import Days
-from demo.samples.sessions import demo_users
+from demo.samples.sessions import open_demo_users
 from tests.e2e.cold_night import GRIDS, HEATING, ColdNight, made
 from tests.e2e.conftest import District
 from tests.e2e.desk import check
@@ -33,7 +33,7 @@ def district(tmp_path_factory):
 def test_the_demo_has_an_incident_whose_homes_are_all_warm_again(district, sit_down) -> None:
     days = Days(datetime.now(UTC) + timedelta(days=1 - incident.DAY))
     for step in (incident.begin, incident.finish, incident.finish):  # A killed `up` repeats a step.
-        with demo_users(district.cell) as users:
+        with open_demo_users(district.cell) as users:
             step(Actors(users), days)
         eventually(lambda: district.person("officer-grs").get("/department/orders").json()["items"], bool)
     desk = sit_down("clerk-c02", "/desk/incidents")

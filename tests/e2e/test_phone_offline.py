@@ -9,7 +9,7 @@ import psycopg
 import pytest
 from playwright.sync_api import Browser, Page, Playwright, Request, expect
 
-from fault.proxy import proxied
+from fault.proxy import run_proxy
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
@@ -303,7 +303,7 @@ def test_a_long_video_goes_on_where_the_line_broke(
     text = "下水道的水漫到路上，录像里看得清楚。"
     breaks = [pieces // 3 * PIECE_BYTES, pieces // 2 * PIECE_BYTES]
     sent: list[int] = []
-    with proxied(district.base) as line:
+    with run_proxy(district.base) as line:
         phone = handset(browser, line.url)
 
         def break_the_line(request: Request) -> None:

@@ -10,8 +10,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from chassis.local_time import first_moment, local_day
 from contracts.registry.views.people import Relation
-from demo.district.people import person_id_of
-from demo.life.community_life import community_life
+from demo.district.people import derive_person_id
+from demo.life.community_life import open_community_life
 from gateway.clock import READ_AGAIN_S
 from tests.e2e.conftest import District
 from tests.e2e.desk import check
@@ -51,7 +51,7 @@ def district(tmp_path_factory):
     """A cell of its own, whose clock moves on by days."""
     with own_cell("round") as cell:
         start(cell)
-        with community_life(cell) as life:
+        with open_community_life(cell) as life:
             life.begin()
         yield District(cell, tmp_path_factory.mktemp("photos"))
 
@@ -157,9 +157,9 @@ def visits_without_a_network(district, phone):
     assert person.post("/round/visits", visits).status_code == 201
     page = phone.open("/today")
     page.get_by_role("link", name=ADDRESS).wait_for()
-    head = str(person_id_of(HOME, Relation.HEAD))
+    head = str(derive_person_id(HOME, Relation.HEAD))
     stored = eventually(lambda: page.evaluate(STORED), lambda stored: head in stored)
-    assert str(person_id_of("c02-g01-s01-d2-h102", Relation.HEAD)) not in stored
+    assert str(derive_person_id("c02-g01-s01-d2-h102", Relation.HEAD)) not in stored
 
     with phone.offline():
         before = taps(page)
@@ -188,7 +188,7 @@ def visits_without_a_network(district, phone):
 
     written = eventually(lambda: entries(person), lambda found: {HEARD, DARK} <= found.keys())
     assert (written[HEARD]["met"], written[HEARD]["household"]) == ("spoke", HOME)
-    assert written[HEARD]["speaker"]["person_id"] == str(person_id_of(HOME, Relation.HEAD))
+    assert written[HEARD]["speaker"]["person_id"] == str(derive_person_id(HOME, Relation.HEAD))
     case = person.get(f"/cases/{written[DARK]['case_id']}").json()
     assert (case["text"], case["grid"], case["address"]) == (DARK, "c02-g01", "四矿小区1号楼2单元102")
     assert case["household"] == written[DARK]["household"] == "c02-g01-s01-d2-h102"
@@ -414,7 +414,9 @@ def test_the_photos_of_a_check_are_there_without_a_network_from_the_first_visit_
 def test_a_sign_that_nobody_gives_becomes_an_urgent_case_whose_address_the_dispatcher_sees(
     district, sit_down
 ):
-    elder, *pair = (str(person_id_of(f"c02-g02-s11-d1-h{flat}", Relation.HEAD)) for flat in (101, 102, 201))
+    elder, *pair = (
+        str(derive_person_id(f"c02-g02-s11-d1-h{flat}", Relation.HEAD)) for flat in (101, 102, 201)
+    )
     terms = {
         "person_id": elder,
         "neighbours": pair,

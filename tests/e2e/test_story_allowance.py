@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 
 from demo.auto_replies import DELAY_S, AutoReplies
 from demo.life import service
-from demo.life.setting import Days, head, home
+from demo.life.setting import Days, get_head_id, get_home_code
 from tests.e2e.committee import printed
 from tests.e2e.desk import check
 from tests.e2e.district import a_photo, eventually, new_session
@@ -63,7 +63,9 @@ def decide(bureau: Page, button: str, finding: str, text: str) -> None:
 
 
 def test_the_demos_bureau_approves_by_itself_while_nobody_plays_it(district, monkeypatch) -> None:
-    monkeypatch.setattr(service, "elder", head)  # a test cell has its old parents in other flats
+    monkeypatch.setattr(
+        service, "get_elder_id", get_head_id
+    )  # a test cell has its old parents in other flats
     clerk, now = district.person(CLERK), datetime.now(UTC)
     service.take_applications(SimpleNamespace(post=lambda _, *request: posted(clerk, *request)), Days(now))
     case_id = clerk.get("/applications").json()["items"][0]["case_id"]
@@ -71,7 +73,7 @@ def test_the_demos_bureau_approves_by_itself_while_nobody_plays_it(district, mon
     with closing(AutoReplies(district.cell, now)) as replies:
         for step in range(3):
             (order,) = eventually(
-                lambda: [each for each in replies.open_orders() if each.lead == "MZJ"], bool
+                lambda: [each for each in replies.list_open_orders() if each.lead == "MZJ"], bool
             )
             replies.advance(order, step * DELAY_S)
     clerk.case_when(case_id, "answered", within_s=30)
@@ -92,7 +94,7 @@ def test_an_allowance_with_a_missing_paper_reaches_its_decision(district, sit_do
     errand = posted(
         district.person(WORKER),
         "/round/errands",
-        {"household": home("3-302"), "person_id": head("3-302"), **terms},
+        {"household": get_home_code("3-302"), "person_id": get_head_id("3-302"), **terms},
     )
     desk = sit_down(CLERK, "/desk/window")
     fill_in(desk, "高龄津贴", "身份证", "户口簿", "由代办人送来")

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from demo.life.setting import head, home
+from demo.life.setting import get_head_id, get_home_code
 from tests.e2e.district import CLERK, WORKER, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.walking import DISPATCHER, REASON, RESIDENT, Trail, walks
@@ -95,7 +95,8 @@ def mediated_at_the_door(trail: Trail) -> None:
 def certified_once_the_papers_are_complete(trail: Trail) -> None:
     clerk = trail.person("clerk-c02")
     taken = clerk.post(
-        "/applications", {"item": "residence", "applicant": head("1-301"), "household": home("1-301")}
+        "/applications",
+        {"item": "residence", "applicant": get_head_id("1-301"), "household": get_home_code("1-301")},
     )
     assert taken.status_code == 201, taken.text
     case_id = trail.follow(taken.json()["case_id"])

@@ -17,7 +17,7 @@ from contracts.department import CellRestored
 from contracts.envelope import decode, epoch_of
 from fault.checker import Verdict, check, read_and_check
 from fault.final_state import load
-from fault.history import RESTORES, Log, RestoreRecord, received_messages
+from fault.history import RESTORES, Log, RestoreRecord, read_received_messages
 from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import received_file
@@ -221,7 +221,7 @@ def test_events_after_the_restore_have_a_higher_epoch(restored: RestoredCell) ->
 
 @pytest.mark.parametrize("department", CATEGORIES.values())
 def test_departments_are_told_of_the_restore_first(restored: RestoredCell, department: str) -> None:
-    received = [each for each in received_messages(restored.folder) if each.department == department]
+    received = [each for each in read_received_messages(restored.folder) if each.department == department]
     first = next(at for at, each in enumerate(received) if each.epoch > 1 and each.source == "dispatch")
     assert received[first].type == CellRestored.type
     assert all(each.type != CellRestored.type for each in received[:first])
@@ -239,7 +239,7 @@ def test_staff_are_told_since_when_their_work_may_be_lost(restored: RestoredCell
 
 
 def test_departments_go_on_receiving_orders(restored: RestoredCell) -> None:
-    later = [each for each in received_messages(restored.folder) if each.epoch > 1]
+    later = [each for each in read_received_messages(restored.folder) if each.epoch > 1]
     assert any(each.type != CellRestored.type for each in later)
 
 

@@ -13,7 +13,7 @@ import pytest
 
 from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
-from demo.district.people import homes
+from demo.district.people import iter_homes
 from ops.parked.repository import ParkedMessages
 from services.quiet_hours import next_at
 from services.registry.places import reference_data
@@ -174,7 +174,7 @@ def test_a_burst_main_is_told_once_to_each_under_kills(district, sink, playwrigh
     assert rows(district, "notify", told) == [(made["persons"],) * 2] * 2
     phones = {
         str(each.person.person_id): each.person.phone
-        for home in homes(households())
+        for home in iter_homes(households())
         for each in home.residents
     }
     keys = "SELECT notice->>'person_id', notice->>'template', state FROM delivery WHERE channel = 'sms'"

@@ -8,12 +8,12 @@ import pytest
 
 from bench.loop import Loops
 from bench.participants import DEPARTMENT, sign_in_participants
-from fault.faults.departments import department_kinds
+from fault.faults.departments import list_department_faults
 from fault.faults.fault import Fault, Measurements
 from fault.faults.links import LINK_FAILURES, BrokenLink
-from fault.faults.messages import PARKED_WITHIN_S, message_kinds
-from fault.faults.processes import gateway_kinds, relay_kinds, service_kinds
-from fault.faults.servers import postgres_kinds
+from fault.faults.messages import PARKED_WITHIN_S, list_message_faults
+from fault.faults.processes import list_gateway_faults, list_relay_faults, list_service_faults
+from fault.faults.servers import list_postgres_faults
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.links import SERVERS
 from fault.target import Target
@@ -30,10 +30,10 @@ LASTS_S = 1.0
 # One service is enough here: its faults are the same for all of them. Those of the broker are injected in
 # `test_faults_of_the_broker.py`.
 PROCESSES_AND_SERVERS = [
-    *gateway_kinds(),
-    *(fault for fault in service_kinds() if "intake" in fault.name),
-    *relay_kinds(),
-    *postgres_kinds(),
+    *list_gateway_faults(),
+    *(fault for fault in list_service_faults() if "intake" in fault.name),
+    *list_relay_faults(),
+    *list_postgres_faults(),
 ]
 LINKS = [BrokenLink(failure, "dispatch", server) for failure in LINK_FAILURES for server in SERVERS]
 # The third process that receives a deadly message parks it.
@@ -82,7 +82,7 @@ def test_a_process_survives_a_broken_link(target: Target, fault: BrokenLink) -> 
     assert target.pid(fault.process) == pid
 
 
-@pytest.mark.parametrize("fault", message_kinds(), ids=lambda fault: fault.name)
+@pytest.mark.parametrize("fault", list_message_faults(), ids=lambda fault: fault.name)
 def test_a_poison_message_is_parked_while_others_are_applied(target: Target, fault: Fault) -> None:
     facts = inject_and_heal(target, fault)
     assert (facts["poison"], facts["parked"], facts["applied"]) == (1, 1, facts["bystanders"])
@@ -91,7 +91,7 @@ def test_a_poison_message_is_parked_while_others_are_applied(target: Target, fau
     assert ParkedMessages(databases=target.servers.databases, broker=target.servers.broker).all() == []
 
 
-@pytest.mark.parametrize("fault", department_kinds(), ids=lambda fault: fault.name)
+@pytest.mark.parametrize("fault", list_department_faults(), ids=lambda fault: fault.name)
 def test_a_misbehaving_department_affects_only_itself(target: Target, fault: Fault) -> None:
     facts = inject_and_heal(target, fault)
     first, then = list(facts.values())[:2]

@@ -18,7 +18,7 @@ import psycopg
 import pytest
 import requests
 
-from bench.votes import Committee, Voter, make_ballot, voters
+from bench.votes import Committee, Voter, make_ballot, sign_in_voters
 from demo.http_client import Client, RefusedError
 from fault.checker import Verdict, read_and_check
 from fault.load.loops import REST, Loops, Pace
@@ -144,7 +144,9 @@ def after_kills(tmp_path_factory: pytest.TempPathFactory) -> Iterator[AfterKills
         ):
             committee.open(lasts=timedelta(hours=2))
             most = HOUSEHOLDS_A_KILL * len(KILLED_DURING_BALLOTS)
-            people = ConcurrentVoters(port, committee, voters(cell, committee.vote_id, electors=2, most=most))
+            people = ConcurrentVoters(
+                port, committee, sign_in_voters(cell, committee.vote_id, electors=2, most=most)
+            )
             loops.start()
             for process in KILLED:
                 _kill_under_load(running, process, loops, people)

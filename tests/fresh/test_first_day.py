@@ -13,7 +13,7 @@ import pytest
 import requests
 from playwright.sync_api import Browser, Page, expect
 
-from bench.generated.roster import roster
+from bench.generated.roster import make_roster
 from chassis.local_time import SHANGHAI
 from ops.cell import REPOSITORY
 from ops.runtime.department_settings import get_api_url
@@ -126,7 +126,7 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     press(page, "下一步：居民")
     grids = [(community, grid) for community, names in GRIDS.items() for grid in names]
     page.get_by_label("文件", exact=True).set_input_files(
-        new.file("花名册.csv", roster(300, grids, real=True))
+        new.file("花名册.csv", make_roster(300, grids, real=True))
     )
     page.get_by_text("将新建3栋楼、150套住房").wait_for()
     press(page, "导入")

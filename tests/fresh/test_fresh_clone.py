@@ -20,8 +20,8 @@ from playwright.sync_api import Browser
 from chassis.working_calendar import Calendar
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
-from demo.plans.history import history
-from demo.plans.last_days import last_days
+from demo.plans.history import plan_history
+from demo.plans.last_days import plan_last_days
 from demo.plans.moments import Moments
 from services.registry.places import reference_data
 from tests.support.crawler import EXPECTED, Crawler
@@ -168,7 +168,7 @@ def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
     moments = Moments.before(interrupted.plan_began, Calendar.of(data.years))
     planned = {
         turn.case.text[:EXCERPT_CHARACTERS]: turn.steps[-1] in ("satisfied", "spot", "archive")
-        for turn in (*last_days(moments, data), *history(moments, data))
+        for turn in (*plan_last_days(moments, data), *plan_history(moments, data))
     }
     is_closed = {each["excerpt"]: each["state"] in ("closed", "archived") for each in cases}
     assert {text: is_closed.get(text) for text in planned} == planned

@@ -42,6 +42,6 @@ def test_cases_queued_orders_and_settings_move_with_the_folder(tmp_path):
         department = Departments({"CGJ": broker}, lambda *_: None)
         department.start()
         try:
-            assert department.order("CGJ", case_id, 1, within_s=120)
+            assert department.wait_for_order("CGJ", case_id, 1, within_s=120)
         finally:
             department.stop()

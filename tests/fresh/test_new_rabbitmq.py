@@ -47,6 +47,9 @@ def test_a_queued_order_and_a_queued_event_both_reach_the_department(tmp_path, m
         department = Departments({"CGJ": district.amqp("department.CGJ")}, lambda *_: None)
         department.start()
         try:
-            assert len({department.order("CGJ", each, 1, within_s=120) for each in (offered, unheard)}) == 2
+            assert (
+                len({department.wait_for_order("CGJ", each, 1, within_s=120) for each in (offered, unheard)})
+                == 2
+            )
         finally:
             department.stop()

@@ -13,7 +13,7 @@ import requests
 
 from bench import steps
 from bench.participants import DEPARTMENT, sign_in_participants
-from bench.votes import Committee, make_ballot, voters
+from bench.votes import Committee, make_ballot, sign_in_voters
 from chassis.crypto.sealing import ColumnRef, Vault
 from demo.http_client import Client
 from gateway import backup_records
@@ -60,7 +60,7 @@ def get(running: RunningCell, login: str, path: str) -> requests.Response:
 def cast(cell: Cell, committee: Committee, numbers: range) -> list[Trace]:
     ballots = []
     with client_of(cell) as client:
-        for voter in voters(cell, committee.vote_id, most=numbers.stop)[numbers.start :]:
+        for voter in sign_in_voters(cell, committee.vote_id, most=numbers.stop)[numbers.start :]:
             ballots.append(Trace(make_ballot(voter)))
             client.post(f"{committee.path}/ballots", ballots[-1].leaf, token=voter.tokens[0])
     return ballots

@@ -13,8 +13,8 @@ from qiaotou_department import Contact, Department, Settings, demonstration, ste
 from contracts.vocabulary import WATCH
 from demo.district.company import COMPANY
 from devtools.compatibility import cells
-from devtools.compatibility.baselines import Baseline, baselines
-from devtools.compatibility.messages import changed_paths
+from devtools.compatibility.baselines import Baseline, list_baselines
+from devtools.compatibility.messages import find_changed_paths
 from devtools.compatibility.people import GRID, People
 from ops.admin.publication import publish
 from ops.recovery.backup import Backup
@@ -27,7 +27,7 @@ from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.released import verify
 
-RELEASES = baselines()
+RELEASES = list_baselines()
 OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]
 VOTERS = 3
 NEW_CATEGORIES = {WATCH, "0490", "0491", "0590"}
@@ -124,7 +124,7 @@ def test_the_api_answers_what_it_answered(district: District, released: Baseline
         found = [
             f"{path} {place}"
             for login, path, before in told
-            for place in changed_paths(before, without_additions(path, people.get(login, path), before))
+            for place in find_changed_paths(before, without_additions(path, people.get(login, path), before))
             # The wording of names and messages may change.
             if not place.endswith(("_zh", "_en"))
         ]

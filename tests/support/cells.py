@@ -15,7 +15,7 @@ import pytest
 from psycopg import sql
 
 from fault.links import Links
-from fault.startup import target_of, wiring_through
+from fault.startup import build_target, build_wiring
 from fault.target import Target
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
@@ -155,8 +155,8 @@ def fault_target(name: str, **variables: str) -> Iterator[Target]:
     """Give a new running cell into which every fault can be injected."""
     with own_cell(name) as cell, closing(Links(cell)) as links:
         with _environment(variables):
-            _start(cell, mode="test", wiring=wiring_through(links))
-        yield target_of(cell, links, random=Random(6))
+            _start(cell, mode="test", wiring=build_wiring(links))
+        yield build_target(cell, links, random=Random(6))
 
 
 @contextmanager

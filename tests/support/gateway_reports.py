@@ -16,7 +16,7 @@ import psycopg
 
 from bench.participants import make_photo
 from demo.http_client import Client
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from fault.target import Target
 from ops.cell import SERVICES
 from ops.ports import LOOPBACK
@@ -129,7 +129,7 @@ class Reporter:
     def second_gateway(self, folder: Path) -> Iterator[SecondGateway]:
         """Start another gateway of the cell, with a proxied link to the broker."""
         servers = self.target.servers
-        with proxied(servers.broker.url("gateway")) as link:
+        with run_proxy(servers.broker.url("gateway")) as link:
             gateway = Gateway(
                 folder,
                 database_url=servers.databases.url("gateway"),

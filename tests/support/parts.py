@@ -12,10 +12,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if not (name := config.getoption("in_part")):
         return
-    files, kept = parts.files_by_part(config.rootpath), []
+    files, kept = parts.group_files_by_part(config.rootpath), []
     for item in items:
         file = item.path.relative_to(config.rootpath)
-        part = parts.part_of(file, {mark.name for mark in item.iter_markers()})
+        part = parts.find_part(file, {mark.name for mark in item.iter_markers()})
         if str(file) not in files[part]:
             raise pytest.UsageError(f"No part would run {item.nodeid}: spell out its marks in its own file.")
         if part.name == name:

@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from devtools.compatibility.baselines import Baseline, baselines
+from devtools.compatibility.baselines import Baseline, list_baselines
 
-EVERY = pytest.mark.parametrize("released", baselines(), ids=lambda each: each.version)
+EVERY = pytest.mark.parametrize("released", list_baselines(), ids=lambda each: each.version)
 
 
 def release(version: str) -> Baseline:
-    return next(each for each in baselines() if each.version == version)
+    return next(each for each in list_baselines() if each.version == version)
 
 
 def run(wheel: Path, *arguments: object, **environment: str) -> None:

@@ -10,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from bench.browser.slow_line import slow_line
+from bench.browser.slow_line import open_slow_line
 from ops.ports import LOOPBACK
 
 BODY = bytes(range(250)) * 40
@@ -39,14 +39,14 @@ def download(port: int) -> bytes:
 
 
 def test_a_request_on_a_new_connection_takes_two_round_trips(port: int) -> None:
-    with slow_line(port, kbit_per_s=100_000, round_trip_s=0.2) as slow:
+    with open_slow_line(port, kbit_per_s=100_000, round_trip_s=0.2) as slow:
         began = time.monotonic()
         assert download(slow) == BODY
         assert time.monotonic() - began >= 0.4
 
 
 def test_connections_share_the_speed_of_the_line(port: int) -> None:
-    with slow_line(port, kbit_per_s=400, round_trip_s=0) as slow, ThreadPoolExecutor(3) as pool:
+    with open_slow_line(port, kbit_per_s=400, round_trip_s=0) as slow, ThreadPoolExecutor(3) as pool:
         began = time.monotonic()
         assert list(pool.map(download, [slow] * 3)) == [BODY] * 3
         assert time.monotonic() - began >= 3 * len(BODY) * 8 / 400_000

@@ -12,7 +12,7 @@ from PIL import Image
 
 from contracts import department as bus
 from demo.actions import ActionExecutor
-from demo.pictures import PAPER, SIZE, content_of
+from demo.pictures import PAPER, SIZE, render_picture
 from demo.plans.plan import Plan
 from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
 from gateway.auth.limits import limiter
@@ -58,7 +58,7 @@ class FakeCell:
     def upload_id(self, who: str, name: str) -> str:
         return str(uuid5(SPACE, f"{who} {name}"))
 
-    def order(self, code: str, case_id: str, cycle: int, **_: float) -> str:
+    def wait_for_order(self, code: str, case_id: str, cycle: int, **_: float) -> str:
         return str(uuid5(UUID(case_id), f"{code} {cycle}"))
 
     def send(self, code: str, kind: str, _order_id: str, data: dict[str, Any]) -> None:
@@ -135,7 +135,7 @@ def test_the_evidence_is_small_photos_or_a_pdf() -> None:
         for name in (*action.evidence, *action.evidence_before)
     }
     assert PAPER in names
-    contents = {name: content_of(name) for name in names}
+    contents = {name: render_picture(name) for name in names}
     assert len(set(contents.values())) == len(names)
     assert contents.pop(PAPER).startswith(b"%PDF")
     for content in contents.values():

@@ -12,7 +12,7 @@ from demo.departments import DepartmentRefusedError
 from demo.http_client import RefusedError
 from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
 from demo.plans.slots import Slot
-from demo.runner import PlanRunner, ProgressCallbacks, actions_by_slot
+from demo.runner import PlanRunner, ProgressCallbacks, group_actions_by_slot
 from ops.admin.clock import Reading
 from ops.errors import OperatorError
 from tests.unit.demo.plans import planned
@@ -121,7 +121,10 @@ def test_every_action_is_done_in_its_slot_once_the_clock_shows_it() -> None:
 
 def test_the_actions_of_one_case_in_one_slot_are_done_in_order() -> None:
     several = [
-        actions for entries in actions_by_slot(PLAN).values() for _, actions in entries if len(actions) > 1
+        actions
+        for entries in group_actions_by_slot(PLAN).values()
+        for _, actions in entries
+        if len(actions) > 1
     ]
     assert several
     assert all(actions == sorted(actions) for actions in several)
@@ -137,7 +140,9 @@ def test_the_actions_of_the_next_slot_are_prepared_in_this_one() -> None:
     later = {(key, number) for key, number, slot in expected() if slot != first}
     ready = run(Cell()).ready
     assert {each for each in ready if each in later} == later
-    after = {(case.key, number) for case, actions in actions_by_slot(PLAN)[last + 1] for number in actions}
+    after = {
+        (case.key, number) for case, actions in group_actions_by_slot(PLAN)[last + 1] for number in actions
+    }
     assert set(ready) - later == after
 
 
@@ -149,7 +154,7 @@ def test_a_preparation_that_fails_is_made_up_for_by_the_action() -> None:
 
 
 def test_messages_on_the_bus_come_first_and_archiving_last() -> None:
-    for entries in actions_by_slot(PLAN).values():
+    for entries in group_actions_by_slot(PLAN).values():
         kinds = [case.actions[actions[0]].kind for case, actions in entries]
         sent = [kind in SENT_BY_DEPARTMENTS for kind in kinds]
         assert sent == sorted(sent, reverse=True)

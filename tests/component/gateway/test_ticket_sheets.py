@@ -11,7 +11,7 @@ import pytest
 from msgspec import UNSET
 from openpyxl import load_workbook
 
-from bench.generated.tickets import tickets, workbook
+from bench.generated.tickets import make_tickets, make_workbook
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import InvalidFile
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
@@ -27,7 +27,7 @@ from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 Rows = Sequence[Sequence[object]]
 DAY = date(2026, 3, 2)
-ROWS = tickets(60, ["桥头一区2号楼"], prefix="DH20260302", day=DAY)
+ROWS = make_tickets(60, ["桥头一区2号楼"], prefix="DH20260302", day=DAY)
 TITLED = [["12345热线转办工单"], [], ["导出日期：2026-03-02"], *ROWS, ["合计", 60]]
 
 
@@ -61,8 +61,8 @@ def one(**cells: object) -> TicketRow | SheetCause:
 
 
 SAVED: dict[str, Callable[[], bytes]] = {
-    "workbook": lambda: workbook(ROWS),
-    "title and total": lambda: workbook(TITLED),
+    "workbook": lambda: make_workbook(ROWS),
+    "title and total": lambda: make_workbook(TITLED),
     "Windows": lambda: text_file(TITLED, "gb18030"),
     "byte order mark and semicolons": lambda: text_file(ROWS, "utf-8-sig", ";"),
     "Unicode text": lambda: text_file(ROWS, "utf-16", "\t"),
@@ -74,7 +74,7 @@ SAVED: dict[str, Callable[[], bytes]] = {
     "UTC": lambda: text_file(
         with_times(lambda at: f"{at.replace(tzinfo=SHANGHAI).astimezone().isoformat()}")
     ),
-    "dates without their format": lambda: workbook(
+    "dates without their format": lambda: make_workbook(
         with_times(lambda at: (at - datetime.fromisoformat("1899-12-30")).total_seconds() / 86_400)
     ),
 }
@@ -115,7 +115,7 @@ def test_what_is_unclear_is_named_and_never_guessed(cells: dict[str, str], cause
 
 def test_a_number_that_a_workbook_has_rounded_or_that_comes_again_is_left_out() -> None:
     found, faults = parsed(
-        workbook([["工单编号", "诉求内容"], [202603020000000017, "甲"], ["007", "乙"], [7, "丙"]])
+        make_workbook([["工单编号", "诉求内容"], [202603020000000017, "甲"], ["007", "乙"], [7, "丙"]])
     )
     assert [each.number for each in found] == ["007"]
     assert [(each.row, each.cause) for each in faults] == [(2, SheetCause.NUMBER), (4, SheetCause.REPEATED)]
@@ -200,7 +200,7 @@ def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file()
     chosen = read(content, number="单据", text="所述事项", phone="")
     (line,) = read(content, chosen.columns).lines
     assert (line.text("number"), line.text("text"), line.text("phone")) == ("A1", "路灯不亮", None)
-    assert read(workbook(ROWS), chosen.columns).columns["phone"] == "联系电话"
+    assert read(make_workbook(ROWS), chosen.columns).columns["phone"] == "联系电话"
 
 
 def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is_not(
@@ -245,7 +245,7 @@ def test_a_grid_is_taken_only_where_the_names_agree(texts: tuple[str, ...], grid
 
 
 def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_ones() -> None:
-    first = results.workbook_of(read(workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
+    first = results.workbook_of(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
     again = results.workbook_of(read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5")})
     page = load_workbook(io.BytesIO(again)).worksheets[0]
     assert (page["A1"].value, page["B6"].value, page["A65"].value) == (TITLED[0][0], ROWS[2][1], "合计")

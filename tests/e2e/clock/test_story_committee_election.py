@@ -17,7 +17,7 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from contracts.registry.events import Tier
-from demo.district.people import phone_of
+from demo.district.people import make_phone
 from services.registry.places import reference_data
 from tests.e2e.ballot_boxes import (
     Sheet,
@@ -56,7 +56,7 @@ WRITE_IN, GIVER, PROXY = "宇文清", "端木远", "端木近"
 ONLINE = ("东方一", "东方二", "东方三")
 HOUSEBOUND = tuple(f"南宫{each}" for each in "福禄寿喜康宁安泰和顺祥")
 CAST = (*PRESIDING, *chain(*CANDIDATES.values()), WRITE_IN, GIVER, PROXY, *ONLINE, *HOUSEBOUND)
-PHONES = {name: phone_of(900_000 + index) for index, name in enumerate(CAST)}
+PHONES = {name: make_phone(900_000 + index) for index, name in enumerate(CAST)}
 
 CENTRE, SCHOOL, LOBBY, MOBILE = "社区服务中心", "段南沟小学", "六区门厅", "上门票箱"
 FIRST_ROUND = {

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 import psycopg
 import pytest
 
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from ops.cell import Cell
 from ops.program import RunningProgram
 from ops.servers.postgres import PostgresServer
@@ -66,7 +66,7 @@ def own_toy(make_toy: MakeToy) -> Iterator[ToyCell]:
 @pytest.fixture
 def amqp_proxy(own_toy: ToyCell) -> Iterator[Proxy]:
     """A link to the broker that the test may break."""
-    with proxied(own_toy.amqp_url) as proxy:
+    with run_proxy(own_toy.amqp_url) as proxy:
         yield proxy
 
 

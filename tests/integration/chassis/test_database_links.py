@@ -11,7 +11,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from tests.support.toy.cell import ToyCell, a_thing
 from tests.support.toy.process import Process, eventually
 
@@ -23,7 +23,7 @@ ASLEEP = sa.text("SELECT pg_sleep(:seconds)::text")
 
 @pytest.fixture
 def database_proxy(own_toy: ToyCell) -> Iterator[Proxy]:
-    with proxied(own_toy.database_url) as proxy:
+    with run_proxy(own_toy.database_url) as proxy:
         yield proxy
 
 

@@ -14,7 +14,7 @@ from chassis.bus.connection import connect
 from chassis.bus.link import PERSISTENT, Link
 from chassis.context import Context
 from chassis.rpc_client import NoAnswer, RpcClient, ServiceUnavailable
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.tls import TlsProxy, certificate
 from tests.support.toy.cell import ToyCell, a_thing, to
@@ -27,7 +27,7 @@ Nodes = tuple[Proxy, Proxy, Proxy]
 @pytest.fixture
 def nodes(rabbitmq_node: RabbitNode) -> Iterator[Nodes]:
     url = rabbitmq_node.url("operator")
-    with proxied(url) as first, proxied(url) as second, proxied(url) as third:
+    with run_proxy(url) as first, run_proxy(url) as second, run_proxy(url) as third:
         yield first, second, third
 
 

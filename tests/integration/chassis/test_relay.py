@@ -16,7 +16,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.relay import _LOCK_KEY
 from contracts import naming
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump
@@ -120,7 +120,7 @@ def test_where_a_dead_session_holds_the_lock_the_relay_that_waits_says_so(own_to
 def test_a_relay_that_lost_its_database_tells_nothing_of_it(own_toy: ToyCell) -> None:
     """Seen failing: with the gauges kept: an outbox that was full stays so, whatever becomes of it."""
     tell_of_nowhere(own_toy)
-    with proxied(own_toy.database_url) as proxy:
+    with run_proxy(own_toy.database_url) as proxy:
         relay = own_toy.start_relay(QIAOTOU_DATABASES=f"{own_toy.name}={proxy.url}").wait_until_healthy()
         eventually(lambda: all(map(relay.series, COUNTED)))
         proxy.refuse()

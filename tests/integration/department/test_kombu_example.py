@@ -10,7 +10,7 @@ import msgspec
 from qiaotou_department import Settings
 
 from contracts import department, envelope
-from fault.proxy import proxied
+from fault.proxy import run_proxy
 from tests.integration.department.standing_in import CODE, Dispatch, eventually
 
 EXAMPLE = Path(__file__).parents[3] / "clients" / "department" / "examples" / "plain_kombu.py"
@@ -25,7 +25,7 @@ def test_the_example_signs_orders_and_reconnects(
         order_id = dispatch.offer()
         eventually(lambda: f"department.reply.accepted.v1 {order_id} signed" in output.read_text())
 
-    with proxied(settings.amqp_uri) as proxy, output.open("w") as stdout:
+    with run_proxy(settings.amqp_uri) as proxy, output.open("w") as stdout:
         environment = os.environ | {"QIAOTOU_DEPARTMENT": CODE, "QIAOTOU_AMQP_URI": proxy.url}
         with subprocess.Popen([sys.executable, EXAMPLE], env=environment, stdout=stdout) as program:
             try:

@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 
 from chassis.data.engine import Database
-from fault.proxy import Proxy, proxied
+from fault.proxy import Proxy, run_proxy
 from gateway import tokens
 from gateway.auth.repository import SqlSessions
 from ops.servers.databases import Databases
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.extended
 @pytest.fixture
 def link(databases: Databases) -> Iterator[Proxy]:
     databases.migrate("gateway")
-    with proxied(databases.copy(databases.name("gateway"), NAME, owner="gateway")) as link:
+    with run_proxy(databases.copy(databases.name("gateway"), NAME, owner="gateway")) as link:
         yield link
     databases.drop(NAME)
 

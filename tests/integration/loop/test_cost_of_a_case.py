@@ -49,7 +49,7 @@ def take_to_the_archive(cell, client, people):
     cell.reply(
         said(completing(steps.hand_in(client, people, str(order_id)), order_id), department=DEPARTMENT)
     )
-    (case,) = steps.answered_cases(client, people, GRID)
+    (case,) = steps.list_answered_cases(client, people, GRID)
     steps.check(client, people, case)
     steps.record_return_visit(client, people, case)
     assert steps.archive(client, people, case)["state"] == "archived"

@@ -11,7 +11,7 @@ import pytest
 
 from chassis.rpc_client import ServiceUnavailable
 from demo.http_client import RefusedError
-from demo.life.setting import head, home
+from demo.life.setting import get_head_id, get_home_code
 from gateway.app import create_app
 from gateway.app_services import app_services_of, close
 from gateway.background.pairs import finish_pairs
@@ -116,8 +116,8 @@ def conclude(desk):
     application = {
         "item": "old-age",
         "received": ["身份证", "户口簿", "本人银行卡或社保卡"],
-        "applicant": head("4-302"),
-        "household": home("4-302"),
+        "applicant": get_head_id("4-302"),
+        "household": get_home_code("4-302"),
     }
     case = f"/cases/{desk.post(CLERK, '/applications', application)['case_id']}"
 
@@ -133,10 +133,10 @@ def conclude(desk):
 
 
 def open_mediation(desk):
-    parties = [head("4-302"), head("4-402")]
+    parties = [get_head_id("4-302"), get_head_id("4-402")]
     dispute = {
         "category": "0602",
-        "household": home("4-302"),
+        "household": get_home_code("4-302"),
         "parties": parties,
         "text": "楼上晚上拍球，两家吵了好几回。",
         "occurred_at": NOW.isoformat(),

@@ -19,7 +19,7 @@ from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, S
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import Role, RollKind
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from services.registry.accounts import queries as accounts
 from services.registry.accounts.codes import queries
 from services.registry.accounts.codes.sink import sink
@@ -35,7 +35,7 @@ CLERK = Principal(subject=str(uuid4()), roles=frozenset({Role.CLERK}), scope={"c
 HOME, NEXT_DOOR = "c02-g01-s01-d1-h101", "c02-g01-s01-d1-h102"
 PHONES = {HOME: "12000000000", NEXT_DOOR: "12000000001"}
 PHONE, UNKNOWN = PHONES[HOME], "12099999999"
-HEAD = person_id_of(HOME, Relation.HEAD)
+HEAD = derive_person_id(HOME, Relation.HEAD)
 CHILDS_NUMBER = an_id_number(date(2004, 3, 2), 17)
 
 
@@ -52,7 +52,7 @@ def codes_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path
 def district(estate: Database, codes_file: Path) -> Database:
     """Give a registry in which two people live, and a place where codes go."""
     for home in (HOME, NEXT_DOOR):
-        asked = registering(home, person_id=person_id_of(home, Relation.HEAD), phone=PHONES[home])
+        asked = registering(home, person_id=derive_person_id(home, Relation.HEAD), phone=PHONES[home])
         COMMANDS.process(estate, [a_command(asked, CLERK)])
     return estate
 
@@ -286,7 +286,7 @@ def test_who_shares_a_phone_chooses_who_signs_in(district: Database, codes_file:
         district, NOBODY, SignInByCode(request_id=asked, code=code, person_id=listed[1].person_id)
     )
     assert (view.account_id, view.shared_phone) == (family, True)
-    assert sign_in_as(district, codes_file, person_id_of(NEXT_DOOR, Relation.HEAD)) == "wrong_code"
+    assert sign_in_as(district, codes_file, derive_person_id(NEXT_DOOR, Relation.HEAD)) == "wrong_code"
     with pytest.raises(Refusal, match="wrong_code"):
         queries.phone_holders(district, NOBODY, ListPhoneHolders(request_id=asked, code=code))
 

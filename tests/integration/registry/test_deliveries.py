@@ -11,7 +11,7 @@ from chassis.data.engine import Database
 from contracts.registry.queries.sessions import RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import Relation
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from services.registry.accounts.codes import queries
 from services.registry.messaging import sender
 from services.registry.messaging.delivery import repository
@@ -46,7 +46,7 @@ def provider(monkeypatch: pytest.MonkeyPatch) -> Iterator[SmsProvider]:
 @pytest.fixture
 def district(estate: Database) -> Database:
     """Give a registry in which somebody lives."""
-    asked = registering(HOME, person_id=person_id_of(HOME, Relation.HEAD), phone=PHONE)
+    asked = registering(HOME, person_id=derive_person_id(HOME, Relation.HEAD), phone=PHONE)
     COMMANDS.process(estate, [a_command(asked, CLERK)])
     return estate
 

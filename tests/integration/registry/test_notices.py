@@ -11,7 +11,7 @@ from contracts.notify.events import Notice, NoticesChosen, NoticesDue
 from contracts.registry.events import Reach, ReachChanged
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.notices import handlers as notices
 from services.registry.service import COMMANDS, EVENTS
@@ -23,7 +23,7 @@ from tests.support.sms_provider import TEMPLATE, SmsProvider, sms_provider
 from tests.unit.registry.neighbours import registering
 
 SMS, EMAIL = DeliveryChannel.SMS, DeliveryChannel.EMAIL
-PERSON = person_id_of(HOME, Relation.HEAD)
+PERSON = derive_person_id(HOME, Relation.HEAD)
 NUMBER = "140303-20120618-000123"
 
 

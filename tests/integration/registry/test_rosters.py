@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import pytest
 
-from bench.generated.roster import roster
+from bench.generated.roster import make_roster
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -47,7 +47,7 @@ def imported(database: Database, content: bytes, by: Principal = OPERATOR, **ter
 
 
 def test_an_operator_previews_and_imports_the_roster_of_the_district_once(founded: Database) -> None:
-    content = roster(200, [("桥头", "第一网格"), ("段南沟社区", "2")])
+    content = make_roster(200, [("桥头", "第一网格"), ("段南沟社区", "2")])
     told, before = len(sent(founded)), counts(founded)[0]
     checked = imported(founded, content, dry_run=True)
     assert (checked.faults, checked.new, rows(founded, NEW)) == ((), 200, [])

@@ -11,7 +11,7 @@ from contracts.registry.queries.accounts import AcceptLink, SendTestMessage
 from contracts.registry.queries.sessions import SignInByWechat
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel, Role
-from demo.district.people import person_id_of
+from demo.district.people import derive_person_id
 from services.registry.accounts.codes import wechat
 from services.registry.messaging import contact_queries, trial
 from services.registry.service import COMMANDS
@@ -62,7 +62,7 @@ def test_staff_and_a_wechat_that_two_have_linked_are_not_signed_in(cell):
     link(database, CLERK)
     assert who(database) == "not_linked"
     link(database, resident(HEAD))
-    link(database, resident(person_id_of(NEXT_DOOR, Relation.HEAD)))
+    link(database, resident(derive_person_id(NEXT_DOOR, Relation.HEAD)))
     assert who(database) == "not_linked"
 
 

@@ -32,7 +32,7 @@ from contracts.registry.views.community import Premises, PremisesUse, Tenure
 from contracts.registry.views.people import Relation
 from contracts.streams import follows
 from contracts.vocabulary import Role
-from demo.district.accounts import demo_accounts
+from demo.district.accounts import iter_demo_accounts
 from demo.district.seed import define_accounts
 from services.intake.case.reorganisation_handlers import move_all
 from services.registry import seed
@@ -117,7 +117,7 @@ class Town:
         data = _DATA._replace(places=_places(), departments=departments, categories=categories, years=[])
         with databases["registry"].writing(Context.for_system()) as uow:
             seed.define(data, uow)
-            define_accounts([_at_home(each) for each in demo_accounts(data.places, departments)], uow)
+            define_accounts([_at_home(each) for each in iter_demo_accounts(data.places, departments)], uow)
         self.deliver()
 
     def wait(self, days):

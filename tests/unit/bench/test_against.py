@@ -65,7 +65,7 @@ def git(at: Path, *arguments: str) -> str:
 @pytest.mark.usefixtures("repository")
 def test_a_relative_revision_means_the_same_commit_each_time() -> None:
     for _ in range(2):
-        assert git(against._checkout("HEAD~1"), "log", "-1", "--format=%s").strip() == "commit 1"
+        assert git(against._ensure_checkout("HEAD~1"), "log", "-1", "--format=%s").strip() == "commit 1"
 
 
 def test_a_cell_that_a_killed_run_left_behind_is_stopped_and_replaced(tmp_path: Path) -> None:
@@ -74,7 +74,7 @@ def test_a_cell_that_a_killed_run_left_behind_is_stopped_and_replaced(tmp_path: 
     program.chmod(0o755)
     side = against._Side(tmp_path, tmp_path / "cell")
     (side.folder / "postgres").mkdir(parents=True)
-    with against._running_cell(side):
+    with against._run_cell(side):
         assert not (side.folder / "postgres").exists()
     assert (tmp_path / "calls").read_text().split() == ["down", "up", "up", "down"]
     assert not side.folder.exists()

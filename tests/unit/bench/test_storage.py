@@ -1,8 +1,11 @@
-from bench.storage import Reading, table
+from bench.storage import Reading, build_table
 
 
 def rows(readings):
-    return {name: rest for name, *rest in zip(*(each.cells for each in table(readings).columns), strict=True)}
+    return {
+        name: rest
+        for name, *rest in zip(*(each.cells for each in build_table(readings).columns), strict=True)
+    }
 
 
 def test_the_slope_leaves_out_what_an_empty_cell_takes():

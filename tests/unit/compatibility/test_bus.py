@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from devtools.compatibility.bus import breaks
+from devtools.compatibility.bus import find_breaks
 
 STRING = {"type": "string"}
 
@@ -37,7 +37,7 @@ DOCUMENT: dict[str, Any] = {
 def after(change: Callable[[dict[str, Any]], object]) -> list[str]:
     today = deepcopy(DOCUMENT)
     change(today)
-    return [f"{each.where}: {each.what}" for each in breaks(DOCUMENT, today, sent={"sent"})]
+    return [f"{each.where}: {each.what}" for each in find_breaks(DOCUMENT, today, sent={"sent"})]
 
 
 def data(document: dict[str, Any], name: str) -> dict[str, Any]:

@@ -3,8 +3,8 @@
 import click
 import pytest
 
-from devtools.compatibility.commands import commands
-from devtools.compatibility.surface import signature_breaks
+from devtools.compatibility.commands import describe_commands
+from devtools.compatibility.surface import find_signature_breaks
 
 Parameters = tuple[click.Parameter, ...]
 
@@ -17,8 +17,11 @@ EVERY = (FOLDER, STATE, LIMIT, PHOTOS, QUIET)
 
 
 def after(*today: click.Parameter, name: str = "show") -> list[str]:
-    there = [commands({"tool": a_tool(*EVERY)}), commands({"tool": a_tool(*today, name=name)})]
-    return [f"{each.where}: {each.what}" for each in signature_breaks("command", *there)]
+    there = [
+        describe_commands({"tool": a_tool(*EVERY)}),
+        describe_commands({"tool": a_tool(*today, name=name)}),
+    ]
+    return [f"{each.where}: {each.what}" for each in find_signature_breaks("command", *there)]
 
 
 def a_tool(*parameters: click.Parameter, name: str = "show") -> click.Group:

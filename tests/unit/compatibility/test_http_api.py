@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from devtools.compatibility.http_api import breaks
+from devtools.compatibility.http_api import find_breaks
 
 Change = Callable[[dict[str, Any]], object]
 STRING = {"type": "string"}
@@ -40,7 +40,7 @@ PATH = "/cases/{case_id}"
 def after(change: Change) -> list[str]:
     today = deepcopy(DOCUMENT)
     change(today)
-    return [f"{each.where}: {each.what}" for each in breaks(DOCUMENT, today)]
+    return [f"{each.where}: {each.what}" for each in find_breaks(DOCUMENT, today)]
 
 
 def operation(document: dict[str, Any]) -> dict[str, Any]:
@@ -108,18 +108,18 @@ def test_a_field_that_is_gone_is_a_break_of_what_is_sent_and_of_what_is_answered
 def test_what_everybody_might_ask_stays_open() -> None:
     released = deepcopy(DOCUMENT)
     operation(released)["security"] = []
-    assert [each.what for each in breaks(released, DOCUMENT)] == ["one has to sign in now"]
-    assert list(breaks(DOCUMENT, released)) == []
+    assert [each.what for each in find_breaks(released, DOCUMENT)] == ["one has to sign in now"]
+    assert list(find_breaks(DOCUMENT, released)) == []
 
 
 def test_an_operation_that_everybody_may_use_now_refuses_nobody_for_their_session() -> None:
     released = deepcopy(DOCUMENT)
     refusals = {"content": {"application/problem+json": {"examples": {"unauthenticated": {}}}}}
     operation(released)["responses"]["401"] = refusals
-    assert [each.what for each in breaks(released, DOCUMENT)] == ["the refusal is gone"]
+    assert [each.what for each in find_breaks(released, DOCUMENT)] == ["the refusal is gone"]
     today = deepcopy(DOCUMENT)
     operation(today)["security"] = []
-    assert list(breaks(released, today)) == []
+    assert list(find_breaks(released, today)) == []
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from contracts.events import ALL
-from devtools.compatibility.messages import breaks
+from devtools.compatibility.messages import find_breaks
 from tests.contract import goldens
 
 EVENT = goldens.on_the_bus()[0]
@@ -39,16 +39,16 @@ RELEASED = {"intake.receipt": {"case_id": "1", "state": "open"}}
     ],
 )
 def test_a_message_that_is_not_read_whole_is_a_break(today: dict[str, type], said: str) -> None:
-    assert [each.what for each in breaks(RELEASED, today, answers=today)] == [said]
+    assert [each.what for each in find_breaks(RELEASED, today, answers=today)] == [said]
 
 
 @pytest.mark.parametrize("today", [{"intake.receipt": Wider}, {"intake.new_name": Receipt}])
 def test_a_new_field_and_another_name_of_an_answer_are_none(today: dict[str, type]) -> None:
-    assert list(breaks(RELEASED, today, answers=today)) == []
+    assert list(find_breaks(RELEASED, today, answers=today)) == []
 
 
 def test_an_event_is_known_by_its_type_and_read_out_of_its_envelope() -> None:
     released = {EVENT.name: msgspec.json.decode(EVENT.wire)}
-    assert list(breaks(released, {EVENT.name: type(EVENT.body)}, answers={})) == []
+    assert list(find_breaks(released, {EVENT.name: type(EVENT.body)}, answers={})) == []
     another = next(each for each in ALL if each is not type(EVENT.body))
-    assert [each.where for each in breaks(released, {EVENT.name: another}, answers={})] == [EVENT.name]
+    assert [each.where for each in find_breaks(released, {EVENT.name: another}, answers={})] == [EVENT.name]

@@ -6,18 +6,18 @@ from pathlib import Path
 
 import pytest
 
-from devtools.compatibility.baselines import Baseline, baselines, frozen_names
-from devtools.compatibility.names import breaks, names
+from devtools.compatibility.baselines import Baseline, list_baselines, read_frozen_names
+from devtools.compatibility.names import collect_names, find_breaks
 from gateway import openapi
 
 UPGRADE_NOTES = Path(__file__).parents[3] / "docs" / "integrator" / "upgrading.md"
 TODAY = openapi.PATH.read_text("utf-8")
 # The names of 0.1.0 were changed in 0.2.0, before anything compared them.
-GUARDED = [each for each in baselines() if each.version != "0.1.0"]
+GUARDED = [each for each in list_baselines() if each.version != "0.1.0"]
 
 
 def lost_in(document: str) -> list[str]:
-    return [each.where for each in breaks(frozen_names(), names(json.loads(document)))]
+    return [each.where for each in find_breaks(read_frozen_names(), collect_names(json.loads(document)))]
 
 
 def test_no_frozen_name_has_changed() -> None:
@@ -26,7 +26,10 @@ def test_no_frozen_name_has_changed() -> None:
 
 @pytest.mark.parametrize("released", GUARDED, ids=lambda each: each.version)
 def test_no_released_name_has_changed(released: Baseline) -> None:
-    assert list(map(str, breaks(names(released.read("openapi")), names(json.loads(TODAY))))) == []
+    assert (
+        list(map(str, find_breaks(collect_names(released.read("openapi")), collect_names(json.loads(TODAY)))))
+        == []
+    )
 
 
 def test_a_renamed_operation_is_found() -> None:
@@ -53,7 +56,7 @@ def test_new_operations_and_schemas_are_allowed() -> None:
 
 
 def test_the_upgrade_notes_list_every_name_that_changed_after_the_first_release() -> None:
-    old, new = (names(Baseline(version).read("openapi")) for version in ("0.1.0", "0.2.0"))
+    old, new = (collect_names(Baseline(version).read("openapi")) for version in ("0.1.0", "0.2.0"))
     rows = re.findall(r"^\| `(\w+)` \| (.+?) \|", UPGRADE_NOTES.read_text("utf-8"), re.MULTILINE)
     listed = {name: set(re.findall(r"`(\w+)`", successors)) for name, successors in rows}
     assert set(listed) >= set(old["schemas"]) - set(new["schemas"])

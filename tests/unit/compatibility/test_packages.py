@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from devtools.compatibility.packages import javascript_names, python_names
-from devtools.compatibility.surface import signature_breaks
+from devtools.compatibility.packages import iter_javascript_names, iter_python_names
+from devtools.compatibility.surface import find_signature_breaks
 
 
 class Order:
@@ -50,8 +50,8 @@ class Alone(Exception):  # noqa: N818
 
 
 def after(released: Any, today: Any) -> list[str]:
-    there = [dict(python_names("kit.It", each)) for each in (released, today)]
-    return [f"{each.where}: {each.what}" for each in signature_breaks("name", *there)]
+    there = [dict(iter_python_names("kit.It", each)) for each in (released, today)]
+    return [f"{each.where}: {each.what}" for each in find_signature_breaks("name", *there)]
 
 
 @pytest.mark.parametrize(
@@ -85,5 +85,5 @@ def test_an_error_is_caught_by_the_same_class() -> None:
     ],
 )
 def test_the_same_in_javascript(today: str, said: list[str]) -> None:
-    there = [dict(javascript_names(each)) for each in ("export function make(choice) {\n", today)]
-    assert [f"{each.where}: {each.what}" for each in signature_breaks("name", *there)] == said
+    there = [dict(iter_javascript_names(each)) for each in ("export function make(choice) {\n", today)]
+    assert [f"{each.where}: {each.what}" for each in find_signature_breaks("name", *there)] == said

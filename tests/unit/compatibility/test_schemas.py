@@ -19,7 +19,7 @@ def an_object(*required: str, **fields: Any) -> dict[str, Any]:
 
 def found(by: type[Inputs | Outputs], released: Any, today: Any, **schemas: Any) -> list[str]:
     compared = by(Reader({}), Reader({"schemas": schemas}))
-    return [f"{each.where}: {each.what}" for each in compared.breaks(released, today, "it")]
+    return [f"{each.where}: {each.what}" for each in compared.find_breaks(released, today, "it")]
 
 
 @pytest.mark.parametrize(
@@ -152,4 +152,4 @@ def test_how_a_schema_is_written_does_not_matter(by: type[Inputs | Outputs], for
 def test_a_schema_that_holds_itself_comes_to_an_end() -> None:
     tree = an_object(name=STRING, below={"type": "array", "items": {"$ref": "#/schemas/Tree"}})
     compared = Outputs(Reader({"schemas": {"Tree": tree}}), Reader({"schemas": {"Tree": tree}}))
-    assert list(compared.breaks(tree, tree, "it")) == []
+    assert list(compared.find_breaks(tree, tree, "it")) == []

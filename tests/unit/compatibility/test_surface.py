@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from devtools.compatibility.surface import breaks
+from devtools.compatibility.surface import find_breaks
 
 SURFACE: dict[str, Any] = {
     "commands": {},
@@ -16,7 +16,7 @@ SURFACE: dict[str, Any] = {
 
 
 def after(**today: Any) -> list[str]:
-    return [f"{each.where}: {each.what}" for each in breaks(SURFACE, {**SURFACE, **today})]
+    return [f"{each.where}: {each.what}" for each in find_breaks(SURFACE, {**SURFACE, **today})]
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from demo.plans.plan import Plan, half_year
+from demo.plans.plan import Plan, plan_half_year
 from services.registry.places import reference_data
 from tests.support.examples import examples
 
@@ -14,4 +14,4 @@ SCALES = (0.05, 0.3, 1.1)[: 1 + examples(1)]
 
 @cache
 def planned(seed: int, scale: float = 1.0) -> Plan:
-    return half_year(seed, scale, DATA)
+    return plan_half_year(seed, scale, DATA)

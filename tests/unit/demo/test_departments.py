@@ -51,21 +51,21 @@ def test_an_order_is_that_of_the_department_the_case_and_the_cycle(
     queues["CGJ"].receive(OrderOffered.type, OFFER)
     queues["CGJ"].receive(OrderOffered.type, OFFER | {"cycle": 2, "order_id": "second"})
     queues["ZJJ"].receive(OrderOffered.type, OFFER | {"order_id": "redirected"})
-    assert departments.order("CGJ", "case", 1, within_s=0) == "order"
-    assert departments.order("CGJ", "case", 2, within_s=0) == "second"
-    assert departments.order("ZJJ", "case", 1, within_s=0) == "redirected"
+    assert departments.wait_for_order("CGJ", "case", 1, within_s=0) == "order"
+    assert departments.wait_for_order("CGJ", "case", 2, within_s=0) == "second"
+    assert departments.wait_for_order("ZJJ", "case", 1, within_s=0) == "redirected"
 
 
 def test_an_order_that_is_on_its_way_is_waited_for(
     departments: Departments, queues: dict[str, Queue]
 ) -> None:
     threading.Timer(0.05, queues["CGJ"].receive, (OrderOffered.type, OFFER)).start()
-    assert departments.order("CGJ", "case", 1, within_s=5) == "order"
+    assert departments.wait_for_order("CGJ", "case", 1, within_s=5) == "order"
 
 
 def test_an_order_that_never_comes_is_told(departments: Departments) -> None:
     with pytest.raises(OperatorError, match="CGJ was not offered"):
-        departments.order("CGJ", "case", 1, within_s=0.01)
+        departments.wait_for_order("CGJ", "case", 1, within_s=0.01)
 
 
 def test_an_unanswered_message_is_sent_again(departments: Departments, queues: dict[str, Queue]) -> None:

@@ -10,8 +10,8 @@ import pytest
 from chassis import working_time
 from chassis.local_time import local_day
 from chassis.working_calendar import Calendar
-from demo.plans.history import history
-from demo.plans.last_days import last_days
+from demo.plans.history import plan_history
+from demo.plans.last_days import plan_last_days
 from demo.plans.moments import Moments
 from demo.plans.sample_case import Turn
 from demo.samples.journal import Journal
@@ -30,13 +30,13 @@ ON_ANY_DAY = pytest.mark.parametrize(
 
 def turns_before(now: datetime) -> list[Turn]:
     moments = Moments.before(now, CALENDAR)
-    return [*last_days(moments, DATA), *history(moments, DATA)]
+    return [*plan_last_days(moments, DATA), *plan_history(moments, DATA)]
 
 
 def drawn_before(now: datetime) -> list[list[Turn]]:
     """The turns of each drawn case."""
     cases = defaultdict(list)
-    for turn in history(Moments.before(now, CALENDAR), DATA):
+    for turn in plan_history(Moments.before(now, CALENDAR), DATA):
         cases[turn.case.key].append(turn)
     return list(cases.values())
 

@@ -7,10 +7,10 @@ from fractions import Fraction
 
 import pytest
 
-from demo.plans.plan import Plan, half_year
+from demo.plans.plan import Plan, plan_half_year
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import BEGIN, END
-from demo.plans.volumes import REFORMED, apportion, scaled
+from demo.plans.volumes import REFORMED, apply_scale, apportion
 from services.intake.danger.repository import default_recogniser
 from tests.unit.demo.plans import DATA, SCALES, SEEDS, planned
 
@@ -49,7 +49,7 @@ def test_all_five_are_among_the_first_ten_of_38_but_not_the_first_five(plan: Pla
 
 
 def test_the_same_seed_gives_the_same_plan_and_another_seed_another() -> None:
-    again = half_year(7, 0.05, DATA)
+    again = plan_half_year(7, 0.05, DATA)
     assert again.cases == planned(7, 0.05).cases
     assert again.cases != planned(8, 0.05).cases
 
@@ -57,10 +57,10 @@ def test_the_same_seed_gives_the_same_plan_and_another_seed_another() -> None:
 @pytest.mark.parametrize("scale", SCALES)
 def test_another_scale_has_other_volumes_in_the_same_measure(scale: float) -> None:
     totals = planned(7, scale).totals(REFORMED)
-    assert totals.reported == scaled(1151, scale)
-    assert totals.open == scaled(35, scale)
-    assert totals.disputes == scaled(205, scale)
-    assert totals.petitions == scaled(9, scale)
+    assert totals.reported == apply_scale(1151, scale)
+    assert totals.open == apply_scale(35, scale)
+    assert totals.disputes == apply_scale(205, scale)
+    assert totals.petitions == apply_scale(9, scale)
 
 
 def test_every_scenario_and_every_kind_of_action_occurs(plan: Plan) -> None:

@@ -10,8 +10,8 @@ from rich.console import Console
 from contracts.intake.views.review import ProcedureCounts
 from demo import report_view
 from demo.plans.volumes import REFORMED
-from demo.report import DemoReport, build_report, percent, verification_of
-from demo.report_view import community_names
+from demo.report import DemoReport, build_report, compare_with_verifier, to_percent
+from demo.report_view import map_community_names
 from tests.unit.demo.plans import DATA, planned
 
 PLAN = planned(2012)
@@ -71,7 +71,7 @@ class ApiFigures:
 
 
 def reported(asked: ApiFigures, report: dict[str, Any] | None = None) -> DemoReport:
-    verified = verification_of(report or asked.report(), asked)  # type: ignore[arg-type]
+    verified = compare_with_verifier(report or asked.report(), asked)  # type: ignore[arg-type]
     return build_report(PLAN, asked, verified, "published")  # type: ignore[arg-type]
 
 
@@ -130,7 +130,7 @@ def test_a_finding_of_the_verifier_makes_the_report_inconsistent() -> None:
 def test_per_cent_are_rounded_half_up_and_of_nothing_there_are_none(
     ratio: tuple[int, int], expected: int | None
 ) -> None:
-    assert percent(ratio) == expected
+    assert to_percent(ratio) == expected
 
 
 def test_the_table_says_it_in_chinese_and_english_beside_the_article() -> None:
@@ -148,5 +148,5 @@ def test_the_table_says_where_the_article_is_not_met() -> None:
 
 def _shown(api: DemoReport) -> str:
     stream = io.StringIO()
-    report_view.show(api, community_names(DATA), Console(file=stream, width=110, highlight=False))
+    report_view.show(api, map_community_names(DATA), Console(file=stream, width=110, highlight=False))
     return stream.getvalue()

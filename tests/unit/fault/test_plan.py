@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from fault.faults import LEAST, plan
+from fault.faults import MIN_FAULTS, plan
 from fault.faults.fault import Fault
 from fault.faults.links import BrokenLink
 from ops.cell import PROCESSES
@@ -26,7 +26,7 @@ def kinds(faults: list[Fault]) -> set[tuple[str, str]]:
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_run_has_every_kind_of_fault_whatever_the_seed(seed: int) -> None:
     faults = plan(Random(seed), short=False)
-    assert len(faults) >= LEAST
+    assert len(faults) >= MIN_FAULTS
     assert kinds(faults) == kinds(plan(Random(99), short=False))
     processes = {fault.process for fault in faults if isinstance(fault, BrokenLink)}
     assert processes == set(PROCESSES)

@@ -9,13 +9,13 @@ import pytest
 from click.testing import CliRunner
 
 from fault.__main__ import main
-from fault.cluster.faults import node_faults
+from fault.cluster.faults import list_node_faults
 from fault.cluster.node import ClusterNode
 from fault.cluster.nodes import Cluster
 from fault.deliveries import Deliveries
 from fault.figures import NEVER
 from fault.links import Link, LinkCommand, Proxies
-from fault.startup import running_cluster
+from fault.startup import run_cluster
 from fault.target import Target
 from ops.errors import OperatorError
 from ops.runtime.display import Display
@@ -50,7 +50,7 @@ def network(monkeypatch: pytest.MonkeyPatch) -> Network:
 @pytest.fixture
 def cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cluster:
     nodes = iter([a_node("one", 2), a_node("two", 30), a_node("three", 0)])
-    monkeypatch.setattr("fault.cluster.nodes._empty_folder", lambda *_: None)
+    monkeypatch.setattr("fault.cluster.nodes._make_node_folder", lambda *_: None)
     monkeypatch.setattr("fault.cluster.nodes.ClusterNode", lambda *_, **__: next(nodes))
     return Cluster(tmp_path)
 
@@ -74,8 +74,8 @@ def test_the_node_with_the_most_clients_is_taken_away_and_brought_back(
     failover_s: float,
 ) -> None:
     deliveries, target = create_autospec(Deliveries, instance=True), create_autospec(Target, instance=True)
-    deliveries.first_s.return_value = first_s
-    [fault] = [each for each in node_faults(cluster, deliveries, Random(1)) if each.name == name]
+    deliveries.wait_for_first_s.return_value = first_s
+    [fault] = [each for each in list_node_faults(cluster, deliveries, Random(1)) if each.name == name]
     fault.inject(target)
     assert network.silent == silent
     facts = fault.heal(target)
@@ -109,7 +109,7 @@ def test_a_cluster_run_does_not_touch_the_servers_of_its_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, variable: str
 ) -> None:
     monkeypatch.setenv(variable, "somewhere")
-    with pytest.raises(OperatorError, match="unset"), running_cluster(tmp_path, Display(quiet=True)):
+    with pytest.raises(OperatorError, match="unset"), run_cluster(tmp_path, Display(quiet=True)):
         pass
     assert list(tmp_path.iterdir()) == []
 

@@ -9,7 +9,7 @@ import pytest
 
 from contracts.department import CompleteOrder, OrderOffered, Reconcile, ReplyAccepted, SignOrder
 from demo.subscriber import Message, Subscriber
-from fault.history import CLIENTS, RECEIVED, Log, Outcome, entries, received_messages
+from fault.history import CLIENTS, RECEIVED, Log, Outcome, read_entries, read_received_messages
 from fault.load import department as module
 from fault.load.department import RECONCILE_AFTER_S, REPEAT_AFTER_S, Department
 
@@ -30,7 +30,7 @@ class FakeSubscriber(Subscriber):
         self.receive, self.record = on_message, more["on_event"]
 
     def publish(self, kind: str, order_id: str, data: Message) -> str:
-        message_id = self.message_id_of(kind, order_id, data)
+        message_id = self.derive_message_id(kind, order_id, data)
         self.published.append((kind, message_id))
         return message_id
 
@@ -111,7 +111,7 @@ def test_an_answered_message_is_recorded_and_not_repeated(setup: Setup) -> None:
     setup.department.repeat_unanswered(reconciles=True)
     assert setup.kinds() == [SignOrder.type]
     assert setup.signed == [ORDER]
-    recorded = [(each.action, each.outcome, each.case_id) for each in entries(setup.folder)]
+    recorded = [(each.action, each.outcome, each.case_id) for each in read_entries(setup.folder)]
     assert recorded == [("sign", Outcome.INVOKE, ORDER["case_id"]), ("sign", Outcome.OK, ORDER["case_id"])]
 
 
@@ -140,7 +140,7 @@ def test_an_order_that_arrived_before_its_receipt_is_not_reconciled(setup: Setup
 def test_every_received_message_is_recorded(setup: Setup) -> None:
     event = {"id": "e-1", "source": "dispatch", "subject": "o-1", "sequence": 2, "type": OrderOffered.type}
     setup.subscriber.record(event | {"data": ORDER})
-    found = list(received_messages(setup.folder))
+    found = list(read_received_messages(setup.folder))
     assert [(each.department, each.event_id, each.sequence, each.case_id) for each in found] == [
         ("CGJ", "e-1", 2, ORDER["case_id"])
     ]

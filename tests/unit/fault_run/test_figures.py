@@ -14,11 +14,11 @@ from fault.faults.links import LINK_FAILURES, BrokenLink
 from fault.faults.messages import Poisoned
 from fault.faults.processes import EndedProcess
 from fault.faults.servers import SuspendedBroker
-from fault.figures import NEVER, Figures, goals, missed_goals
+from fault.figures import NEVER, Figures, find_missed_goals, list_goals
 from fault.history import InjectedFault
-from fault.run import shortfalls, unexpected_exits
-from fault.runner import excess_exits, first_delivery_of, unexpected_notes
-from fault.traffic import metric_sum, percentile
+from fault.run import describe_shortfalls, find_unexpected_exits
+from fault.runner import count_excess_exits, describe_unexpected_notes, get_first_delivery_s
+from fault.traffic import compute_percentile, sum_metric
 
 METRICS = """\
 # TYPE rabbitmq_queue_messages gauge
@@ -74,7 +74,7 @@ def good_figures(**others: Any) -> Figures:
 
 
 def test_a_run_that_meets_every_goal_passes() -> None:
-    assert missed_goals(good_figures()) == []
+    assert find_missed_goals(good_figures()) == []
 
 
 @pytest.mark.parametrize(
@@ -107,24 +107,24 @@ def test_a_run_that_meets_every_goal_passes() -> None:
     ],
 )
 def test_one_missed_goal_is_enough_to_fail(figure: str, measured: float) -> None:
-    assert [goal.name for goal in missed_goals(good_figures(**{figure: measured}))] == [figure]
+    assert [goal.name for goal in find_missed_goals(good_figures(**{figure: measured}))] == [figure]
 
 
 @pytest.mark.parametrize("figure", ["drain_10000_s", "first_delivery_s", "reconnected_s", "outbox_lag_p99_s"])
 def test_a_time_that_was_not_measured_misses_its_goal(figure: str) -> None:
-    assert missed_goals(good_figures(**{figure: NEVER}))
+    assert find_missed_goals(good_figures(**{figure: NEVER}))
 
 
 def test_a_number_that_was_not_counted_misses_its_goal() -> None:
     figures = good_figures(parked=-1.0, exits=-1, executed_twice=-1)
-    assert {goal.name for goal in missed_goals(figures)} == {"parked", "exits", "executed_twice"}
+    assert {goal.name for goal in find_missed_goals(figures)} == {"parked", "exits", "executed_twice"}
 
 
 def test_a_short_run_requires_the_same_correctness() -> None:
     strict = {"lost", "doubled", "disordered", "false_201", "parked", "exits", "executed_twice"}
-    assert strict <= {goal.name for goal in goals(short=True)}
+    assert strict <= {goal.name for goal in list_goals(short=True)}
     figures = good_figures(short=True, lost=1)
-    assert [goal.name for goal in missed_goals(figures)] == ["lost"]
+    assert [goal.name for goal in find_missed_goals(figures)] == ["lost"]
 
 
 @pytest.mark.parametrize(
@@ -133,48 +133,48 @@ def test_a_short_run_requires_the_same_correctness() -> None:
 )
 def test_a_cluster_run_requires_the_same_correctness_and_a_failover(figure: str, measured: float) -> None:
     good = {"cluster": True, "faults": 3, "failover_s": 20.0, "restarts": 0, "parked": -1.0}
-    assert [goal.name for goal in missed_goals(good_figures(**good | {figure: measured}))] == [figure]
+    assert [goal.name for goal in find_missed_goals(good_figures(**good | {figure: measured}))] == [figure]
 
 
 def test_a_metric_is_summed_over_its_own_labels_only() -> None:
-    assert metric_sum(METRICS, "rabbitmq_queue_messages") == 3
-    assert metric_sum(METRICS, "rabbitmq_global_messages_redelivered_total") == 9
+    assert sum_metric(METRICS, "rabbitmq_queue_messages") == 3
+    assert sum_metric(METRICS, "rabbitmq_global_messages_redelivered_total") == 9
 
 
 def test_a_missing_metric_is_not_taken_for_zero() -> None:
     with pytest.raises(LookupError):
-        metric_sum(METRICS, "rabbitmq_global_messages")
+        sum_metric(METRICS, "rabbitmq_global_messages")
 
 
 def test_a_percentile_without_values_is_infinite() -> None:
-    assert percentile([], 0.99) == float("inf")
-    assert percentile([float(number) for number in range(100)], 0.99) == 99.0
-    assert percentile([0.1], 0.99) == 0.1
+    assert compute_percentile([], 0.99) == float("inf")
+    assert compute_percentile([float(number) for number in range(100)], 0.99) == 99.0
+    assert compute_percentile([0.1], 0.99) == 0.1
 
 
 def test_an_order_of_an_earlier_report_does_not_count_as_first_delivery() -> None:
     deliveries = Deliveries()
-    deliveries.order_received(0.0)
+    deliveries.record_order(0.0)
     deliveries.count_from_now()
-    deliveries.order_received(0.0)
-    assert deliveries.first_s(within_s=0.01) is None
+    deliveries.record_order(0.0)
+    assert deliveries.wait_for_first_s(within_s=0.01) is None
 
 
 def test_the_first_order_of_a_later_report_is_counted() -> None:
     deliveries = Deliveries()
     deliveries.count_from_now()
-    deliveries.order_received(float("inf"))
-    found = deliveries.first_s(within_s=0.01)
+    deliveries.record_order(float("inf"))
+    found = deliveries.wait_for_first_s(within_s=0.01)
     assert found is not None
     assert 0 <= found < 1
 
 
 def test_a_fault_that_finds_fewer_than_expected_is_reported() -> None:
-    assert shortfalls({"held": 3, "again": 3, "well_s": 0.1}) == []
-    assert shortfalls({"held": 3, "again": 2}) == ["of 3 held 2 again"]
-    assert shortfalls({"tried": 4}) == ["of 4 tried 0 refused"]
-    assert shortfalls({"asked": 1, "again": 1, "purged": 4}) == []
-    assert shortfalls({"asked": 1, "again": 0, "purged": 4}) == ["of 1 asked 0 again"]
+    assert describe_shortfalls({"held": 3, "again": 3, "well_s": 0.1}) == []
+    assert describe_shortfalls({"held": 3, "again": 2}) == ["of 3 held 2 again"]
+    assert describe_shortfalls({"tried": 4}) == ["of 4 tried 0 refused"]
+    assert describe_shortfalls({"asked": 1, "again": 1, "purged": 4}) == []
+    assert describe_shortfalls({"asked": 1, "again": 0, "purged": 4}) == ["of 1 asked 0 again"]
 
 
 def a_fault(**facts: Any) -> InjectedFault:
@@ -182,15 +182,15 @@ def a_fault(**facts: Any) -> InjectedFault:
 
 
 def test_exits_beyond_the_allowance_of_a_message_are_counted() -> None:
-    assert excess_exits(a_fault(exits=2, allowed_exits=2)) == 0
-    assert excess_exits(a_fault(exits=3, allowed_exits=2)) == 1
-    assert excess_exits(a_fault(exits=1, allowed_exits=0)) == 1
-    assert excess_exits(a_fault(well_s=1.0)) == 0
+    assert count_excess_exits(a_fault(exits=2, allowed_exits=2)) == 0
+    assert count_excess_exits(a_fault(exits=3, allowed_exits=2)) == 1
+    assert count_excess_exits(a_fault(exits=1, allowed_exits=0)) == 1
+    assert count_excess_exits(a_fault(well_s=1.0)) == 0
 
 
 def test_a_delivery_that_was_not_measured_is_not_taken_for_a_fast_one() -> None:
-    assert first_delivery_of(a_fault()) == NEVER
-    assert first_delivery_of(msgspec.structs.replace(a_fault(), first_delivery_s=2.5)) == 2.5
+    assert get_first_delivery_s(a_fault()) == NEVER
+    assert get_first_delivery_s(msgspec.structs.replace(a_fault(), first_delivery_s=2.5)) == 2.5
 
 
 PIDS = {"gateway": 1, "intake": 2, "notify": 3}
@@ -211,8 +211,8 @@ PIDS = {"gateway": 1, "intake": 2, "notify": 3}
 )
 def test_an_unexpected_exit_is_found(fault: Fault, facts: Measurements, found: list[str]) -> None:
     after = PIDS | {"notify": 4}
-    assert unexpected_exits(PIDS, after, fault, facts) == found
-    assert unexpected_exits(PIDS, PIDS, fault, facts) == []
+    assert find_unexpected_exits(PIDS, after, fault, facts) == found
+    assert find_unexpected_exits(PIDS, PIDS, fault, facts) == []
 
 
 def test_notes_that_must_be_zero_in_a_private_cell_are_reported() -> None:
@@ -233,4 +233,4 @@ def test_notes_that_must_be_zero_in_a_private_cell_are_reported() -> None:
         false_refusals=nothing,
         notes=notes,
     )
-    assert unexpected_notes(verdict) == ["2 steps_nobody_asked_for", "1 seals_not_in_the_log_yet"]
+    assert describe_unexpected_notes(verdict) == ["2 steps_nobody_asked_for", "1 seals_not_in_the_log_yet"]

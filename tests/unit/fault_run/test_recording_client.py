@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from demo.http_client import RefusedError
-from fault.history import CLIENTS, Log, Outcome, entries
+from fault.history import CLIENTS, Log, Outcome, read_entries
 from fault.load import recording_client as module
 from fault.load.recording_client import GivenUpError, LongestWait, RecordingClient, Request
 
@@ -86,7 +86,7 @@ def short_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def outcomes(folder: Path) -> list[tuple[Outcome, int, int]]:
-    return [(each.outcome, each.attempt, each.status) for each in entries(folder)]
+    return [(each.outcome, each.attempt, each.status) for each in read_entries(folder)]
 
 
 def test_every_attempt_has_the_same_key_and_is_recorded(tmp_path: Path) -> None:
@@ -103,7 +103,7 @@ def test_every_attempt_has_the_same_key_and_is_recorded(tmp_path: Path) -> None:
         (Outcome.INVOKE, 4, 0),
         (Outcome.OK, 4, 201),
     ]
-    assert [each.case_id for each in entries(tmp_path)][-1] == "c-1"
+    assert [each.case_id for each in read_entries(tmp_path)][-1] == "c-1"
 
 
 @pytest.mark.parametrize(("status", "reports"), [(500, 1), (502, 1), (503, 0), (504, 0), (422, 0)])

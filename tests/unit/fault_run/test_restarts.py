@@ -41,7 +41,7 @@ def make_restarts() -> tuple[Restarts, FakeCounters]:
 def test_repeats_before_the_first_restart_do_not_count() -> None:
     restarts, _ = make_restarts()
     restarts.stop_and_start("notify")
-    assert restarts.executed_twice() == 0
+    assert restarts.count_executed_twice() == 0
 
 
 def test_repeats_before_and_after_a_restart_are_added_up() -> None:
@@ -52,16 +52,16 @@ def test_repeats_before_and_after_a_restart_are_added_up() -> None:
     counters.by_service["intake"] += 4
     restarts.stop_and_start("notify")
     restarts.stop_and_start("relay")
-    assert restarts.executed_twice() == 2 + 3 + 4
+    assert restarts.count_executed_twice() == 2 + 3 + 4
     assert (restarts.count, counters.started) == (3, ["notify", "notify", "relay"])
 
 
 def test_a_crash_does_not_reduce_the_count() -> None:
     restarts, counters = make_restarts()
     counters.by_service["notify"] = 0
-    assert restarts.executed_twice() == 0
+    assert restarts.count_executed_twice() == 0
     counters.by_service["notify"] = 5
-    assert restarts.executed_twice() == 5
+    assert restarts.count_executed_twice() == 5
 
 
 def test_redeliveries_are_counted_by_restarted_process() -> None:

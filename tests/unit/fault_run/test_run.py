@@ -14,7 +14,7 @@ def test_a_message_that_arrives_during_the_wait_counts_as_heard(monkeypatch):
         heard.append(SimpleNamespace(event_id="late"))
         return Inconsistencies(never_heard=len({"late"} - received))
 
-    monkeypatch.setattr(run, "received_messages", lambda _folder: heard)
+    monkeypatch.setattr(run, "read_received_messages", lambda _folder: heard)
     monkeypatch.setattr(run, "find_inconsistencies", find)
     monkeypatch.setattr(run, "time", Mock(monotonic=iter(range(1_000)).__next__))
     finished = Mock()

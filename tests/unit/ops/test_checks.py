@@ -20,7 +20,7 @@ def test_every_check_runs_also_after_one_has_failed(
 ) -> None:
     failing = Job("failing", ("sh", "-c", "echo what is wrong >&2; exit 1"))
     every = [failing, Job("passing", ("true",)), Job("failing too", ("false",))]
-    monkeypatch.setattr(checks, "every_check", lambda: every)
+    monkeypatch.setattr(checks, "list_checks", lambda: every)
     assert checks.check(display) == 2
     shown = display.console.file.getvalue()  # type: ignore[attr-defined]
     assert "✓ passing" in shown
@@ -41,7 +41,7 @@ def test_two_checks_run_at_a_time(
             ("timeout", "60", "sh", "-c", f"until [ -p {pipe} ]; do sleep 0.01; done; echo > {pipe}"),
         ),
     )
-    monkeypatch.setattr(checks, "every_check", lambda: one_waits_for_the_other)
+    monkeypatch.setattr(checks, "list_checks", lambda: one_waits_for_the_other)
     assert checks.check(display) == 0
 
 
@@ -50,5 +50,5 @@ def test_every_unit_test_is_in_one_of_two_halves_that_take_about_as_long() -> No
     halves = [[checks.REPOSITORY / part for part in half] for half in checks._split_in_two(unit)]
     found = [path for half in halves for part in half for path in part.rglob("test_*.py")]
     assert sorted(found) == sorted(unit.rglob("test_*.py"))
-    times = [sum(map(checks.weight, half)) for half in halves]
+    times = [sum(map(checks.estimate_duration, half)) for half in halves]
     assert min(times) > 0.9 * max(times)

@@ -99,9 +99,9 @@ def test_a_part_that_the_machine_cannot_run_is_named_and_alone_is_no_success(run
 
 
 def test_every_file_has_a_part_and_every_part_a_file():
-    assert [part.name for part, files in parts.files_by_part(REPOSITORY).items() if not files] == []
+    assert [part.name for part, files in parts.group_files_by_part(REPOSITORY).items() if not files] == []
     with pytest.raises(LookupError):
-        parts.part_of(Path("tests/new/test_it.py"), [])
+        parts.find_part(Path("tests/new/test_it.py"), [])
 
 
 def test_each_size_includes_the_smaller_and_extended_is_the_rest():

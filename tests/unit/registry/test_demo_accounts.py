@@ -4,7 +4,7 @@ from uuid import NAMESPACE_URL, uuid5
 import pytest
 
 from contracts.vocabulary import Role
-from demo.district.accounts import DemoAccount, demo_accounts
+from demo.district.accounts import DemoAccount, iter_demo_accounts
 from services.registry import demo
 from services.registry.accounts.account import SHORTEST_PASSWORD, check, is_login
 from services.registry.places import reference_data
@@ -19,7 +19,7 @@ def data() -> reference_data.ReferenceData:
 
 @pytest.fixture(scope="module")
 def accounts(data: reference_data.ReferenceData) -> dict[str, DemoAccount]:
-    return {each.login: each for each in demo_accounts(data.places, data.departments)}
+    return {each.login: each for each in iter_demo_accounts(data.places, data.departments)}
 
 
 def test_there_is_an_account_for_each_role_a_worker_for_each_grid_and_clerks_enough_for_paper_ballots(

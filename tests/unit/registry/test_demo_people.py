@@ -15,7 +15,7 @@ TODAY = date(2012, 6, 18)
 @pytest.fixture(scope="module")
 def homes() -> list[Home]:
     places = reference_data.read().places
-    return list(demo_people.homes(each for each in places if each.tier is Tier.HOUSEHOLD))
+    return list(demo_people.iter_homes(each for each in places if each.tier is Tier.HOUSEHOLD))
 
 
 def test_every_household_has_one_head_and_nobody_else_of_the_same_relation(homes: list[Home]) -> None:
@@ -36,7 +36,7 @@ def test_nobody_bears_their_numbers_and_each_is_one_persons(homes: list[Home]) -
 
 def test_whoever_tries_the_demo_is_nobody_else_and_has_a_home(homes: list[Home]) -> None:
     places = [each for each in reference_data.read().places if each.tier is Tier.HOUSEHOLD]
-    visitor = demo_people.visitor_of(places)
+    visitor = demo_people.find_visitor(places)
     assert faults_of(visitor.person, demo=True, today=TODAY) == {}
     assert visitor.person.id_number not in {
         each.person.id_number for home in homes for each in home.residents

@@ -4,7 +4,7 @@ import pytest
 
 from contracts.registry.events import Tier
 from contracts.vocabulary import Point
-from demo.plans.locations import grids_of, location_in
+from demo.plans.locations import draw_location, list_grids
 from services.registry.places import reference_data
 from services.registry.places.locating import nearest_grid
 from services.registry.places.organisation.place import Place
@@ -41,9 +41,9 @@ def test_every_grid_and_building_has_a_position_of_its_own() -> None:
 @pytest.mark.whole
 def test_the_demos_reports_lie_in_the_grids_that_they_name() -> None:
     rng = Random(1)
-    for grid in grids_of(PLACES):
+    for grid in list_grids(PLACES):
         for _ in range(examples(1)):
-            location = location_in(grid, rng)
+            location = draw_location(grid, rng)
             assert nearest_grid(Point(**location.point), PLACES) == grid.grid
 
 

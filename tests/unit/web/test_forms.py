@@ -19,7 +19,7 @@ from services.intake.case.states import RECORDED_AS
 from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
 
-FORMS = forms.forms_of(json.loads(forms.API.read_text("utf-8")))
+FORMS = forms.build_forms(json.loads(forms.API.read_text("utf-8")))
 WORDS = {key for file in (SOURCE / "steps").rglob("words.ts") for key in texts_of_list(file, "zh")}
 FIELDS = [(step, field) for step, form in FORMS.items() for field in form["fields"]]
 MADE_BY_HAND = {
@@ -91,7 +91,7 @@ def test_a_step_in_the_story_of_a_case_has_a_name(step: case.Step) -> None:
 
 def test_a_field_that_no_form_can_ask_for_is_an_error() -> None:
     with pytest.raises(ValueError, match="no form can ask for weight"):
-        forms._input_type("weight", {"type": "number"})
+        forms._choose_input_type("weight", {"type": "number"})
 
 
 def test_the_committed_forms_are_those_of_the_api() -> None:

@@ -41,7 +41,7 @@ def is_sent(operation: Operation, source: str) -> bool:
 
 
 # Pages open a generated form wherever the server offers its step.
-WITH_FORM = {form["path"] for form in forms.forms_of(API).values()}
+WITH_FORM = {form["path"] for form in forms.build_forms(API).values()}
 
 
 def has_screen(operation: Operation) -> bool:
