@@ -111,7 +111,7 @@ def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
     sources: dict[tuple[str, ...], list[StrEnum | None]] = {}
     for row in machine.module.TABLE:
         chosen = [] if row.when is always else [f"when: {_summary_of(row.when)}"]
-        cells = (
+        cells: tuple[str, ...] = (
             row.kind,
             _label_with_chinese(row.step),
             _UNCHANGED if row.source is row.target else _label_with_chinese(row.target),

@@ -30,6 +30,8 @@ class _TableMapping(Generic[V]):
 
     table: ClassVar[sa.Table]
     value: ClassVar[Any]
+    # The columns whose attribute has another name or lies in a nested value, e.g. "danger.status".
+    paths: ClassVar[Mapping[str, str]] = {}
     _columns: ClassVar[tuple[str, ...]]
     # The columns with a field or property of the same name.
     _mapped_columns: ClassVar[tuple[str, ...]]
@@ -45,9 +47,11 @@ class _TableMapping(Generic[V]):
         last = get_args(cls.__orig_bases__[0])[-1]  # type: ignore[attr-defined]
         cls.table, cls.value = table, (*get_args(last), last)[0]
         cls._columns = _list_column_names(table.c)
-        cls._mapped_columns = tuple(name for name in cls._columns if _has_attribute(cls.value, name))
+        cls._mapped_columns = tuple(
+            name for name in cls._columns if name in cls.paths or _has_attribute(cls.value, name)
+        )
         # One more attribute, because `attrgetter` returns a tuple only for several.
-        cls._get = attrgetter(*cls._mapped_columns, "__class__")
+        cls._get = attrgetter(*(cls.paths.get(name, name) for name in cls._mapped_columns), "__class__")
         cls._select = f"SELECT {columns(table)} FROM {table.name}"  # noqa: S608 - all names are the model's
 
     @classmethod
@@ -155,18 +159,19 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
 
     def _update(self, changes: list[Change[K, V]]) -> None:
         """Update existing rows, writing only the columns that changed in at least one row."""
-        changed = set[str]()
-        for old, new in ((each.old, each.new) for each in changes):
+        changed = set[int]()
+        columns, new_values = self._mapped_columns, [self._get(each.new) for each in changes]
+        for old, new in zip((self._get(each.old) for each in changes), new_values, strict=True):
             # Identity first: `msgspec.structs.replace` keeps the objects that it does not replace.
-            other = compress(self._mapped_columns, map(is_not, self._get(old), self._get(new)))
-            changed.update(name for name in other if getattr(old, name) != getattr(new, name))
+            other = compress(range(len(columns)), map(is_not, old, new))
+            changed.update(index for index in other if old[index] != new[index])
         # In a fixed order, so that equal changes make equal statements.
-        names = [name for name in self._mapped_columns if name in changed and name not in self._sql.key]
+        indexes = [index for index in sorted(changed) if columns[index] not in self._sql.key]
         rows = [
-            self._key_to_columns(each.key) | {name: getattr(each.new, name) for name in names}
-            for each in changes
+            self._key_to_columns(each.key) | {columns[index]: new[index] for index in indexes}
+            for each, new in zip(changes, new_values, strict=True)
         ]
-        if names:
+        if indexes:
             bulk.update(self.connection, self.table, rows, key=self._sql.key)
 
     @classmethod

@@ -202,13 +202,13 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
     make = cast("Callable[..., CaseEvent]", emits)
     if hasattr(emits, "confidential"):
         event_fields = {**event_fields, "confidential": case.confidential}
-    if hasattr(emits, "danger_kind") and case.danger and not case.confidential:
+    if hasattr(emits, "danger_kind") and case.danger.is_active and not case.confidential:
         event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
     if hasattr(emits, "next_roles"):
         event_fields = {**event_fields, "next_roles": tuple(map(Role, case.next_roles))}
     restriction = case.restriction
     # A repair that goes out while its danger is only suspected is ordinary work for its department.
-    is_routine = case.danger_status is DangerStatus.SUSPECTED and issubclass(
+    is_routine = case.danger.status is DangerStatus.SUSPECTED and issubclass(
         emits, CaseClassified | CaseCategoryCorrected
     )
     return make(
@@ -222,8 +222,8 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         cycle=case.cycle,
         reporter_id=case.reporter_id,
         at=at,
-        danger=case.danger and not is_routine,
-        possible=(case.danger and not (is_routine or case.certain)) or UNSET,
+        danger=case.danger.is_active and not is_routine,
+        possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,
         restriction=UNSET if restriction == UNRESTRICTED else restriction,
         building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,

@@ -46,6 +46,7 @@ from contracts.vocabulary import (
 )
 from services.intake.case import four_eyes
 from services.intake.case.authority import AccessScope
+from services.intake.case.danger_state import Alarm, Danger
 from services.intake.case.four_eyes import Interests
 from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State
@@ -68,37 +69,12 @@ class Document(Evidence, frozen=True, kw_only=True):
     cycle: int
 
 
-class Routing(msgspec.Struct, frozen=True, kw_only=True):
-    """A category and the department that leads; without a `lead`, the category's own."""
-
-    category: str
-    lead: str | None = None
-
-
 class Urging(msgspec.Struct, frozen=True, kw_only=True):
     """催办: how often a case was urged in all, when last, and by which accounts on that day."""
 
     times: int
     at: datetime
     by: tuple[UUID, ...]
-
-
-class Alarm(msgspec.Struct, frozen=True, kw_only=True):
-    """What is known of a danger: since when, and its `kind`, the name of the rule that recognised it.
-
-    `denied` is the reporter's No to a `possible` danger. `routed_to` is a category that only the danger gave
-    the case. `escalated_at` is when it last climbed the duty list, which one `in_flood` does not.
-    `public` is as in `Recognition`.
-    """
-
-    since: datetime
-    kind: str | None = None
-    possible: bool = False
-    denied: bool = False
-    in_flood: bool = False
-    routed_to: str | None = None
-    escalated_at: datetime | None = None
-    public: bool | None = None
 
 
 class Accusation(msgspec.Struct, frozen=True, kw_only=True):
@@ -124,10 +100,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     split from the same report, and `former_places` the communities and grids before reorganisations.
 
     `confidential_by` is the role that marked the case confidential, and `redaction` the dispatcher's version
-    for those who may not read the original. A danger that is still unanswered at `danger_due_at` counts as
-    confirmed. A repair names the case of its rescue in `rescue_id`, and that one the repair in `rescue_of`.
-    `before_danger` is where a repair was going before release 0.3.1 or earlier turned it into a rescue. A
-    recording that is still unheard at `listen_by` wakes the dispatchers.
+    for those who may not read the original.
 
     `signed` is true once any department has signed for the case, and `returned` while its order is back with
     the dispatcher. `review_on` is the last day of its latest suspension.
@@ -182,27 +155,18 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     aside_at: datetime | None = None
     version: int = 0
     emitted: int = 0
-    danger: bool = False
-    danger_status: DangerStatus | None = None
-    danger_due_at: datetime | None = None
     split_with: tuple[UUID, ...] = ()
     former_places: tuple[str, ...] = ()
     confidential_by: By | None = None
     redaction: Redaction | None = None
     additions: tuple[Addition, ...] = ()
-    before_danger: Routing | None = None
-    # A danger that a guest reported after the day's limit.
-    beyond_limit: bool = False
     signed: bool = False
     returned: bool = False
     review_on: date | None = None
     time_claim: TimeClaim | None = None
     urging: Urging | None = None
     released_picture: UUID | None = None
-    alarm: Alarm | None = None
-    rescue_id: UUID | None = None
-    rescue_of: UUID | None = None
-    listen_by: datetime | None = None
+    danger: Danger = Danger()
     accusation: Accusation | None = None
     interests: Interests = Interests()
     proceeding: CaseProceeding | None = None
@@ -222,22 +186,22 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def current_alarm(self) -> Alarm:
         """The alarm; a danger without one has been certain since its report."""
-        return self.alarm or Alarm(since=self.reported_at)
+        return self.danger.alarm or Alarm(since=self.reported_at)
 
     @property
     def certain(self) -> bool:
         """Whether the case is a danger that is more than possible."""
-        return self.danger and not self.current_alarm.possible
+        return self.danger.is_active and not self.current_alarm.possible
 
     @property
     def danger_denied(self) -> bool:
         """Whether the reporter of a possible danger has said that it is none."""
-        return self.danger and self.current_alarm.denied
+        return self.danger.is_active and self.current_alarm.denied
 
     @property
     def holds_danger(self) -> bool:
         """Whether the case is a danger whose rescue is not a case of its own."""
-        return self.danger and self.rescue_id is None
+        return self.danger.is_active and self.danger.rescue_id is None
 
     @property
     def later_words(self) -> tuple[str, ...]:
@@ -297,7 +261,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def unheard(self) -> bool:
         """Whether the report has a recording, and no staff have added words to it yet."""
-        is_spoken = self.rescue_of is None and any(each.kind is MediaKind.SOUND for each in self.report_files)
+        is_spoken = self.danger.rescue_of is None and any(
+            each.kind is MediaKind.SOUND for each in self.report_files
+        )
         return is_spoken and all(each.role == By.REPORTER for each in self.additions)
 
     @property
@@ -331,14 +297,14 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def is_pressing(self) -> bool:
         """Whether the case is a danger for which somebody has been, or is about to be, called out."""
-        return self.certain or (self.danger and self.danger_status is not DangerStatus.SUSPECTED)
+        return self.certain or (self.danger.is_active and self.danger.status is not DangerStatus.SUSPECTED)
 
     @property
     def is_personal_danger(self) -> bool:
         """Whether the case is about a danger to a person. A danger of unknown kind counts as one."""
-        public = self.current_alarm.public if self.danger else None
+        public = self.current_alarm.public if self.danger.is_active else None
         if public is None:
-            is_unknown = self.danger and self.urgency is not Urgency.URGENT
+            is_unknown = self.danger.is_active and self.urgency is not Urgency.URGENT
             public = not is_unknown and self.category != EMERGENCY
         return (self.category == VIOLENCE or not public) and not self.privacy.shared
 
@@ -385,7 +351,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def restriction(self) -> Restriction:
         """What limits access to the case."""
         accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
-        is_rescue = audience is CaseAudience.HIDDEN and (self.holds_danger or self.rescue_of is not None)
+        is_rescue = audience is CaseAudience.HIDDEN and (
+            self.holds_danger or self.danger.rescue_of is not None
+        )
         return Restriction(
             procedure=self.procedure,
             confidential=self.confidential,
@@ -394,6 +362,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             audience=audience or UNSET,
             rescue=is_rescue or UNSET,
         )
+
+    def with_danger(self, **changes: object) -> "Case":
+        """Return a copy of the case with some fields of its danger changed."""
+        return msgspec.structs.replace(self, danger=msgspec.structs.replace(self.danger, **changes))
 
     def restriction_for(self, account: UUID | None) -> Restriction:
         """Return what limits access for one account: nothing is held back from the clerk who took it down."""
@@ -488,7 +460,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def receipt_with_danger(self) -> CaseReceipt:
         """Return the receipt for words that were checked for a danger."""
         receipt = self.receipt()
-        return msgspec.structs.replace(receipt, danger=True, certain=self.certain) if self.danger else receipt
+        return (
+            msgspec.structs.replace(receipt, danger=True, certain=self.certain)
+            if self.danger.is_active
+            else receipt
+        )
 
 
 def with_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:

@@ -57,9 +57,13 @@ def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     """排除危险: dismiss a danger, in both the repair and its rescue."""
     case = load_for_command(uow, dismissal.case_id)
     receipt = _dismiss(case, dismissal, uow)
-    if other_id := case.rescue_id or case.rescue_of:
+    if other_id := case.danger.rescue_id or case.danger.rescue_of:
         other = load_for_command(uow, other_id)
-        if other.danger and other.state in UNRESOLVED and case.case_id in {other.rescue_id, other.rescue_of}:
+        if (
+            other.danger.is_active
+            and other.state in UNRESOLVED
+            and case.case_id in {other.danger.rescue_id, other.danger.rescue_of}
+        ):
             # A complaint about the dispatchers and its rescue are in different hands.
             with suppress(Forbidden, NotFound):
                 _dismiss(other, replace(dismissal, expected_version=None), uow)
@@ -87,12 +91,14 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         in_force = {
             each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
         }
-        rescues = CaseStore.find(connection, [each.rescue_id for each in cases if each.rescue_id])
+        rescues = CaseStore.find(
+            connection, [each.danger.rescue_id for each in cases if each.danger.rescue_id]
+        )
     return OpenDangers(items=tuple(_danger_view(case, recogniser, in_force, rescues) for case in cases))
 
 
 def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
-    code = case.category if case.before_danger is None else case.before_danger.category
+    code = case.category if case.danger.former_routing is None else case.danger.former_routing.category
     named, is_only_rescue = category_of(uow, code), recogniser_of(uow).is_only_rescue(code)
     outcome = danger.dismiss(
         case, dismissal, uow.principal, named, is_only_rescue=is_only_rescue, now=uow.now
@@ -103,9 +109,9 @@ def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseRecei
 def _danger_view(
     case: Case, recogniser: Recogniser, categories: dict[str, Category], rescues: dict[UUID, Case]
 ) -> OpenDanger:
-    assert case.danger_status is not None, "only cases with a danger are listed"
+    assert case.danger.status is not None, "only cases with a danger are listed"
     found = danger_in(case, recogniser)
-    rescue = rescues[case.rescue_id] if case.rescue_id else case
+    rescue = rescues[case.danger.rescue_id] if case.danger.rescue_id else case
     plan = plan_for(rescue, found, recogniser, categories.get)
     destination = plan.rescuer or plan.named
     return OpenDanger(
@@ -113,23 +119,23 @@ def _danger_view(
         number=case.number,
         version=case.version,
         state=case.state,
-        status=case.danger_status,
+        status=case.danger.status,
         text="\n".join(filter(None, (case.text, *case.later_words))),
         address=case.address,
         withheld=rescue.confidential and rescue.redaction is None,
         community=case.community,
         grid=case.grid,
         reported_at=case.reported_at,
-        confirms_at=case.danger_due_at,
+        confirms_at=case.danger.due_at,
         rule=None if found is None else found.rule,
         words=None if found is None else found.words,
         lead=destination.department if destination and danger.can_be_dispatched(rescue) else rescue.lead,
         moves_to=plan.rescuer.department if plan.rescuer and rescue.lead else None,
-        beyond_limit=case.beyond_limit,
+        beyond_limit=case.danger.beyond_limit,
         anonymous=case.anonymous,
         certain=case.certain,
         denied=case.danger_denied,
-        rescue_id=case.rescue_id,
+        rescue_id=case.danger.rescue_id,
     )
 
 

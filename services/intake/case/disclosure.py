@@ -186,7 +186,7 @@ def _redacted_copy(case: Case) -> Case:
 
 def _until_redacted(case: Case) -> str:
     """Return what stands in for a redaction: the kind of any danger, and who has the words."""
-    kind = case.current_alarm.kind if case.danger else None
+    kind = case.current_alarm.kind if case.danger.is_active else None
     note = NOT_REDACTED_YET if case.confidential else FOR_THE_RESCUER
     return f"【{kind}】{note}" if kind else note
 
@@ -236,7 +236,7 @@ def _reads_held_words(principal: Principal, case: Case) -> bool:
 
 def _is_called_out(principal: Principal, case: Case) -> bool:
     """Return whether the caller is the grid worker whom a danger has woken."""
-    is_in_force = case.holds_danger and case.danger_status is not DangerStatus.SUSPECTED
+    is_in_force = case.holds_danger and case.danger.status is not DangerStatus.SUSPECTED
     is_live = is_in_force and case.state in UNRESOLVED and not case.restriction.is_hidden
     return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids
 
@@ -247,6 +247,6 @@ def _is_location_shared(case: Case) -> bool:
     The location is often the reporter's home, so it is shared only in an emergency or by a dispatcher's
     decision.
     """
-    is_doubtful = case.danger_status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
-    is_emergency = (case.danger or case.urgency is Urgency.URGENT) and not is_doubtful
+    is_doubtful = case.danger.status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
+    is_emergency = (case.danger.is_active or case.urgency is Urgency.URGENT) and not is_doubtful
     return is_emergency or (case.redaction is not None and case.redaction.place)

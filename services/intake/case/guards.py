@@ -98,7 +98,9 @@ def lapses(facts: GuardInput) -> bool:
     case = facts.case
     # An applicant was given the list of missing papers in writing.
     may_be_unaware = case.is_relayed and not case.awaits_papers
-    return limit_passed(facts) and not (facts.related.has_followers or case.danger or may_be_unaware)
+    return limit_passed(facts) and not (
+        facts.related.has_followers or case.danger.is_active or may_be_unaware
+    )
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
@@ -185,7 +187,7 @@ def report_file_named(facts: GuardInput) -> None:
 
 def in_danger(facts: GuardInput) -> bool:
     """The case counts as a danger to life."""
-    return facts.case.danger
+    return facts.case.danger.is_active
 
 
 def question_open(facts: GuardInput) -> bool:
@@ -207,12 +209,12 @@ def danger_preserved(facts: GuardInput) -> None:
 
 def danger_unconfirmed(facts: GuardInput) -> bool:
     """No dispatcher has confirmed a danger."""
-    return facts.case.danger_status is not DangerStatus.CONFIRMED
+    return facts.case.danger.status is not DangerStatus.CONFIRMED
 
 
 def danger_unanswered(facts: GuardInput) -> bool:
     """A danger has waited five minutes for a dispatcher, or 15 for a long letter."""
-    return facts.case.danger and limit_passed(facts)
+    return facts.case.danger.is_active and limit_passed(facts)
 
 
 def reopening_period_over(facts: GuardInput) -> bool:

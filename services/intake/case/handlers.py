@@ -198,7 +198,7 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         uow.principal,
         remits.category_for(case, command.category, uow),
         unknown_departments=unknown_departments(uow, _department_codes(command)),
-        is_rescue=case.danger and recogniser_of(uow).is_rescue(command.category, None),
+        is_rescue=case.danger.is_active and recogniser_of(uow).is_rescue(command.category, None),
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers, uow)

@@ -19,6 +19,18 @@ from services.intake.case.search import terms
 from services.intake.case.steps.merging import Supporter, Supporters
 from services.intake.case.time_limits import Wait
 
+# The fields of `Case.danger`, by their columns.
+_DANGER_FIELDS = {
+    "danger": "is_active",
+    "danger_status": "status",
+    "danger_due_at": "due_at",
+    "before_danger": "former_routing",
+    "beyond_limit": "beyond_limit",
+    "rescue_id": "rescue_id",
+    "rescue_of": "rescue_of",
+    "listen_by": "listen_by",
+    "alarm": "alarm",
+}
 _ARCHIVABLE = (
     "WHERE closed_at <= %(before)s AND archived_at IS NULL "
     "ORDER BY closed_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
@@ -78,12 +90,14 @@ _REINDEX = (
 class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     """Loads, locks and saves the cases of one unit of work."""
 
+    paths: ClassVar = {column: f"danger.{field}" for column, field in _DANGER_FIELDS.items()}
+
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> Case:
-        """Convert a row to a case, whose point is stored in two columns."""
-        return msgspec.convert(
-            {**row, "point": row if row["longitude_deg"] or row["latitude_deg"] else None}, Case
-        )
+        """Convert a row to a case, whose point and danger are stored in several columns."""
+        point = row if row["longitude_deg"] or row["latitude_deg"] else None
+        danger = {field: row[column] for column, field in _DANGER_FIELDS.items()}
+        return msgspec.convert({**row, "point": point, "danger": danger}, Case)
 
     def save_many(self, changes: list[Change[UUID, Case]]) -> None:
         """Write cases, and their search index where the indexed texts have changed."""

@@ -36,7 +36,7 @@ def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
         return step
     recogniser = recogniser_of(uow)
     is_rescue = recogniser.is_rescue(case.category, None)
-    if is_chosen and not is_rescue and case.rescue_of is not None:
+    if is_chosen and not is_rescue and case.danger.rescue_of is not None:
         raise Invalid(
             "a rescue needs a rescue category; to call it off, dismiss the danger", field="category"
         )
@@ -56,9 +56,9 @@ def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
 def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save a step; if it ends a rescue that was called off, merge that into its repair."""
     case, receipt = step.case, save(step, uow)
-    if case.rescue_of is None or not rescue.is_called_off(case):
+    if case.danger.rescue_of is None or not rescue.is_called_off(case):
         return receipt
-    repair, merged = load_for_command(uow, case.rescue_of), uow.store(MergedStore)
+    repair, merged = load_for_command(uow, case.danger.rescue_of), uow.store(MergedStore)
     if not repair.aside_at:
         merged.put(repair.case_id, (*(merged.get(repair.case_id) or ()), case.case_id))
         receipt = save(rescue.merge_back(case, repair, now=uow.now), uow)
@@ -67,7 +67,9 @@ def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
 
 def pass_on(repair: Case, step: Callable[[Case], Outcome], uow: UnitOfWork) -> None:
     """Repeat new words or a corrected place on the repair's rescue, where the rescuer reads them."""
-    if repair.rescue_id is not None and is_live(case := load_for_command(uow, repair.rescue_id)):
+    if repair.danger.rescue_id is not None and is_live(
+        case := load_for_command(uow, repair.danger.rescue_id)
+    ):
         # The rescue may have been corrected already, which is no reason to refuse the repair's step.
         with suppress(Refusal):
             save(step(case), uow)

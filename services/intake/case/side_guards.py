@@ -30,7 +30,7 @@ def mark_may_be_lifted(facts: GuardInput) -> None:
 
 def withheld_from_readers(facts: GuardInput) -> None:
     """The case is confidential, or a danger that the community may not read. Raises: Invalid."""
-    if not (facts.case.is_personal_danger or (facts.case.danger and facts.case.audience)):
+    if not (facts.case.is_personal_danger or (facts.case.danger.is_active and facts.case.audience)):
         confidential(facts)
 
 

@@ -114,7 +114,7 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     if not has_time_limit(case):
         return None
     since = max(case.state_since, known_at or case.state_since)
-    limit = limit_of(case.state, Urgency.URGENT if case.danger and case.returned else case.urgency)
+    limit = limit_of(case.state, Urgency.URGENT if case.danger.is_active and case.returned else case.urgency)
     ends = _review_due(case, calendar) if limit is None else compute_due(since, limit, calendar)
     reminder = ends.at if limit is None else compute_yellow_at(since, ends.at, limit, calendar)
     if case.waits_until is not None and (later := end_of(case.waits_until, calendar)).at > ends.at:

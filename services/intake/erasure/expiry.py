@@ -51,7 +51,7 @@ def needs_files(case: Case, *, before: datetime) -> bool:
     if ended_at is None or ended_at >= before:
         return True
     was_contested = case.cycle > 1 or case.conferences > 0
-    return was_contested or may_accuse(case) or case.danger or case.unheard
+    return was_contested or may_accuse(case) or case.danger.is_active or case.unheard
 
 
 def _links(case: Case) -> set[UUID]:

@@ -54,7 +54,7 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
         ]
         due = [(each, _own_wording(uow.connection, each, known)) for each in own if _is_settled(each)]
         if person.community:
-            due += [(each, known) for each in others if _is_settled(each) or not each.danger]
+            due += [(each, known) for each in others if _is_settled(each) or not each.danger.is_active]
         else:
             # No staff have checked a guest, who may be the one whose number is on an illegal poster.
             due += [(each, Wording(numbers=known.numbers)) for each in others if _is_settled(each)]

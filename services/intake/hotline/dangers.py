@@ -123,7 +123,7 @@ def _was_blacked_out(passage: str, case: Case) -> bool:
 
 def _raised_parts(case: Case) -> list[str]:
     said = (case.text, case.address, *(each.text for each in case.additions))
-    return [] if case.danger_status is None else [part for each in said for part in each.split(REMARKS)]
+    return [] if case.danger.status is None else [part for each in said for part in each.split(REMARKS)]
 
 
 def _joined(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:

@@ -117,8 +117,8 @@ def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder
 
 def _cursor_of(last: Case, wait: Wait | None, order: PageOrder) -> TriageCursor:
     due_at = wait.due_at if wait is not None and order is PageOrder.DUE else None
-    rank = rank_of(danger=last.danger, certain=last.certain, denied=last.danger_denied)
-    return TriageCursor(last.danger, last.reported_at, last.case_id, due_at, rank)
+    rank = rank_of(danger=last.danger.is_active, certain=last.certain, denied=last.danger_denied)
+    return TriageCursor(last.danger.is_active, last.reported_at, last.case_id, due_at, rank)
 
 
 def _page_ids(

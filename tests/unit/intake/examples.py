@@ -24,6 +24,7 @@ from contracts.procedures import APPLICATIONS, Finding
 from contracts.vocabulary import EMERGENCY, Kind, Urgency
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Accusation, Case
+from services.intake.case.danger_state import Danger
 from services.intake.case.guard_input import Deadline, GuardInput, Implied, Meeting, Related
 from services.intake.case.lifecycle import Row
 from services.intake.case.outcome import steps as outcome
@@ -71,13 +72,13 @@ _APPLICATION = {
 }
 _DISPUTE = {"kind": Kind.DISPUTE, "proceeding": CaseProceeding(mediation=Mediation(consents=PARTIES))}
 _PETITION = {"urgency": Urgency.PETITION}
-_ASKED = {"danger": True, "danger_status": DangerStatus.CONFIRMED, "question": "哪一栋?"}
+_ASKED = {"danger": Danger(is_active=True, status=DangerStatus.CONFIRMED), "question": "哪一栋?"}
 # What a case needs besides its state, so that a step applies to it.
 _FIELDS: dict[Step, dict[str, Any]] = {
     Step.ANSWER_QUESTION: _ASKED,
     Step.CLASSIFY: _ASKED,
-    Step.CONFIRM_DANGER: {"danger": True, "danger_due_at": NOW},
-    Step.DISMISS_DANGER: {"danger": True, "danger_due_at": NOW},
+    Step.CONFIRM_DANGER: {"danger": Danger(is_active=True, due_at=NOW)},
+    Step.DISMISS_DANGER: {"danger": Danger(is_active=True, due_at=NOW)},
     Step.REMOVE_EVIDENCE: {"documents": FILES},
     Step.URGE: {"due_at": NOW},
     Step.REDACT: {"confidential_by": By.DISPATCHER},

@@ -103,7 +103,7 @@ def test_added_words_are_masked_for_departments_withheld_from_others_and_in_no_e
 
 def test_a_danger_in_added_words_goes_to_the_dispatcher() -> None:
     case = corrections.add_text(a_case(), an_addition(), RESIDENT, recognised=GAS, now=NOW).case
-    assert (case.danger_status, case.danger_due_at is not None) == (DangerStatus.SUSPECTED, True)
+    assert (case.danger.status, case.danger.due_at is not None) == (DangerStatus.SUSPECTED, True)
 
 
 def test_the_reporter_removes_a_photo_of_the_report_but_none_of_a_check() -> None:

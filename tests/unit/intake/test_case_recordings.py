@@ -37,7 +37,7 @@ def test_a_spoken_report_of_an_urgent_category_goes_out_at_once_and_is_still_to_
 def test_the_dispatchers_line_stands_for_missing_words_and_can_raise_a_danger(typed: str, text: str) -> None:
     case = reported(category=None, text=typed, evidence=(VOICE,)).case
     heard = corrections.add_text(case, an_addition(text=LINE), DISPATCHER, recognised=GAS, now=NOW).case
-    assert (heard.text, heard.unheard, heard.danger_status) == (text, False, DangerStatus.SUSPECTED)
+    assert (heard.text, heard.unheard, heard.danger.status) == (text, False, DangerStatus.SUSPECTED)
 
 
 def test_the_reporters_own_addition_leaves_a_recording_unheard() -> None:

@@ -224,7 +224,7 @@ def test_a_danger_is_never_refused_for_lack_of_words(
 ) -> None:
     named = ReportContext("n", GRID, category)
     case = report(by, named, text=text, danger=True, category=category and category.code).case
-    assert (case.danger, case.text) == (True, text)
+    assert (case.danger.is_active, case.text) == (True, text)
 
 
 @pytest.mark.parametrize("field", ["text", "address"])

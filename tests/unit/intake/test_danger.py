@@ -9,6 +9,7 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
+from services.intake.case.danger_state import Danger
 from services.intake.case.disclosure import disclosure_for
 from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.states import By, State
@@ -48,19 +49,19 @@ def timed_out(case):
 
 def test_an_ordinary_report_has_no_danger_and_goes_to_its_department() -> None:
     case = reported(danger=False).case
-    assert (case.danger, case.danger_status, case.state) == (False, None, State.CLASSIFIED)
+    assert (case.danger.is_active, case.danger.status, case.state) == (False, None, State.CLASSIFIED)
 
 
 def test_a_recognised_danger_waits_for_the_dispatcher_with_the_category_that_was_named() -> None:
     case, (event,) = recognised()[:2]
     assert (case.state, case.category, case.lead) == (State.REPORTED, LAMP.code, None)
-    assert (case.danger_status, case.danger_due_at) == (DangerStatus.SUSPECTED, IN_TIME)
+    assert (case.danger.status, case.danger.due_at) == (DangerStatus.SUSPECTED, IN_TIME)
     assert (event.danger, event.suspected) == (True, True)
 
 
 def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -> None:
     case, (event,) = reported(danger=True)[:2]
-    assert (case.state, case.category, case.danger_status) == (
+    assert (case.state, case.category, case.danger.status) == (
         State.REPORTED,
         LAMP.code,
         DangerStatus.ALERTED,
@@ -71,20 +72,20 @@ def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -
 def test_a_rescue_category_is_dispatched_at_once_and_still_shown_to_the_dispatcher() -> None:
     decided = recognised(LEAK)
     assert (decided.case.state, decided.case.lead) == (State.CLASSIFIED, "RQS")
-    assert (decided.case.danger_status, decided.case.danger_due_at) == (DangerStatus.ALERTED, None)
+    assert (decided.case.danger.status, decided.case.danger.due_at) == (DangerStatus.ALERTED, None)
     assert not decided.events[0].suspected
 
 
 def test_a_danger_is_accepted_although_its_category_has_been_closed() -> None:
     report = a_report(category="0299", danger=True)
     case = reporting.report(report, RESIDENT, ReportContext(NUMBER, GRID, None), now=NOW).case
-    assert (case.state, case.danger) == (State.REPORTED, True)
+    assert (case.state, case.danger.is_active) == (State.REPORTED, True)
 
 
 def test_a_danger_counts_as_confirmed_after_five_minutes_and_stays_before_the_dispatcher() -> None:
     decided = timed_out(recognised().case)
     assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
-    assert (decided.case.lead, decided.case.danger_status) == ("RQS", DangerStatus.ALERTED)
+    assert (decided.case.lead, decided.case.danger.status) == ("RQS", DangerStatus.ALERTED)
     assert decided.entries[0].role is By.SYSTEM
 
 
@@ -97,13 +98,13 @@ def test_a_ticked_danger_is_dispatched_after_five_minutes_without_waking_the_wor
 def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
     withdrawn = msgspec.structs.replace(recognised().case, state=State.CANCELLED)
     case, events, entries = timed_out(withdrawn)[:3]
-    assert (case.state, case.danger_due_at, events, entries) == (State.CANCELLED, None, (), ())
+    assert (case.state, case.danger.due_at, events, entries) == (State.CANCELLED, None, (), ())
 
 
 def test_a_dismissed_report_goes_where_it_would_have_gone() -> None:
     decided = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW)
     assert [type(each) for each in decided.events] == [CaseDangerDismissed, CaseClassified]
-    assert (decided.case.lead, decided.case.danger_due_at) == (LAMP.department, None)
+    assert (decided.case.lead, decided.case.danger.due_at) == (LAMP.department, None)
     assert not any(each.danger for each in decided.events)
 
 
@@ -131,14 +132,18 @@ def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:
 def test_classifying_a_danger_confirms_it() -> None:
     decided = classify(recognised().case, now=NOW)
     assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
-    assert (decided.case.danger_status, decided.case.danger_due_at) == (DangerStatus.CONFIRMED, None)
+    assert (decided.case.danger.status, decided.case.danger.due_at) == (DangerStatus.CONFIRMED, None)
 
 
 def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
     waiting = a_case(state=State.AWAITING_REPORTER, question="请问具体在什么位置?")
     case = triage.answer_question(waiting, an_answer(), RESIDENT, recognised=GAS, now=NOW).case
-    assert (case.danger, case.danger_status, case.danger_due_at) == (True, DangerStatus.SUSPECTED, IN_TIME)
-    assert not triage.answer_question(waiting, an_answer(), RESIDENT, now=NOW).case.danger
+    assert (case.danger.is_active, case.danger.status, case.danger.due_at) == (
+        True,
+        DangerStatus.SUSPECTED,
+        IN_TIME,
+    )
+    assert not triage.answer_question(waiting, an_answer(), RESIDENT, now=NOW).case.danger.is_active
 
 
 def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() -> None:
@@ -146,7 +151,7 @@ def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() ->
     case = timed_out(waiting).case
     assert (case.state, case.lead) == (State.CLASSIFIED, "RQS")
     case = triage.answer_question(case, an_answer(text="5栋"), RESIDENT, now=TOO_LATE).case
-    assert (case.state, case.answer, case.danger_due_at) == (State.CLASSIFIED, "5栋", None)
+    assert (case.state, case.answer, case.danger.due_at) == (State.CLASSIFIED, "5栋", None)
     with pytest.raises(IllegalTransition):
         triage.answer_question(case, an_answer(), RESIDENT, now=TOO_LATE)
 
@@ -156,8 +161,8 @@ def test_a_danger_is_merged_only_into_another_that_is_still_being_dealt_with() -
         sides = SupportedCase(recognised().case, ()), SupportedCase(a_case(**master), ())
         return merging.merge(*sides, a_merging(), DISPATCHER, now=NOW).decided.case
 
-    assert merged_into(state=State.IN_PROGRESS, danger=True).state is State.MERGED
-    for master in ({"state": State.IN_PROGRESS}, {"state": State.CHECKED, "danger": True}):
+    assert merged_into(state=State.IN_PROGRESS, danger=Danger(is_active=True)).state is State.MERGED
+    for master in ({"state": State.IN_PROGRESS}, {"state": State.CHECKED, "danger": Danger(is_active=True)}):
         with pytest.raises(DangerWouldBeLost):
             merged_into(**master)
 
@@ -168,8 +173,8 @@ def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_rec
     first, second = splitting.split(
         case, a_split(), DISPATCHER, GRID, "2", recognised=GAS if is_recognised else None, now=NOW
     )
-    assert first.case.danger
-    assert (second.case.danger, second.case.danger_due_at) == (
+    assert first.case.danger.is_active
+    assert (second.case.danger.is_active, second.case.danger.due_at) == (
         is_recognised,
         IN_TIME if is_recognised else None,
     )

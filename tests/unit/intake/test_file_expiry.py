@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.case import Accusation
+from services.intake.case.danger_state import Danger
 from services.intake.case.states import By, State
 from services.intake.erasure.expiry import needs_files
 from tests.unit.intake.test_case_amending import FILES, NOW, a_case
@@ -22,7 +23,7 @@ EARLIER = NOW - timedelta(days=1)
         {"state": State.REFUSED, "archived_at": None, "aside_at": EARLIER},
         {"cycle": 2},
         {"conferences": 1},
-        {"danger": True},
+        {"danger": Danger(is_active=True)},
         {"accusation": Accusation()},
         {"urgency": Urgency.PETITION},
         {"confidential_by": By.REPORTER},

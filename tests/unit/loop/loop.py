@@ -144,7 +144,7 @@ class Loop:
         service = self.services["intake"]
         for case in self.cases():
             with service.writing(now=self.now, principal=get_system_principal()) as uow:
-                if case.danger_due_at is not None and case.danger_due_at < self.now:
+                if case.danger.due_at is not None and case.danger.due_at < self.now:
                     save(danger_timers.confirm_overdue(case, uow), uow)
                 timers.enforce_limit(uow.store(cases.CaseStore).get(case.case_id), uow)
 

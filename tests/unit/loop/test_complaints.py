@@ -97,7 +97,7 @@ def test_its_danger_reaches_a_rescuer_at_once_with_kind_and_place_alone():
     loop = reported(f"{GIFT}，楼道里有很浓的煤气味", address="5号楼")
     assert_rescued(loop, {GAS})
     send(loop, AddText, REPORTER, text=GIFT)
-    (rescue,) = (each for each in loop.cases() if each.rescue_of)
+    (rescue,) = (each for each in loop.cases() if each.danger.rescue_of)
     seen = visible_copy(rescue, department_disclosure(OFFICERS["ZJJ"], rescue))
     assert (seen.text, seen.address, seen.split_with) == ("燃气泄漏", "5号楼", ())
     assert GIFT not in str(rescue)

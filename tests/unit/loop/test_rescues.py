@@ -94,13 +94,16 @@ def test_a_signed_repair_is_untouched_and_either_case_calls_a_signed_rescuer_off
     loop.walk("report", "classify", "CGJ signs")
     before = loop.order
     loop.walk("smell gas", "confirm the danger")
-    ids = loop.case_id, loop.case.rescue_id
+    ids = loop.case_id, loop.case.danger.rescue_id
     loop.case_id = ids[1]
     loop.walk("ZJJ signs")
     loop.case_id = ids[dismissed]
     loop.walk("dismiss the danger")
     assert [(each.id, each.parties) for each in running(loop).values()] == [(before.id, before.parties)]
-    assert [(each.state, each.danger) for each in loop.cases()] == [("in_progress", False), ("merged", False)]
+    assert [(each.state, each.danger.is_active) for each in loop.cases()] == [
+        ("in_progress", False),
+        ("merged", False),
+    ]
 
 
 @pytest.mark.parametrize("way", [("classify",), ("confirm the danger", f"correct to {PIPES}")])
@@ -108,7 +111,7 @@ def test_no_choice_of_category_leaves_a_confirmed_danger_without_a_rescuer(way):
     loop = reported(POISONED)
     loop.walk(*way)
     assert_rescued(loop)
-    loop.case_id = loop.case.rescue_id
+    loop.case_id = loop.case.danger.rescue_id
     assert loop.attempt(deed(f"correct to {PIPES}")).code == "invalid"
     loop.walk(f"correct to {GAS}")
     assert_rescued(loop, {GAS})
@@ -135,7 +138,7 @@ def test_the_rescuer_gets_later_words_and_a_corrected_place():
 def test_a_new_danger_after_the_rescue_gets_a_new_rescuer_while_the_repair_goes_on():
     loop = Loop()
     loop.walk("report", "classify", "smell gas", "confirm the danger")
-    repair, loop.case_id = loop.case_id, loop.case.rescue_id
+    repair, loop.case_id = loop.case_id, loop.case.danger.rescue_id
     loop.walk("ZJJ signs", "ZJJ completes")
     loop.case_id = repair
     loop.walk("smell gas")
@@ -158,7 +161,7 @@ def test_no_stops_only_the_timer_and_a_yes_or_worse_news_starts_it_again(later):
     loop = reported(DESCRIBED)
     send(loop, StateDanger, REPORTER, in_danger=False)
     loop.wait(hours=1)
-    assert (running(loop), loop.case.danger, loop.case.danger_denied) == ({}, True, True)
+    assert (running(loop), loop.case.danger.is_active, loop.case.danger_denied) == ({}, True, True)
     assert send(loop, later[0], REPORTER, **later[1]).certain
     loop.wait(minutes=6)
     assert_rescued(loop)

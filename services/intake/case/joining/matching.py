@@ -14,7 +14,7 @@ _LIKELY_SHARE = 0.2
 
 def stands_alone(case: Case) -> bool:
     """Return whether a report must not disappear in a crowd, whoever asks for that."""
-    return case.holds_danger or case.rescue_of is not None or case.unheard or case.is_private_matter
+    return case.holds_danger or case.danger.rescue_of is not None or case.unheard or case.is_private_matter
 
 
 def matching_incident(
@@ -27,7 +27,7 @@ def matching_incident(
 ) -> JoinTarget | None:
     """Return the one incident that a report joins: the `chosen` one, or else that of its category."""
     covering = [each for each in incidents if each.covers(case)]
-    needs_person = case.danger or case.may_accuse_unread or stands_alone(case)
+    needs_person = case.danger.is_active or case.may_accuse_unread or stands_alone(case)
     if not covering or case.state not in UNRESOLVED or needs_person:
         return None
     found = [each for each in covering if each.incident_id == chosen]

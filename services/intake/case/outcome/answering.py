@@ -117,7 +117,13 @@ def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork)
 
 def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
     """Send a separated case to whoever did the work, unless a dispatcher has to see it first."""
-    if case.is_private_matter or case.may_accuse_unread or case.danger or main.danger or case.unheard:
+    if (
+        case.is_private_matter
+        or case.may_accuse_unread
+        or case.danger.is_active
+        or main.danger.is_active
+        or case.unheard
+    ):
         return
     if any("guest" in each.detail for each in uow.store(Timeline).timeline_of(case)):
         return

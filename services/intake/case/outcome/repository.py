@@ -103,7 +103,7 @@ def shared_text(connection: Connection, main: Case) -> str:
 
 def finish_of(connection: Connection, case: Case) -> Finish | None:
     """Return how the work on a merged report ended, if it has. The main case is not locked."""
-    main_id = None if case.rescue_of else reads.main_of(connection, case)
+    main_id = None if case.danger.rescue_of else reads.main_of(connection, case)
     if main_id is None or (main := reads.case_of(connection, main_id)) is None:
         return None
     if main.is_incident and (ending := find_incident_ending(connection, main_id)):

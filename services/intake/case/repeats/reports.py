@@ -56,7 +56,7 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
     A danger always does. So does what staff enter for somebody, or they could test guesses at her reports.
     """
     is_own = new.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
-    if not is_own or new.anonymous or new.danger or command.separate is True:
+    if not is_own or new.anonymous or new.danger.is_active or command.separate is True:
         return None
     store, key = uow.store(SameWords), _key(new.grid, new.text)
     known = store.get(key) or ()

@@ -25,7 +25,7 @@ from services.refusals import DepartmentAccused
 
 def waits_for_dispatcher(case: Case) -> bool:
     """Return whether a report waits: a complaint, or unless urgent one that a person must read."""
-    is_delicate = case.danger or case.confidential or case.unheard or case.may_accuse_unread
+    is_delicate = case.danger.is_active or case.confidential or case.unheard or case.may_accuse_unread
     return case.is_complaint or (is_delicate and case.urgency not in {None, Urgency.URGENT})
 
 
@@ -156,7 +156,8 @@ def _apply_correction(
         case,
         row,
         actor,
-        changes=_category_changes(case, category) | {"before_danger": None},
+        changes=_category_changes(case, category)
+        | {"danger": msgspec.structs.replace(case.danger, former_routing=None)},
         detail=detail | ({"reason": reason} if reason else {}),
         event_fields={"lead": chosen, "co_handlers": helpers},
     )

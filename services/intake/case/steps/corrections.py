@@ -115,7 +115,9 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
     row = check_step(case, Step.ADD_TEXT, actor, text=text, evidence=evidence)
     is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
     # Beside a recording, the words may only ask the reader to listen.
-    may_state_place = case.danger and all(each.kind is not MediaKind.SOUND for each in command.evidence)
+    may_state_place = case.danger.is_active and all(
+        each.kind is not MediaKind.SOUND for each in command.evidence
+    )
     return advance(
         case,
         row,
@@ -125,7 +127,7 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
             "address": with_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": with_documents(case, evidence, Stage.REPORT),
-            **danger.changes_for_words(case, recognised, now=now),
+            "danger": danger.add_recognition(case, recognised, now=now),
         },
         detail={"text": text},
         event_fields={

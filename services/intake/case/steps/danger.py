@@ -11,7 +11,8 @@ from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, State
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
 from services.intake.case.advancing import Actor, Outcome, advance, followed_by
-from services.intake.case.case import Alarm, Case
+from services.intake.case.case import Case
+from services.intake.case.danger_state import Alarm, Danger
 from services.intake.case.guard_input import Deadline, GuardInput
 from services.intake.case.lifecycle import CASE, Row
 from services.intake.case.permissions import actor_for, check_step, find_timer_row
@@ -38,32 +39,26 @@ def flag_report(
         return case
     is_urgent = case.urgency is Urgency.URGENT
     is_alerted = ticked or (is_urgent and (found.certain or is_rescue))
-    return replace(
-        case,
-        danger=True,
-        danger_status=DangerStatus.ALERTED if is_alerted else DangerStatus.SUSPECTED,
-        danger_due_at=None if is_urgent and is_rescue else now + _time_to_answer(found),
+    return case.with_danger(
+        is_active=True,
+        status=DangerStatus.ALERTED if is_alerted else DangerStatus.SUSPECTED,
+        due_at=None if is_urgent and is_rescue else now + _time_to_answer(found),
         alarm=_new_alarm(found, now),
     )
 
 
-def changes_for_words(case: Case, found: Recognition | None, *, now: datetime) -> dict[str, object]:
-    """Return the field changes for a danger in an answer or an addition, which outweighs an earlier No."""
+def add_recognition(case: Case, found: Recognition | None, *, now: datetime) -> Danger:
+    """Return the case's danger with what was `found` in later text, which outweighs an earlier No."""
     if found is None or case.state not in UNRESOLVED:
-        return {}
+        return case.danger
     due_at, alarm = now + _time_to_answer(found), case.current_alarm
-    if not case.danger:
+    if not case.danger.is_active:
         alarm = replace(_new_alarm(found, now), routed_to=alarm.routed_to)
-        return {
-            "danger": True,
-            "danger_status": DangerStatus.SUSPECTED,
-            "danger_due_at": due_at,
-            "alarm": alarm,
-        }
+        return replace(case.danger, is_active=True, status=DangerStatus.SUSPECTED, due_at=due_at, alarm=alarm)
     possible = alarm.possible and not found.certain
     public = alarm.public if found.public is None or alarm.public is False else found.public
     alarm = replace(alarm, kind=found.rule or alarm.kind, possible=possible, denied=False, public=public)
-    return {"danger_due_at": _timer(case, latest=due_at), "alarm": alarm}
+    return replace(case.danger, due_at=_compute_due_at(case, latest=due_at), alarm=alarm)
 
 
 def state(case: Case, command: StateDanger, principal: Principal, *, now: datetime) -> Outcome:
@@ -73,18 +68,18 @@ def state(case: Case, command: StateDanger, principal: Principal, *, now: dateti
     """
     actor = actor_for(case, Step.STATE_DANGER, principal, None, now=now)
     row = check_step(case, Step.STATE_DANGER, actor)
-    if case.certain or not (command.in_danger or (case.danger and not case.danger_denied)):
+    if case.certain or not (command.in_danger or (case.danger.is_active and not case.danger_denied)):
         return Outcome(case, (), ())
     if command.in_danger:
-        changes = changes_for_words(case, Recognition("", certain=True), now=now)
-        changes |= {} if case.beyond_limit else {"danger_status": DangerStatus.ALERTED}
+        stated = add_recognition(case, Recognition("", certain=True), now=now)
+        stated = stated if stated.beyond_limit else replace(stated, status=DangerStatus.ALERTED)
     else:
-        changes = {"danger_due_at": None, "alarm": replace(case.current_alarm, denied=True)}
+        stated = replace(case.danger, due_at=None, alarm=replace(case.current_alarm, denied=True))
     return advance(
         case,
         row,
         actor,
-        changes=changes,
+        changes={"danger": stated},
         detail={"in_danger": str(command.in_danger).lower()},
         event_fields={"in_danger": command.in_danger},
     )
@@ -100,16 +95,16 @@ def confirm(case: Case, command: ConfirmDanger, principal: Principal, *, now: da
 def time_out(case: Case, *, now: datetime) -> Outcome:
     """Treat an unanswered danger as confirmed after its timeout; it stays on the dispatcher's desk."""
     actor = Actor(By.SYSTEM, now)
-    row = find_timer_row(case, Step.CONFIRM_DANGER, now, request=Deadline(case.danger_due_at))
+    row = find_timer_row(case, Step.CONFIRM_DANGER, now, request=Deadline(case.danger.due_at))
     if row is None:
-        return Outcome(replace(case, danger_due_at=None), (), ())
-    status = DangerStatus.CONFIRMED if case.danger_status is DangerStatus.CONFIRMED else DangerStatus.ALERTED
+        return Outcome(case.with_danger(due_at=None), (), ())
+    status = DangerStatus.CONFIRMED if case.danger.status is DangerStatus.CONFIRMED else DangerStatus.ALERTED
     return _apply_confirmation(case, row, actor, status)
 
 
 def confirm_at_once(case: Case, *, now: datetime) -> Outcome:
     """Confirm a danger without waiting for its timer."""
-    return time_out(replace(case, danger_due_at=now - ANSWER_WITHIN), now=now)
+    return time_out(case.with_danger(due_at=now - ANSWER_WITHIN), now=now)
 
 
 def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
@@ -134,17 +129,19 @@ def dismiss(
     actor = actor_for(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
     row = check_step(case, Step.DISMISS_DANGER, actor)
     was_routed = case.category is not None and case.category == case.current_alarm.routed_to
-    is_called_off = is_only_rescue or was_routed or case.rescue_of is not None
-    changes = {
-        "danger": False,
-        "danger_status": DangerStatus.DISMISSED,
-        "danger_due_at": None,
-        "before_danger": None,
-        "rescue_id": None,
-    }
+    is_called_off = is_only_rescue or was_routed or case.danger.rescue_of is not None
+    dismissed = replace(
+        case.danger,
+        is_active=False,
+        status=DangerStatus.DISMISSED,
+        due_at=None,
+        former_routing=None,
+        rescue_id=None,
+    )
+    changes = {"danger": dismissed}
     fields = _answer_fields(case) | {"called_off": is_called_off or UNSET}
     outcome = advance(case, row, actor, changes=changes, event_fields=fields)
-    before = case.before_danger
+    before = case.danger.former_routing
     if before is not None and named is not None and named.code != case.category:
         return followed_by(outcome, partial(correct_by_rule, category=named, lead=before.lead, now=now))
     if is_called_off or waits_for_dispatcher(outcome.case):
@@ -154,12 +151,12 @@ def dismiss(
 
 def is_confirmed(case: Case) -> bool:
     """Return whether a danger is confirmed: by a dispatcher, by the timer, or by a rescue category."""
-    return case.danger and case.danger_status in _IN_FORCE and case.danger_due_at is None
+    return case.danger.is_active and case.danger.status in _IN_FORCE and case.danger.due_at is None
 
 
 def can_be_dispatched(case: Case) -> bool:
     """Return whether a case can be classified now; an open question does not hold up a danger."""
-    return case.state is State.REPORTED or (case.danger and case.state is State.AWAITING_REPORTER)
+    return case.state is State.REPORTED or (case.danger.is_active and case.state is State.AWAITING_REPORTER)
 
 
 def dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
@@ -182,18 +179,20 @@ def _time_to_answer(found: Recognition) -> timedelta:
     return ANSWER_LETTER_WITHIN if found.in_letter and not found.certain else ANSWER_WITHIN
 
 
-def _timer(case: Case, *, latest: datetime) -> datetime | None:
+def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
     """Return when a known danger counts as confirmed; None if it does already, or never will by itself."""
-    return None if is_confirmed(case) or case.beyond_limit else min(latest, case.danger_due_at or latest)
+    return (
+        None if is_confirmed(case) or case.danger.beyond_limit else min(latest, case.danger.due_at or latest)
+    )
 
 
 def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
-    alarm = case.current_alarm if case.danger else replace(case.current_alarm, since=actor.now)
+    alarm = case.current_alarm if case.danger.is_active else replace(case.current_alarm, since=actor.now)
     if status is DangerStatus.CONFIRMED:
         alarm = replace(alarm, possible=False, denied=False, in_flood=False)
-    changes = {"danger": True, "danger_status": status, "danger_due_at": None, "alarm": alarm}
+    changes = {"danger": replace(case.danger, is_active=True, status=status, due_at=None, alarm=alarm)}
     return advance(case, row, actor, changes=changes, event_fields=_answer_fields(case))
 
 
 def _answer_fields(case: Case) -> dict[str, object]:
-    return {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
+    return {"lead": case.lead, "alerted": case.danger.status in _IN_FORCE}

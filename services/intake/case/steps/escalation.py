@@ -26,7 +26,7 @@ def climb(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome 
     if not case.holds_danger or case.state not in UNSIGNED or alarm.in_flood:
         return None
     since = max(alarm.since, case.state_since) if case.signed else alarm.since
-    outcome = Outcome(replace(case, alarm=replace(alarm, escalated_at=now)), (), ())
+    outcome = Outcome(case.with_danger(alarm=replace(alarm, escalated_at=now)), (), ())
     for level in levels:
         if (alarm.escalated_at or since) < since + timedelta(minutes=level.after_min) <= now:
             outcome = followed_by(outcome, partial(_alert, level=level, now=now))
@@ -35,13 +35,13 @@ def climb(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome 
 
 def with_listening_time(case: Case, before: Case | None, *, now: datetime) -> Case:
     """Start the clock of a recording that has just arrived, with the report or after it."""
-    is_new = case.unheard and not (before is not None and before.unheard) and not case.beyond_limit
-    return replace(case, listen_by=now + LISTEN_WITHIN) if is_new else case
+    is_new = case.unheard and not (before is not None and before.unheard) and not case.danger.beyond_limit
+    return case.with_danger(listen_by=now + LISTEN_WITHIN) if is_new else case
 
 
 def call_listener(case: Case, *, now: datetime) -> Outcome:
     """End the clock of a recording, and wake the dispatchers if it is still unheard."""
-    case = replace(case, listen_by=None)
+    case = case.with_danger(listen_by=None)
     if not case.unheard or case.state not in STILL_OPEN:
         return Outcome(case, (), ())
     return Outcome(

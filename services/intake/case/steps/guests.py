@@ -18,15 +18,16 @@ def held_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime
     department by itself. Raises: GuestLimit.
     """
     if exceeded is None:
-        return replace(case, danger_due_at=case.danger_due_at or now + ANSWER_WITHIN) if case.danger else case
-    if not case.danger:
+        return (
+            case.with_danger(due_at=case.danger.due_at or now + ANSWER_WITHIN)
+            if case.danger.is_active
+            else case
+        )
+    if not case.danger.is_active:
         raise GuestLimit
+    alarm = replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED)
     return replace(
-        case,
-        beyond_limit=True,
-        alarm=replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED),
-        danger_status=DangerStatus.SUSPECTED,
-        danger_due_at=None,
+        case.with_danger(beyond_limit=True, alarm=alarm, status=DangerStatus.SUSPECTED, due_at=None),
         category=None,
         kind=None,
         urgency=None,

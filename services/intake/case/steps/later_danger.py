@@ -40,7 +40,7 @@ def report(
     second = second._replace(text=_with_first_report(second.text, case))
     new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
     new = inheritance.quoting(danger.flag_report(new, found, now=now), case)
-    if case.beyond_limit:
+    if case.danger.beyond_limit:
         new = guests.held_for_dispatcher(new, Allowance.FLOODED, now=now)
     first = with_link(step, new)._replace(
         case=replace(case, split_with=(*case.split_with, new.case_id)),

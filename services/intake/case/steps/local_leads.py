@@ -31,7 +31,7 @@ def lead_for(case: Case, category: Category, *, usual: str | None = None) -> str
     if (local := next(bodies, None)) is not None:
         if may_lead(local, case, category):
             return local.code
-        if is_blamed(local, _words(case)) and not case.danger:
+        if is_blamed(local, _words(case)) and not case.danger.is_active:
             return local.remit.supervisor
     return usual or category.department
 
@@ -42,7 +42,7 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
         covers(local, case)
         and category.code in local.remit.categories
         and local.remit.kind.may_lead(category.code, category.kind, category.urgency)
-        and not (case.confidential or case.danger or is_blamed(local, _words(case)))
+        and not (case.confidential or case.danger.is_active or is_blamed(local, _words(case)))
     )
 
 

@@ -80,7 +80,7 @@ def reporter_in_danger(case: Case, principal: Principal) -> UUID:
     Raises: Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
     """
     by = authorize(principal, frozenset({By.DISPATCHER, By.GRID_WORKER}), case.access_scope)
-    if not case.danger or case.state not in UNRESOLVED:
+    if not case.danger.is_active or case.state not in UNRESOLVED:
         raise NoLiveDanger
     if (case.confidential or case.audience) and by is not By.DISPATCHER:
         raise PhoneWithheld

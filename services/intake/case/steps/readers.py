@@ -20,7 +20,9 @@ from services.intake.case.steps.screening import screen_step
 # Dispatch takes an order's restriction from these.
 _RESTRICTING = (CaseClassified, CaseCategoryCorrected, CaseConfidentialityChanged)
 # Most steps change none of these, and are spared the rest.
-_DECISIVE = attrgetter("privacy", "danger", "danger_status", "alarm", "rescue_id", "confidential_by")
+_DECISIVE = attrgetter(
+    "privacy", "danger.is_active", "danger.status", "danger.alarm", "danger.rescue_id", "confidential_by"
+)
 
 
 def after_step(step: Outcome, before: Case, *, now: datetime) -> Outcome:

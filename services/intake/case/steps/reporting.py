@@ -23,6 +23,7 @@ from services.intake.case import validation
 from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
 from services.intake.case.authority import AccessScope, authorize
 from services.intake.case.case import Case, Stage, with_documents
+from services.intake.case.danger_state import Danger
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guard_input import GuardInput, NewReport
 from services.intake.case.lifecycle import Row, roles_of, transition
@@ -112,7 +113,11 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         case = guests.held_for_dispatcher(case, command.allowance or None, now=now)
         held = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
         return _with_flags(held, by_guest=True, in_flood=command.allowance is Allowance.FLOODED)
-    if command.category is None or waits_for_dispatcher(outcome.case) or (case.danger and category is None):
+    if (
+        command.category is None
+        or waits_for_dispatcher(outcome.case)
+        or (case.danger.is_active and category is None)
+    ):
         return outcome
     classified = classify_by_rule(outcome.case, category, now=now)
     return followed_by(
@@ -226,7 +231,7 @@ def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -
     case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(
-        case, danger=True, danger_status=DangerStatus.ALERTED, privacy=Privacy(shared=True)
+        case, danger=Danger(is_active=True, status=DangerStatus.ALERTED), privacy=Privacy(shared=True)
     )
     outcome = record_report(alerted, row, account=None, evidence=(), detail=detail, now=now)
     if context.category is None:
@@ -292,7 +297,7 @@ def _new_case(
         "reported_at": now,
         "updated_at": now,
         "state_since": now,
-        "danger": False,
+        "danger": Danger(),
         "category": None if category is None else category.code,
         "kind": None if category is None else category.kind,
         "urgency": None if category is None else category.urgency,
@@ -320,7 +325,7 @@ def record_report(
             "channel": case.channel,
             "reported_by": case.reported_by,
             "wordless": not case.text,
-            "suspected": case.danger_status is DangerStatus.SUSPECTED,
+            "suspected": case.danger.status is DangerStatus.SUSPECTED,
             "occurred_at": case.occurred_at,
             "evidence": evidence,
         },

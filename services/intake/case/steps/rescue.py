@@ -10,6 +10,7 @@ from contracts.intake.views.cases import Redaction
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
+from services.intake.case.danger_state import Danger
 from services.intake.case.guard_input import MainCase
 from services.intake.case.permissions import check_step
 from services.intake.case.states import By, State, Step
@@ -43,7 +44,7 @@ def plan_for(
     codes = (case.category, found and found.category, recogniser.other_category)
     named, of_rule, other = (category(code) if code else None for code in codes)
     # The community answers a neighbour watch, whose address registry shows beside this case alone.
-    is_made_for_it = case.reported_by is By.SYSTEM or case.rescue_of is not None
+    is_made_for_it = case.reported_by is By.SYSTEM or case.danger.rescue_of is not None
     has_rescuer = is_made_for_it or recogniser.is_rescue(case.category, found)
     return RescuePlan(named, None if has_rescuer and (named or case.lead) else of_rule or other)
 
@@ -54,7 +55,7 @@ def in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:
         return step
     if plan.rescuer is not None:
         alarm = replace(step.case.current_alarm, routed_to=plan.rescuer.code)
-        step = step._replace(case=replace(step.case, alarm=alarm))
+        step = step._replace(case=step.case.with_danger(alarm=alarm))
     return danger.as_rescue(danger.dispatch_if_possible(step, plan.rescuer or plan.named, now=now))
 
 
@@ -65,10 +66,12 @@ def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: d
     new = replace(
         splitting.second_case(replace(case, reported_at=now, occurred_at=now), second),
         category=rescuer.code,
-        danger=True,
-        danger_status=DangerStatus.CONFIRMED,
-        alarm=replace(case.current_alarm, possible=False, denied=False),
-        rescue_of=case.case_id,
+        danger=Danger(
+            is_active=True,
+            status=DangerStatus.CONFIRMED,
+            alarm=replace(case.current_alarm, possible=False, denied=False),
+            rescue_of=case.case_id,
+        ),
     )
     new, evidence = inheritance.quoting(new, case), splitting.report_evidence(case)
     if case.is_complaint:
@@ -77,16 +80,21 @@ def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: d
         new, evidence = replace(new, text=kind, redaction=Redaction(text=kind), accusation=None), ()
     reported = splitting.record_second(new, case, second.grid, evidence, now=now)
     repair = later_danger.with_link(step, new)._replace(
-        case=replace(case, rescue_id=new.case_id, split_with=(*case.split_with, new.case_id))
+        case=replace(case.with_danger(rescue_id=new.case_id), split_with=(*case.split_with, new.case_id))
     )
-    if case.state is State.REPORTED and not waits_for_dispatcher(replace(case, danger=False)):
+    if case.state is State.REPORTED and not waits_for_dispatcher(case.with_danger(is_active=False)):
         repair = danger.dispatch_if_possible(repair, plan.named, now=now)
     return SplitOutcome(repair, danger.as_rescue(danger.dispatch_if_possible(reported, rescuer, now=now)))
 
 
 def is_called_off(case: Case) -> bool:
     """Return whether the second case of a dismissed danger has nothing left to do: its order has ended."""
-    return case.rescue_of is not None and not case.danger and case.returned and case.state is State.CLASSIFIED
+    return (
+        case.danger.rescue_of is not None
+        and not case.danger.is_active
+        and case.returned
+        and case.state is State.CLASSIFIED
+    )
 
 
 def merge_back(case: Case, repair: Case, *, now: datetime) -> Outcome:
@@ -95,7 +103,11 @@ def merge_back(case: Case, repair: Case, *, now: datetime) -> Outcome:
         case,
         check_step(case, Step.MERGE, Actor(By.RULE, now), request=MainCase(is_open=True)),
         Actor(By.SYSTEM, now),
-        changes={"master_id": repair.case_id, "aside_at": now, "rescue_of": None},
+        changes={
+            "master_id": repair.case_id,
+            "aside_at": now,
+            "danger": replace(case.danger, rescue_of=None),
+        },
         detail={"master_id": str(repair.case_id), "master": repair.number},
         event_fields={"master_id": repair.case_id},
     )

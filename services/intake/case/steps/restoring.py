@@ -2,6 +2,8 @@
 
 from datetime import datetime
 
+from msgspec.structs import replace
+
 from chassis.principal import Principal
 from chassis.refusal import IllegalTransition
 from contracts.intake.commands.corrections import RestoreCase, UnmergeCase
@@ -28,7 +30,6 @@ _UNASSIGNED: dict[str, object] = {
     "due_at": None,
     "due_provisional": False,
     "returned": False,
-    "before_danger": None,
 }
 STILL_AFFECTED = "问题仍未解决，本件单独办理。 The problem is not fixed; this report goes on by itself."
 APART_FROM_INCIDENT = "本件不随事件处理，单独办理。 This report is handled apart from the incident."
@@ -99,6 +100,7 @@ def _back_to_triage(
     case: Case, row: Row, actor: Actor, *, detail: dict[str, str], ended: tuple[EndedSupport, ...]
 ) -> Outcome:
     """Apply a restoring row; a danger that no dispatcher classifies in five minutes is dispatched by rule."""
-    changes = _UNASSIGNED | {"danger_due_at": actor.now + ANSWER_WITHIN if case.danger else None}
+    due_at = actor.now + ANSWER_WITHIN if case.danger.is_active else None
+    changes = _UNASSIGNED | {"danger": replace(case.danger, due_at=due_at, former_routing=None)}
     fields = {"from_state": case.state, "ended": ended}
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=fields)

@@ -58,7 +58,7 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
         case.privacy,
         names_post=case.privacy.names_post or has_post,
         # A dispatcher has released what she had read, and not a danger that is told of later.
-        shared=case.privacy.shared and not (is_public and said and case.alarm != before.alarm),
+        shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
         held=held and _extended(held, step, before, said, waits=waits),
     )
     return case if privacy == case.privacy else replace(case, privacy=privacy)

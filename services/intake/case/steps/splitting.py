@@ -115,7 +115,7 @@ def record_second(
 ) -> Outcome:
     """Record a second case as if its reporter had reported it separately."""
     by = By.SYSTEM if new.reported_by is By.GOVERNANCE else new.reported_by
-    request = NewReport(grid, new.occurred_at, is_danger=new.danger)
+    request = NewReport(grid, new.occurred_at, is_danger=new.danger.is_active)
     row = check_step(None, Step.REPORT, Actor(by, now), text=new.text, request=request)
     detail = {"channel": new.channel.value, "other_id": str(first.case_id), "other": first.number}
     return record_report(new, row, account=None, evidence=evidence, detail=detail, now=new.reported_at)

@@ -97,7 +97,7 @@ def answer_question(
         changes={
             "answer": answer,
             "documents": with_documents(case, evidence, Stage.REPORT),
-            **danger.changes_for_words(case, recognised, now=now),
+            "danger": danger.add_recognition(case, recognised, now=now),
         },
         detail={"answer": answer},
         event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
@@ -171,6 +171,8 @@ def classify(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )
     confirmed = (
-        danger.confirm_implicitly(case, actor) if case.certain or (case.danger and is_rescue) else None
+        danger.confirm_implicitly(case, actor)
+        if case.certain or (case.danger.is_active and is_rescue)
+        else None
     )
     return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)

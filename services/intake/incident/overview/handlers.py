@@ -145,10 +145,10 @@ def _progress(case: Case) -> IncidentCase:
         category=case.category,
         lead=case.lead,
         due_at=case.due_at if case.state in UNRESOLVED else None,
-        danger_status=case.danger_status,
-        certain=case.certain if case.danger else UNSET,
+        danger_status=case.danger.status,
+        certain=case.certain if case.danger.is_active else UNSET,
         confidential=case.confidential,
-        beside_rescue=case.rescue_id is not None,
+        beside_rescue=case.danger.rescue_id is not None,
     )
 
 

@@ -47,7 +47,7 @@ def record_dispute(
     outcome = _report(command, _as_recorder(principal), context, now=now)
     is_held = context.category is None or waits_for_dispatcher(outcome.case)
     actor = Actor(outcome.case.reported_by, now, principal.account)
-    if terms and not (is_held or command.violence or outcome.case.danger):
+    if terms and not (is_held or command.violence or outcome.case.danger.is_active):
         agreement = ConcludeCase(
             command_id=command.command_id,
             case_id=command.case_id,

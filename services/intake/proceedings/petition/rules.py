@@ -46,7 +46,7 @@ def check_reviewer(case: Case) -> None:
 
 def check_conclusion(case: Case, _command: ConcludeCase) -> None:
     """Check that an answer follows the notice, unless it is urgent or already given. Raises: Conflict."""
-    if case.state is State.ANSWERED or case.danger or case.urgency is Urgency.URGENT:
+    if case.state is State.ANSWERED or case.danger.is_active or case.urgency is Urgency.URGENT:
         return
     check_reviewer(case)
     if get_petition(case).accepted_on is None:
